@@ -78,6 +78,28 @@
 
   <build>
     <plugins>
+      <!-- The class path of a run's processes: all dependencies of this module, except those of the controller alone. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries-of-processes</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>collect</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <!-- The client of Docker and what it brings. A name that is missing here only makes images larger. -->
+              <excludeGroupIds>com.github.docker-java,com.google,org.bouncycastle,org.slf4j,org.jspecify,net.java.dev.jna,commons-io,commons-codec</excludeGroupIds>
+              <excludeArtifactIds>commons-compress,commons-lang3</excludeArtifactIds>
+              <sort>true</sort>
+              <outputFile>${project.build.outputDirectory}/dev/drydock/live/fleet/image/libraries.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Other modules' tests skip what needs Docker in the same way. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -5,6 +5,7 @@ import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.image.ContentDigest;
 import dev.drydock.live.fleet.image.Libraries;
 import dev.drydock.live.fleet.image.Libraries.Library;
+import dev.drydock.live.fleet.image.ProcessClassPath;
 import dev.drydock.live.fleet.image.Tarball;
 import dev.drydock.live.program.TrainingRun;
 import java.io.ByteArrayInputStream;
@@ -47,7 +48,7 @@ public record LiveImage(String reference, String java, String classPath) {
                         .orElseThrow(() -> new FleetException(
                                 "the engine has no image " + options.base().get() + "; run 'docker pull' first"))
                 : RuntimeImage.of(engine, options.notes());
-        List<Library> libraries = Libraries.of(Libraries.places(options.plugins()));
+        List<Library> libraries = Libraries.of(ProcessClassPath.of(options.plugins()));
         ContentDigest digest = new ContentDigest().add("2").add(parent);
         libraries.forEach(each -> digest.add(each.name()).add(each.content()));
         LiveImage image = new LiveImage(

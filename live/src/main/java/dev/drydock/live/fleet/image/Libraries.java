@@ -1,54 +1,23 @@
 package dev.drydock.live.fleet.image;
 
-import dev.drydock.balance.policy.RoundRobin;
 import dev.drydock.live.fleet.FleetException;
-import dev.drydock.live.program.Main;
-import dev.drydock.paxos.multi.MultiPaxosProvider;
-import dev.drydock.protocol.Protocol;
-import dev.drydock.raft.RaftProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.JarURLConnection;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Finds the jars for the class path of a run's processes, from the class path of this program. */
+/** The jars of a run's processes, as they go into an image. */
 public final class Libraries {
-    /** One class from each jar: our own, then their dependencies. A test compares this with the result of jdeps. */
-    static final List<String> OF = List.of(
-            Main.class.getName(),
-            Protocol.class.getName(),
-            RaftProvider.class.getName(),
-            MultiPaxosProvider.class.getName(),
-            RoundRobin.class.getName(),
-            "tools.jackson.databind.json.JsonMapper",
-            "tools.jackson.core.JsonParser",
-            "com.fasterxml.jackson.annotation.JsonProperty",
-            "org.HdrHistogram.Histogram",
-            "io.prometheus.metrics.core.metrics.Counter",
-            "io.prometheus.metrics.model.registry.PrometheusRegistry",
-            "io.prometheus.metrics.config.PrometheusProperties",
-            "io.prometheus.metrics.tracer.common.SpanContext",
-            "io.prometheus.metrics.tracer.initializer.SpanContextSupplier",
-            "io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter",
-            "io.netty.bootstrap.ServerBootstrap",
-            "io.netty.buffer.ByteBuf",
-            "io.netty.handler.codec.ByteToMessageDecoder",
-            "io.netty.handler.codec.compression.ZlibEncoder",
-            "io.netty.handler.codec.http.HttpServerCodec",
-            "io.netty.util.ReferenceCounted",
-            "io.netty.handler.timeout.IdleStateHandler",
-            "io.netty.resolver.AddressResolver",
-            "io.netty.channel.unix.UnixChannel");
+    /** Folders between a module and its classes. */
+    private static final Set<String> OF_BUILDS = Set.of("target", "quick", "classes", "test-classes");
 
     private Libraries() {}
 
@@ -73,21 +42,6 @@ public final class Libraries {
         }
     }
 
-    /**
-     * Returns the locations of the processes' classes: jars, or folders if this program runs from a build's folders.
-     */
-    public static List<Path> places(List<Path> plugins) {
-        List<Path> places = new ArrayList<>();
-        for (String name : OF) {
-            Path place = place(name);
-            if (!places.contains(place)) {
-                places.add(place);
-            }
-        }
-        places.addAll(plugins);
-        return places;
-    }
-
     /** Reads the jars at these locations, in order; folders are packed into jars. */
     public static List<Library> of(List<Path> places) {
         List<Library> libraries = new ArrayList<>();
@@ -106,35 +60,11 @@ public final class Libraries {
         return libraries;
     }
 
-    /**
-     * Returns the jar or folder of a class. Its code source does not tell: for a class from an archive of loaded classes
-     * that was made elsewhere, it names the place where that was.
-     */
-    private static Path place(String name) {
-        String file = name.replace('.', '/') + ".class";
-        URL found = Libraries.class.getClassLoader().getResource(file);
-        if (found == null) {
-            throw new FleetException("missing library for the run's processes: cannot find class " + name);
-        }
-        try {
-            if (found.openConnection() instanceof JarURLConnection jar) {
-                return Path.of(jar.getJarFileURL().toURI());
-            }
-            Path folder = Path.of(found.toURI());
-            for (int i = 0; i < Path.of(file).getNameCount(); i++) {
-                folder = folder.getParent();
-            }
-            return folder;
-        } catch (IOException | URISyntaxException e) {
-            throw new FleetException("cannot read the location of a library: " + found, e);
-        }
-    }
-
     /** Returns the name of a module, such as {@code live} for {@code live/target/classes}. */
-    private static String folderName(Path folder) {
+    static String folderName(Path folder) {
         Path module = folder.toAbsolutePath().normalize();
         while (module.getParent() != null
-                && (module.endsWith("classes") || module.endsWith("test-classes") || module.endsWith("target"))) {
+                && OF_BUILDS.contains(module.getFileName().toString())) {
             module = module.getParent();
         }
         return String.valueOf(module.getFileName());

@@ -9,7 +9,7 @@ import dev.drydock.live.fleet.FleetProcessSpec;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.fleet.ShutdownGuard;
 import dev.drydock.live.fleet.TemporaryFolders;
-import dev.drydock.live.fleet.image.Libraries;
+import dev.drydock.live.fleet.image.ProcessClassPath;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.program.Main;
@@ -122,8 +122,9 @@ public final class LocalFleet implements ProcessFleet {
     }
 
     private List<String> command(FleetProcessSpec spec, Path plan) {
-        String classPath =
-                Libraries.places(plugins).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        String classPath = ProcessClassPath.of(plugins).stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xlog:disable",

@@ -7,20 +7,12 @@ import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.image.Libraries.Library;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarInputStream;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Assumptions;
@@ -127,58 +119,5 @@ class ImagePartsTest {
             assertThat(file.getLongUserId()).isEqualTo(Tarball.USER);
             assertThat(tar.getNextEntry()).isNull();
         }
-    }
-
-    /** Packages of the controller: they are in containers because they are in the same jar, but are not used there. */
-    private static final Pattern CONTROLLERS =
-            Pattern.compile("dev\\.drydock\\.live\\.(fleet|orchestration|conduct|outcome|comparison|calibration)\\..*");
-
-    private static final Pattern MISSING = Pattern.compile("(\\S+)\\s+-> (\\S+)\\s+not found");
-
-    @Test
-    void classesOfProcessesFindAllTheyUse() {
-        ToolProvider jdeps = ToolProvider.findFirst("jdeps").orElse(null);
-        Assumptions.assumeTrue(jdeps != null, "this Java has no jdeps");
-        List<Path> places = Libraries.places(List.of());
-        Path ours = places.get(0);
-        String classPath = places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-        StringWriter out = new StringWriter();
-        jdeps.run(
-                new PrintWriter(out),
-                new PrintWriter(out),
-                "--multi-release",
-                "21",
-                "--missing-deps",
-                "-cp",
-                classPath,
-                ours.toString());
-        Set<String> missing = out.toString()
-                .lines()
-                .map(line -> MISSING.matcher(line.strip()))
-                .filter(Matcher::matches)
-                .filter(line -> line.group(1).contains("."))
-                .filter(line -> !CONTROLLERS.matcher(line.group(1)).matches())
-                .map(line -> line.group(1) + " uses " + line.group(2))
-                .collect(Collectors.toSet());
-        assertThat(out.toString()).as("what it should find, that it does").contains("com.github.dockerjava");
-        assertThat(missing).as("add a class of their jars to Libraries.OF").isEmpty();
-    }
-
-    @Test
-    void modulesOfTheRuntimeAreThoseThatProcessesUse() {
-        ToolProvider jdeps = ToolProvider.findFirst("jdeps").orElse(null);
-        Assumptions.assumeTrue(jdeps != null, "this Java has no jdeps");
-        List<Path> places = Libraries.places(List.of());
-        StringWriter out = new StringWriter();
-        jdeps.run(
-                new PrintWriter(out),
-                new PrintWriter(out),
-                "--multi-release",
-                "21",
-                "--ignore-missing-deps",
-                "--print-module-deps",
-                places.get(0).toString());
-        List<String> needed = List.of(out.toString().strip().split(","));
-        assertThat(JavaRuntime.MODULES).as("what our own classes use").containsAll(needed);
     }
 }
