@@ -9,6 +9,7 @@ import dev.drydock.live.http.HttpPort;
 import dev.drydock.live.http.Loop;
 import dev.drydock.live.http.WorkHeaders;
 import dev.drydock.live.plan.BalancerPart;
+import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.live.process.ProcessContext;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class BalancerProcess implements AutoCloseable {
      * @throws IllegalArgumentException when its policy cannot be used live; the message is for the user
      */
     public static BalancerProcess start(ProcessContext context, BalancerPart part) throws IOException {
-        Loop loop = new Loop("balancer", thrown -> context.events().emit(What.REMARK, "internal error: " + thrown));
+        Loop loop = new Loop("balancer", InternalErrors::report);
         try {
             BalancerProcess balancer = loop.call(() -> new BalancerProcess(loop, context, part));
             balancer.port = HttpPort.open(

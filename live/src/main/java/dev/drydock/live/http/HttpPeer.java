@@ -261,6 +261,7 @@ public final class HttpPeer implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            loop.caught(cause);
             broken();
         }
 

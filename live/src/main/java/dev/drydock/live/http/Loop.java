@@ -6,8 +6,10 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.PreferHeapByteBufAllocator;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.handler.codec.CodecException;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.io.IOException;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -95,10 +97,10 @@ public final class Loop implements AutoCloseable {
             }
             throw new IllegalStateException(e.getCause());
         } catch (TimeoutException | RejectedExecutionException e) {
-            throw new IllegalStateException("the loop did not answer within " + ANSWER_SECONDS + " s", e);
+            throw new NoAnswerException("the loop did not answer within " + ANSWER_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw new NoAnswerException("interrupted", e);
         }
     }
 
@@ -159,6 +161,15 @@ public final class Loop implements AutoCloseable {
             task.run();
         } catch (RuntimeException | Error e) {
             errors.failed(e);
+        }
+    }
+
+    /** Reports what a connection's handlers threw, unless the network or the other end caused it. */
+    void caught(Throwable thrown) {
+        Throwable cause =
+                thrown instanceof CodecException && thrown.getCause() instanceof Error wrapped ? wrapped : thrown;
+        if (!(cause instanceof IOException || cause instanceof CodecException)) {
+            errors.failed(cause);
         }
     }
 

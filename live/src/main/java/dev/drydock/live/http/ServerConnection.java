@@ -132,6 +132,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        port.loop.caught(cause);
         close();
     }
 

@@ -1,7 +1,9 @@
 package dev.drydock.live.journal;
 
 import dev.drydock.live.journal.NodeJournal.Listener;
+import dev.drydock.live.process.InternalErrors;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -71,6 +73,9 @@ final class JournalThread implements Runnable {
                 marked = true;
             }
         } catch (IOException | RuntimeException | Error e) {
+            if (!(e instanceof IOException || e instanceof UncheckedIOException)) {
+                InternalErrors.report(e);
+            }
             fail(e);
             taken.forEach(JournalThread::refuse);
         }

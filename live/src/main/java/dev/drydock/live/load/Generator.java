@@ -112,6 +112,11 @@ public abstract class Generator implements AutoCloseable {
         return loop.end();
     }
 
+    /** Forgets how late operations were started so far. */
+    final void forgetLateness() {
+        loop.soon(() -> loop.lateness().reset());
+    }
+
     /** Returns the progress. */
     public abstract Progress progress();
 

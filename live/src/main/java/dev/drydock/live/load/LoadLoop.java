@@ -6,9 +6,8 @@ import dev.drydock.live.http.Loop;
 import dev.drydock.live.http.LoopWorld;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.LoadBounds;
+import dev.drydock.live.process.InternalErrors;
 import dev.drydock.protocol.balance.Randomness;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 
@@ -18,11 +17,9 @@ import org.HdrHistogram.Histogram;
 final class LoadLoop implements World, AutoCloseable {
     private static final HttpLimits ANSWERS = new HttpLimits(1, 1, 8_192, 2 << 20, 1);
     private static final int SIGNIFICANT_DIGITS = 3;
-    private static final int MOST_ERRORS = 20;
 
-    private final Loop loop = new Loop("load", this::recordError);
+    private final Loop loop = new Loop("load", InternalErrors::report);
     private final Histogram lateness = new Histogram(SIGNIFICANT_DIGITS);
-    private final List<String> errors = new ArrayList<>();
     private final World streams;
     final Connections connections;
     private long start;
@@ -103,20 +100,9 @@ final class LoadLoop implements World, AutoCloseable {
         return lateness;
     }
 
-    /** Returns internal errors of the generator as sentences. On the loop. */
-    List<String> errors() {
-        return errors;
-    }
-
     /** Runs an action on the loop, from another thread, and returns its result. */
     <T> T call(Callable<T> what) {
         return loop.call(what);
-    }
-
-    private void recordError(Throwable thrown) {
-        if (errors.size() < MOST_ERRORS) {
-            errors.add("The load generator had an internal error: " + thrown + ".");
-        }
     }
 
     @Override

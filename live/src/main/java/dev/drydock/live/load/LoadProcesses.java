@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
  * <ul>
  *   <li>{@code POST /control/begin {"at": nanoTime}}: begins the load at this time
  *   <li>{@code POST /control/end}: ends the load now; answers with {@code {"at": nanoTime}}
+ *   <li>{@code POST /control/forget}: forgets how late the generator was so far, at the end of the warm-up
  *   <li>{@code GET /control/progress}: returns a {@link Generator.Progress}
  *   <li>{@code GET /control/result}: returns lines for {@link LoadResults}
  *   <li>for clients of a store also {@code POST /control/final-reads}, which answers with a {@link StoreLoad.Read} when
@@ -66,6 +67,10 @@ public final class LoadProcesses {
             return null;
         });
         control.register("/control/end", body -> Map.of("at", load.end()));
+        control.register("/control/forget", body -> {
+            load.forgetLateness();
+            return null;
+        });
         control.register("/control/progress", body -> load.progress());
         control.registerText("/control/result", "application/jsonl", load::result);
     }

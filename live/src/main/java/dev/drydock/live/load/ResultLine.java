@@ -36,7 +36,7 @@ sealed interface ResultLine {
         /** Creates the first line for the generator's results so far. On its loop. */
         static Head of(String what, int valueBytes, LoadLoop loop) {
             Histogram late = loop.lateness();
-            List<String> notes = new ArrayList<>(loop.errors());
+            List<String> notes = new ArrayList<>();
             if (late.getValueAtPercentile(99) > TOLERABLE_NANOS) {
                 notes.add(String.format(
                         Locale.ROOT,

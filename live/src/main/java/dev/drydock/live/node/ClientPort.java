@@ -8,6 +8,7 @@ import dev.drydock.live.http.Loop;
 import dev.drydock.live.node.PendingRequest.Outcome;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.HttpLimits;
+import dev.drydock.live.process.InternalErrors;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Reply;
 import java.io.IOException;
@@ -42,12 +43,12 @@ final class ClientPort implements AutoCloseable {
     /**
      * Opens a port that listens immediately.
      *
-     * @param events receives internal errors and refused connections
+     * @param events receives refused connections
      * @throws IOException when it cannot listen
      */
     ClientPort(Address at, Handler handler, HttpLimits limits, HttpPort.Refusals events) throws IOException {
         this.handler = handler;
-        this.loop = new Loop("clients", thrown -> events.refused("the node", "internal error: " + thrown));
+        this.loop = new Loop("clients", InternalErrors::report);
         try {
             port = HttpPort.open(loop, at, limits, this::handle, events);
         } catch (IOException e) {

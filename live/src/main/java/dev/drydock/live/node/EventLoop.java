@@ -1,5 +1,8 @@
 package dev.drydock.live.node;
 
+import dev.drydock.live.http.NoAnswerException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -107,11 +110,15 @@ final class EventLoop implements AutoCloseable {
         });
         try {
             return done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the node did not execute the task: " + e.getMessage(), e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException io
+                    ? new UncheckedIOException(io)
+                    : new IllegalStateException("the node did not execute the task: " + e.getMessage(), e);
+        } catch (TimeoutException e) {
+            throw new NoAnswerException("the node did not execute the task within " + PATIENCE_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw new NoAnswerException("interrupted", e);
         }
     }
 

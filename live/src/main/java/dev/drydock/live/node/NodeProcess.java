@@ -6,6 +6,7 @@ import dev.drydock.live.node.Counters.Ended;
 import dev.drydock.live.node.Driver.Components;
 import dev.drydock.live.plan.NodePart;
 import dev.drydock.live.plan.Plans;
+import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.live.process.ProcessContext;
 import dev.drydock.live.transport.Transport;
@@ -216,8 +217,8 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
     }
 
     private void failed(Throwable why) {
-        StackTraceElement[] trace = why.getStackTrace();
-        driver.halt("internal error: " + why + (trace.length == 0 ? "" : " at " + trace[0]));
+        InternalErrors.report(why);
+        driver.halt("internal error: " + why);
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class LiveTrace {
             case REMARK -> plain(time, name, What.REMARK, detail);
             case HALTED -> plain(time, name, What.HALT, detail);
             case REFUSED -> plain(time, name, What.REMARK, "refused: " + detail);
-            case ENDING -> plain(time, name, What.REMARK, "ends: " + detail);
+            case ENDING, INTERNAL_ERROR -> plain(time, name, What.REMARK, "ends: " + detail);
             case TRACE ->
                 Optional.of(new TraceEvent(
                         time,

@@ -6,16 +6,19 @@ import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpException;
 import dev.drydock.live.http.HttpPort;
 import dev.drydock.live.http.Loop;
+import dev.drydock.live.http.NoAnswerException;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.process.LiveEvent.What;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -57,7 +60,7 @@ public final class ControlPort implements AutoCloseable {
     public ControlPort(Address at, String token, Watchdog watchdog, Events events) throws IOException {
         this.authorization = ("Bearer " + token).getBytes(StandardCharsets.UTF_8);
         this.watchdog = watchdog;
-        loop = new Loop("control", thrown -> events.emit(What.REMARK, "internal error: " + thrown));
+        loop = new Loop("control", InternalErrors::report);
         try {
             port = HttpPort.open(
                     loop, at, LIMITS, new RequestHandler(), (who, why) -> events.emit(What.REFUSED, who + ": " + why));
@@ -96,8 +99,11 @@ public final class ControlPort implements AutoCloseable {
             responder.answer(exchange);
         } catch (HttpException e) {
             loop.execute(() -> exchange.answer(e));
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | UncheckedIOException | JacksonIOException | NoAnswerException e) {
             loop.execute(() -> exchange.answer(new HttpException(500, String.valueOf(e))));
+        } catch (RuntimeException e) {
+            loop.execute(() -> exchange.answer(new HttpException(500, String.valueOf(e))));
+            InternalErrors.report(e);
         }
     }
 

@@ -47,6 +47,12 @@ public final class Events implements AutoCloseable {
         offer(new LiveEvent(System.nanoTime(), process, what, detail, term));
     }
 
+    /** Writes an event before this method returns, ahead of those that are waiting. It is never dropped. */
+    void emitNow(What what, String detail) {
+        print(new LiveEvent(System.nanoTime(), process, what, detail, 0));
+        out.flush();
+    }
+
     /**
      * Emits a trace event that happens now.
      *

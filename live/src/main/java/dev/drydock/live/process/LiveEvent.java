@@ -58,6 +58,8 @@ public record LiveEvent(
         /** A connection or request was refused: wrong key, wrong token or invalid frame. */
         REFUSED,
         /** The process ends by itself; the detail is the reason. */
-        ENDING
+        ENDING,
+        /** The process ends because of an exception that no code expected; the detail is a summary line, then the stack trace. */
+        INTERNAL_ERROR
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ProcessPlan;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.Events;
+import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.live.process.ProcessContext;
 import dev.drydock.live.process.Watchdog;
@@ -25,6 +26,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Main {
     private static final int WRONG_PLAN = 2;
 
+    /** Exit status if a port, a folder or the controller is missing. Java itself ends with 1 if it lacks a class. */
+    private static final int CANNOT_RUN = 3;
+
     private Main() {}
 
     /**
@@ -41,7 +45,9 @@ public final class Main {
             System.exit(WRONG_PLAN);
             return;
         }
-        System.exit(run(plan, new Events(plan.name(), System.out)));
+        Events events = new Events(plan.name(), System.out);
+        InternalErrors.endProcess(events);
+        System.exit(run(plan, events));
     }
 
     /** Runs the process of a plan until it ends; returns its exit status. */
@@ -53,7 +59,8 @@ public final class Main {
             status.compareAndSet(0, how);
             over.countDown();
         };
-        Watchdog watchdog = new Watchdog(plan.watchdogNanos(), () -> end.end(1, "no sign of life from the controller"));
+        Watchdog watchdog =
+                new Watchdog(plan.watchdogNanos(), () -> end.end(CANNOT_RUN, "no sign of life from the controller"));
         try (events;
                 ControlPort control = new ControlPort(plan.control(), plan.token(), watchdog, events)) {
             PrometheusRegistry metrics = new PrometheusRegistry();
@@ -66,11 +73,13 @@ public final class Main {
             } finally {
                 part.close();
             }
-        } catch (InterruptedException e) {
+        } catch (IOException | IllegalArgumentException e) {
+            System.err.println("drydock: " + e.getMessage());
+            return CANNOT_RUN;
+        } catch (InterruptedException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            System.err.println("drydock: " + plan.name() + " failed: " + e);
-            return 1;
+            throw new IllegalStateException(e);
         }
         return status.get();
     }

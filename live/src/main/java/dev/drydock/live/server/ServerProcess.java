@@ -11,6 +11,7 @@ import dev.drydock.live.http.Loop;
 import dev.drydock.live.http.LoopWorld;
 import dev.drydock.live.http.WorkHeaders;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.live.process.ProcessContext;
 import dev.drydock.protocol.balance.Admission;
@@ -65,7 +66,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
      * @throws IOException when it cannot listen
      */
     public static ServerProcess start(ProcessContext context, ServerPart part) throws IOException {
-        Loop loop = new Loop("server", thrown -> context.events().emit(What.REMARK, "internal error: " + thrown));
+        Loop loop = new Loop("server", InternalErrors::report);
         try {
             ServerProcess server = loop.call(() -> new ServerProcess(loop, context, part));
             server.port = HttpPort.open(
