@@ -1,6 +1,7 @@
 package dev.drydock.cli;
 
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.live.conduct.ProcessErrorException;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Mistakes;
@@ -22,12 +23,20 @@ record Problem(int exitStatus, String text, boolean isWhole) {
             case EnvironmentException missing -> new Problem(Exit.ENVIRONMENT, missing.getMessage(), false);
             case UncheckedIOException unchecked -> of(unchecked.getCause());
             case IOException io -> new Problem(Exit.ENVIRONMENT, String.valueOf(io.getMessage()), false);
-            default ->
-                new Problem(
-                        Exit.FAULT,
-                        "internal error in Drydock or a plug-in, not caused by your input: " + thrown
-                                + ". Run the same command with DRYDOCK_DEBUG=1 in front, and report the output",
-                        false);
+            case ProcessErrorException live ->
+                internal("internal error in " + live.process() + ", a process of this run: " + live.getMessage()
+                        + ". The run has no results. The error is in Drydock or a plug-in, not caused by your"
+                        + " input");
+            case IllegalStateException ofTrial
+            when ofTrial.getCause() instanceof ProcessErrorException live -> of(live);
+            default -> internal("internal error in Drydock or a plug-in, not caused by your input: " + thrown);
         };
+    }
+
+    private static Problem internal(String text) {
+        return new Problem(
+                Exit.FAULT,
+                text + ". Run the same command with DRYDOCK_DEBUG=1 in front, and report the output",
+                false);
     }
 }

@@ -4,12 +4,12 @@ import dev.drydock.live.conduct.RunPlan.Group;
 import dev.drydock.live.conduct.RunPlan.Window;
 import dev.drydock.live.fleet.Capabilities;
 import dev.drydock.live.fleet.FleetException;
-import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.FleetProcessSpec;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.ControllerAction.What;
+import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.ProcessPlan;
 import dev.drydock.live.process.LiveEvent;
@@ -90,7 +90,8 @@ public final class Conductor {
     /**
      * Executes the run at the addresses returned by {@link #open}.
      *
-     * @throws FleetException when the engine fails, or processes do not get ready
+     * @throws FleetException when the engine fails, or processes do not get ready or end by themselves
+     * @throws ProcessErrorException when a process has an internal error
      * @throws CancellationException when the run was stopped before the end of its warm-up, or given up
      */
     public RunResults run(RunPlan plan) throws InterruptedException {
@@ -98,7 +99,7 @@ public final class Conductor {
         ProcessOutput output = new ProcessOutput();
         try (Control control = new Control(token)) {
             RunLog runLog = new RunLog();
-            Processes processes = new Processes(output, control, runLog);
+            Processes processes = new Processes(output, control, runLog, end::fail);
             CounterLog counting = new CounterLog(processes, plan.members());
             try (ProcessWatch watch = new ProcessWatch(processes, counting)) {
                 processes.onRole(watch::readCountersNow);
@@ -107,6 +108,10 @@ public final class Conductor {
                     access.report(progress);
                     return new Execution(plan, processes, counting, watch, output, runLog, control).execute();
                 }
+            } catch (FleetException e) {
+                processes.checkAllAlive();
+                end.requireNoFailure();
+                throw e;
             }
         }
     }
@@ -162,6 +167,7 @@ public final class Conductor {
         private List<LiveEvent> events = List.of();
 
         private List<ControllerAction> actions = List.of();
+        private final MachineLoad load = new MachineLoad();
         private final List<String> missing = new ArrayList<>();
         private OptionalLong stopped = OptionalLong.empty();
         private Map<String, List<String>> results = Map.of();
@@ -229,6 +235,7 @@ public final class Conductor {
                             world, new LiveServers(service, plan.members(), processes, counting::read), logbook));
             Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
             world.runUntil(window.durationNanos());
+            load.end();
             plan.group().ifPresent(group -> missing.addAll(group.faults().missing()));
             operator.ifPresent(one -> missing.addAll(one.missing()));
             counting.read();
@@ -248,7 +255,8 @@ public final class Conductor {
 
         private void endWarmup() {
             counting.read();
-            processes.inParallel(underLoad(), name -> processes.command(name, "/control/forget", Map.of()));
+            processes.inParallel(processes.names(), name -> processes.command(name, "/control/forget", Map.of()));
+            load.begin();
         }
 
         private void awaitAll() throws InterruptedException {
@@ -261,12 +269,8 @@ public final class Conductor {
         }
 
         private String whyNotReady(String name) {
-            FleetProcess container = processes.container(name);
-            String sentence = name + " did not get ready, "
-                    + (container.isRunning()
-                            ? "although it is running"
-                            : "and ended with status " + container.exitCode().orElse(-1));
-            List<String> words = container.lastErrors();
+            String sentence = name + " did not get ready in time";
+            List<String> words = processes.container(name).lastErrors();
             return words.isEmpty() ? sentence : sentence + "; its last output: " + words.getLast();
         }
 
@@ -332,13 +336,15 @@ public final class Conductor {
             progress.accept("collecting results");
             end.collect(() -> results = generators.results());
             watch.close();
+            end.collect(processes::checkAllAlive);
             output.otherLines().forEach(line -> logbook.addNote("A process printed: " + line));
             List<LiveRecord.Sampled> sampled = new ArrayList<>(starts);
             sampled.addAll(counting.sampled());
             Capabilities capabilities = fleet.capabilities();
             LiveRecord live = new LiveRecord(
                     capabilities.engine(), featureTexts(capabilities), sampled, usage(start), logbook.notes());
-            return new RunResults(start, events, actions, results, counting.counted(), live, missing, stopped);
+            MachineUse use = new MachineUse(load.busyShare(), processes.slowed());
+            return new RunResults(start, events, actions, results, counting.counted(), live, use, missing, stopped);
         }
 
         private static List<String> featureTexts(Capabilities capabilities) {

@@ -49,7 +49,7 @@ final class CounterLog {
     /** Reads the counters of all running processes in parallel. Does not wait for slow ones. */
     void read() {
         List<Thread> threads = processes.names().stream()
-                .map(name -> Thread.ofVirtual().start(() -> read(name)))
+                .map(name -> processes.beside(() -> read(name)))
                 .toList();
         try {
             for (Thread thread : threads) {
@@ -63,10 +63,12 @@ final class CounterLog {
     /**
      * Reads the counters of a process if it is running. Every request on the control port also resets the process's
      * watchdog.
+     *
+     * @return true if the process answered
      */
-    void read(String name) {
+    boolean read(String name) {
         if (!processes.isRunning(name)) {
-            return;
+            return false;
         }
         Life life = new Life(name, processes.lives(name));
         try {
@@ -75,8 +77,10 @@ final class CounterLog {
             } else {
                 take(life, processes.call(name, "/control/measured", null));
             }
+            return true;
         } catch (ControlException | JacksonException e) {
             // The process is starting or ending; the next reading may succeed.
+            return false;
         }
     }
 

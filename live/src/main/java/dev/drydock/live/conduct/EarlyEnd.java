@@ -11,6 +11,7 @@ final class EarlyEnd {
     private boolean collecting;
     private boolean stopped;
     private boolean givenUp;
+    private RuntimeException failure;
 
     /** A stage of a run. */
     @FunctionalInterface
@@ -33,6 +34,21 @@ final class EarlyEnd {
         stopped = true;
         if (working != null) {
             working.interrupt();
+        }
+    }
+
+    /** Ends the run now with an exception, which the current or next stage throws. The first failure counts. */
+    synchronized void fail(RuntimeException why) {
+        if (failure == null) {
+            failure = why;
+            giveUp();
+        }
+    }
+
+    /** Throws the run's failure, if it has one. */
+    synchronized void requireNoFailure() {
+        if (failure != null) {
+            throw failure;
         }
     }
 
@@ -65,6 +81,7 @@ final class EarlyEnd {
 
     private boolean run(Stage stage, boolean last) throws InterruptedException {
         synchronized (this) {
+            requireNoFailure();
             if (isOver(last)) {
                 return false;
             }
@@ -86,6 +103,7 @@ final class EarlyEnd {
                 }
             }
         }
+        requireNoFailure();
         return !isOver(last);
     }
 

@@ -48,8 +48,8 @@ final class Generators {
     void updateMembers(Collection<NodeId> members) {
         List<Integer> numbers = members.stream().map(NodeId::number).toList();
         storeClients()
-                .forEach(name -> Thread.ofVirtual()
-                        .start(() -> processes.command(name, "/control/members", Map.of("members", numbers))));
+                .forEach(name -> processes.beside(
+                        () -> processes.command(name, "/control/members", Map.of("members", numbers))));
     }
 
     /** Returns true if no generator has an operation in progress or will start one. */

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Keeps the watchdogs of a run's processes quiet, and samples their resource usage and counters.
+ * Keeps the watchdogs of a run's processes quiet, notices those that have died, and samples their resource usage and counters.
  *
  * Counters are read every two seconds, and also when a role changes and before faults: the number of messages sent
  * without a leader is the difference between two readings, at moments that are not known beforehand. Reading more often
@@ -51,18 +51,28 @@ final class ProcessWatch implements AutoCloseable {
     private void beat() {
         for (String name : processes.names()) {
             if (asked.add(name)) {
-                Thread.ofVirtual().start(() -> {
-                    counting.read(name);
+                processes.beside(() -> {
+                    if (!counting.read(name)) {
+                        checkAlive(name);
+                    }
                     asked.remove(name);
                 });
             }
         }
     }
 
+    private void checkAlive(String name) {
+        try {
+            processes.checkAlive(name);
+        } catch (FleetException e) {
+            // The engine did not answer; the next beat asks again, and so does the end of the run.
+        }
+    }
+
     private void sample() {
         for (String name : processes.names()) {
             if (processes.isUp(name) && sampled.add(name)) {
-                Thread.ofVirtual().start(() -> {
+                processes.beside(() -> {
                     sample(name);
                     sampled.remove(name);
                 });

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -24,9 +27,11 @@ final class Processes {
 
     private final Map<String, ManagedProcess> processes = new TreeMap<>();
     private final List<LiveRecord.Sampled> starts = new ArrayList<>();
+    private final Set<String> slowed = ConcurrentHashMap.newKeySet();
     private final ProcessOutput output;
     private final Control control;
     private final RunLog runLog;
+    private final Consumer<RuntimeException> failures;
     private volatile Runnable roleListener = () -> {};
 
     /** One process. */
@@ -42,6 +47,9 @@ final class Processes {
         private int lives;
         private long startedAt;
         private boolean up;
+        /** The life whose start the fleet has confirmed; until then it still describes the end of the life before. */
+        private int launched;
+
         private boolean ready;
         private boolean halted;
         private boolean paused;
@@ -55,7 +63,12 @@ final class Processes {
         }
     }
 
-    Processes(ProcessOutput output, Control control, RunLog runLog) {
+    /**
+     * @param failures receives what makes the run worthless, on any thread: an internal error, a process that ended by
+     *     itself, a fault that could not be injected
+     */
+    Processes(ProcessOutput output, Control control, RunLog runLog, Consumer<RuntimeException> failures) {
+        this.failures = failures;
         this.runLog = runLog;
         this.output = output;
         this.control = control;
@@ -73,6 +86,10 @@ final class Processes {
     }
 
     private void handle(String name, LiveEvent event) {
+        if (event.what() == LiveEvent.What.INTERNAL_ERROR) {
+            failures.accept(new ProcessErrorException(name, event.detail()));
+            return;
+        }
         synchronized (this) {
             ManagedProcess process = process(name);
             if (!process.up || event.nanos() < process.startedAt) {
@@ -94,7 +111,7 @@ final class Processes {
             }
         }
         if (event.what() == LiveEvent.What.READY) {
-            Thread.ofVirtual().start(() -> resendSettings(name));
+            beside(() -> resendSettings(name));
         } else if (event.what() == LiveEvent.What.ROLE) {
             roleListener.run();
         }
@@ -118,6 +135,9 @@ final class Processes {
         }
         try {
             process.container.start();
+            synchronized (this) {
+                process.launched = process.lives;
+            }
         } catch (FleetException e) {
             synchronized (this) {
                 process.up = false;
@@ -171,7 +191,33 @@ final class Processes {
                 process.container.kill();
                 runLog.log(line.died().orElseGet(System::nanoTime), What.DOWN, name, why);
             }
+            int status = process.container.exitCode().orElse(UnplannedEnd.FIRST_OF_SIGNALS);
+            if (status < UnplannedEnd.FIRST_OF_SIGNALS) {
+                endedByItself(process, status);
+            }
         }
+    }
+
+    /** Fails the run if a process that should be running has ended. */
+    void checkAlive(String name) {
+        ManagedProcess process = process(name);
+        int life = lives(name);
+        if (isExpected(process, life)) {
+            OptionalInt status = process.container.exitCode();
+            if (status.isPresent() && isExpected(process, life)) {
+                endedByItself(process, status.getAsInt());
+            }
+        }
+    }
+
+    private synchronized boolean isExpected(ManagedProcess process, int life) {
+        return process.up && process.lives == life && process.launched == life;
+    }
+
+    private void endedByItself(ManagedProcess process, int status) {
+        // Its own report of an internal error says more, and so comes first.
+        process.container.awaitLines();
+        failures.accept(UnplannedEnd.of(process.container, status));
     }
 
     /** Kills a process that has no work left; it may have ended by itself. */
@@ -214,8 +260,14 @@ final class Processes {
     /** Limits a process to a fraction of its processors: a factor of 2 is half of them, 1 all. */
     void slow(String name, double factor) {
         ManagedProcess process = process(name);
+        slowed.add(name);
         double all = process.processors > 0 ? process.processors : 1;
         process.container.limitProcessors(factor > 1 ? all / factor : process.processors);
+    }
+
+    /** Returns the processes that a fault has slowed down at some time. */
+    Set<String> slowed() {
+        return Set.copyOf(slowed);
     }
 
     /** Returns how often a process has been started. */
@@ -306,7 +358,7 @@ final class Processes {
      */
     <T> void inParallel(Collection<T> processes, Consumer<T> action) {
         List<Thread> threads = processes.stream()
-                .map(each -> Thread.ofVirtual().start(() -> action.accept(each)))
+                .map(each -> beside(() -> action.accept(each)))
                 .toList();
         for (Thread thread : threads) {
             try {
@@ -315,6 +367,26 @@ final class Processes {
                 Thread.currentThread().interrupt();
                 return;
             }
+        }
+    }
+
+    /** Starts a task on a thread of its own. If it throws, the run fails. */
+    Thread beside(Runnable task) {
+        return Thread.ofVirtual()
+                .uncaughtExceptionHandler((thread, thrown) -> {
+                    checkAllAlive();
+                    failures.accept(
+                            thrown instanceof RuntimeException known ? known : new IllegalStateException(thrown));
+                })
+                .start(task);
+    }
+
+    /** Checks every process. After another failure this comes first, because a death is the better explanation. */
+    void checkAllAlive() {
+        try {
+            names().forEach(this::checkAlive);
+        } catch (FleetException e) {
+            failures.accept(e);
         }
     }
 

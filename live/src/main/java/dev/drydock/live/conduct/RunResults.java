@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.CounterReading;
+import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.record.LiveRecord;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
  * @param results of each load generator by its name, as lines of text
  * @param counted readings of the processes' counters
  * @param live measurements of the machine and the processes
+ * @param use how busy the machine was
  * @param missing planned node faults and operator tasks that did not take place, a few words each
  * @param stoppedNanos when the run was stopped, if that was before the end of its load; empty otherwise
  */
@@ -27,5 +29,6 @@ public record RunResults(
         Map<String, List<String>> results,
         List<CounterReading> counted,
         LiveRecord live,
+        MachineUse use,
         List<String> missing,
         OptionalLong stoppedNanos) {}

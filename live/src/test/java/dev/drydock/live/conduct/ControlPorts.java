@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import tools.jackson.databind.JsonNode;
 
 /** Control ports without processes, which store the last body received on each path. */
@@ -20,7 +21,8 @@ final class ControlPorts implements AutoCloseable {
 
     final Control control = new Control(TOKEN);
     final RunLog logbook = new RunLog();
-    final Processes processes = new Processes(new ProcessOutput(), control, logbook);
+    final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
+    final Processes processes = new Processes(new ProcessOutput(), control, logbook, failures::add);
     private final Events events = new Events("test", new PrintStream(OutputStream.nullOutputStream()));
     private final Map<String, ControlPort> ports = new TreeMap<>();
     private final Map<String, JsonNode> lastBody = new ConcurrentHashMap<>();
