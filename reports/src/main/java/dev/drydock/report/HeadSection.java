@@ -8,6 +8,7 @@ import static j2html.TagCreator.p;
 import static j2html.TagCreator.strong;
 import static j2html.TagCreator.text;
 
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
@@ -33,6 +34,7 @@ final class HeadSection {
                 p(live ? "Drydock live run" : run.comparing() == null ? "Drydock run" : "Drydock comparison")
                         .withClass("eyebrow"),
                 h1(run.title()),
+                each(BusyNote.of(run, beside).stream().toList(), note -> p(note).withClass("banner undecided")),
                 failure.map(FailureSection::html).orElseGet(() -> answer(Answer.of(run, beside))),
                 failure.isPresent() ? answer(beside.flatMap(found -> LiveAnswer.of(run, found))) : PageFrame.nothing(),
                 failure.isPresent() && !run.interrupted()

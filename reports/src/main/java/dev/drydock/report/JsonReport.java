@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.ExactNumbers;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.KnownValue;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Results of a run as JSON. Times are in nanoseconds, sizes in bytes, rates per second, shares between 0 and 1. */
 public final class JsonReport {
@@ -73,7 +75,11 @@ public final class JsonReport {
         if (!record.notes().isEmpty()) {
             json.put("notes", record.notes());
         }
-        Answer.of(record, beside).ifPresent(answer -> json.put("answer", answer));
+        Optional<String> busy = BusyNote.of(record, beside);
+        Stream.concat(busy.stream(), Answer.of(record, beside).stream())
+                .reduce((first, second) -> first + " " + second)
+                .ifPresent(answer -> json.put("answer", answer));
+        busy.ifPresent(note -> json.put("machineTooBusy", true));
         json.put(
                 "failures",
                 Failure.of(record).stream()

@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.Measure;
@@ -73,11 +74,22 @@ public final class TextReport {
         return new TextReport(run, beside, style).render();
     }
 
+    /** Returns the first lines of a run whose machine was too busy to measure; nothing for any other run. */
+    public static String busyNote(RunRecord run, Optional<LiveComparison> beside, TextStyle style) {
+        return BusyNote.of(run, beside)
+                .map(note -> style.of(Verdict.Status.UNDECIDED, TextStyle.wrap(style.shown(note), style.width(), "")))
+                .map(lines -> lines + "\n\n")
+                .orElse("");
+    }
+
     private String render() {
+        text.append(busyNote(run, beside, style));
         TextStyle.wrap(style.shown(run.title()), style.width(), "").lines().forEach(each -> line(style.bold(each)));
         Answer.of(whole, beside).ifPresent(answer -> line(TextStyle.wrap(style.shown(answer), style.width(), "")));
         line(style.faint(TextStyle.wrap(style.shown(subtitle()), style.width(), "")));
-        run.notes().forEach(note -> line(style.faint(style.shown(TextStyle.wrap(note, style.width(), "")))));
+        run.notes().stream()
+                .filter(note -> !note.startsWith(BusyNote.BEGINNING))
+                .forEach(note -> line(style.faint(style.shown(TextStyle.wrap(note, style.width(), "")))));
         line("");
         text.append(failure.map(FailureText::render).orElse(""));
         if (!Variants.measures(run).isEmpty()) {

@@ -37,8 +37,8 @@ class LiveReportTest {
         String page = page(comparison(Status.OUTSIDE, Verdict.Status.HELD));
         assertThat(page)
                 .contains("Drydock live run", "Simulated, trial 1", "Measured, trial 1", "live-cdf", "live-data")
-                .contains(
-                        "The model is off for 1 measure. </strong>0 of 1 measures are within their tolerance, 1 outside.")
+                .contains("The simulation is off for the 99th percentile of the write latency.")
+                .contains("0 of 1 measures are within their tolerance, 1 outside.")
                 .contains("× 1.80", "× 1.60 – × 2.00", "± 35 %", "Write latency, p99")
                 .contains("random ahead of two", "opposite, not significant")
                 .contains("&lt;b&gt;at the median")
@@ -61,7 +61,7 @@ class LiveReportTest {
     @Test
     void whatCannotBeTrustedIsSaidFirst() {
         assertThat(page(comparison(Status.INSIDE, Verdict.Status.BROKEN)))
-                .contains("Unreliable. ", "the same thing twice", "The model is off. ");
+                .contains("Unreliable. ", "the same thing twice", "does not judge the simulation");
     }
 
     @Test
@@ -73,15 +73,21 @@ class LiveReportTest {
     void nothingToSuggestIsNoSection() {
         LiveComparison all = comparison(Status.INSIDE, Verdict.Status.HELD);
         LiveComparison alike = new LiveComparison(0.95, all.variants(), List.of(), List.of(), List.of());
-        assertThat(page(alike)).contains("The model holds. ").doesNotContain("Differences between the environment");
+        assertThat(page(alike))
+                .contains("The simulation is within tolerance for")
+                .doesNotContain("Differences between the environment");
     }
 
     @Test
     void theTextSaysTheSame() {
-        assertThat(LiveText.render(comparison(Status.OUTSIDE, Verdict.Status.HELD), TextStyle.PLAIN))
+        assertThat(LiveText.render(
+                        SampleRuns.leaderCrash(), comparison(Status.OUTSIDE, Verdict.Status.HELD), TextStyle.PLAIN))
                 .contains("Write latency, p99", "× 1.80", "outside", "Possible causes", "- " + WHY)
                 .contains("Write latency: Kolmogorov-Smirnov distance 0.410");
-        assertThat(LiveText.render(comparison(Status.INSIDE, Verdict.Status.HELD), new TextStyle(false, false, 80)))
+        assertThat(LiveText.render(
+                        SampleRuns.leaderCrash(),
+                        comparison(Status.INSIDE, Verdict.Status.HELD),
+                        new TextStyle(false, false, 80)))
                 .contains("x 1.80", "inside")
                 .matches("[\\x00-\\x7f]*");
     }
@@ -89,8 +95,10 @@ class LiveReportTest {
     @ParameterizedTest
     @ValueSource(ints = {60, 80, 100})
     void noLineIsWiderThanTheTerminal(int width) {
-        String text =
-                LiveText.render(comparison(Status.UNDECIDED, Verdict.Status.HELD), new TextStyle(false, true, width));
+        String text = LiveText.render(
+                SampleRuns.leaderCrash(),
+                comparison(Status.UNDECIDED, Verdict.Status.HELD),
+                new TextStyle(false, true, width));
 
         assertThat(text.lines())
                 .allSatisfy(line -> assertThat(line.length()).as(line).isLessThanOrEqualTo(width));

@@ -1,25 +1,29 @@
 package dev.drydock.live.comparison;
 
 import dev.drydock.live.calibration.PooledDurations;
+import dev.drydock.live.outcome.MachineUse;
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Usage;
+import dev.drydock.record.course.Window;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * Detects that the machine, or the limits of the containers, provided too little processor time for a live run, so that
- * the measurements include delays of the machine.
+ * Detects that the machine, or the limits of the containers, provided too little processor time for a live trial, so
+ * that the measurements include delays of the machine. Only the measured time counts: while processes start and warm
+ * up, they keep any small machine busy.
  */
 public final class BusyMachine {
     /** Share of the machine's processors above which processes wait for each other. */
-    private static final double BUSY = 0.75;
+    private static final double BUSY = 0.85;
 
     private static final double THROTTLED = 0.02;
 
@@ -29,45 +33,58 @@ public final class BusyMachine {
      */
     private static final double LATE = 5_000_000;
 
-    private final LiveRecord live;
     private final int processors;
     private final Map<String, Double> throttled = new TreeMap<>();
+    private final List<String> signs = new ArrayList<>();
+    /** Processors that the run's processes used. */
     private double used;
 
-    private BusyMachine(LiveRecord live, int processors) {
-        this.live = live;
-        this.processors = processors;
-        Map<String, Usage> first = new LinkedHashMap<>();
-        Map<String, Usage> last = new LinkedHashMap<>();
-        live.usage().stream().sorted(Comparator.comparingLong(Usage::timeNanos)).forEach(usage -> {
-            first.putIfAbsent(usage.process(), usage);
-            last.put(usage.process(), usage);
-        });
-        last.forEach((process, until) -> look(first.get(process), until));
-    }
+    private boolean byOthers;
 
     /**
-     * Returns a sentence with the observations and a remedy; empty if there was enough processor time.
+     * Judges one trial.
      *
      * @param processors of the machine
      */
-    public static Optional<String> sentence(LiveRecord live, int processors) {
-        return of(live, processors).map(Suggestion::sentence);
+    public BusyMachine(LiveRecord live, MachineUse use, Window window, int processors) {
+        this.processors = processors;
+        live.usage().stream()
+                .filter(usage -> usage.timeNanos() >= window.warmupNanos() && usage.timeNanos() <= window.endNanos())
+                .sorted(Comparator.comparingLong(Usage::timeNanos))
+                .collect(Collectors.groupingBy(Usage::process))
+                .values()
+                .forEach(samples -> add(samples.getFirst(), samples.getLast()));
+        throttled.keySet().removeAll(use.slowed());
+        judgeProcessors(use.busyShare().orElse(0));
+        throttled.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(worst -> signs.add(held(worst)));
+        PooledDurations.of(live.sampled(), Kind.LATE)
+                .map(late -> late.quantile(0.99))
+                .filter(late -> late > LATE)
+                .ifPresent(late -> signs.add(
+                        "the load generator started 1 % of the operations more than " + TimeText.text(late) + " late"));
     }
 
-    static Optional<Suggestion> of(LiveRecord live, int processors) {
-        List<String> signs = new BusyMachine(live, processors).signs();
-        return signs.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Suggestion(
-                        Cause.BUSY,
-                        true,
-                        "The machine was too busy for this run, so the measurements include its own delays ("
-                                + String.join("; ", signs)
-                                + "): run it again with less load, fewer nodes, a longer warm-up or more processors."));
+    /** Returns the note of a run with these trials, with observations and a remedy; empty if no trial was too busy. */
+    public static Optional<String> note(List<BusyMachine> trials) {
+        List<BusyMachine> busy =
+                trials.stream().filter(trial -> !trial.signs.isEmpty()).toList();
+        String extent = trials.size() == 1 ? "this run" : busy.size() + " of " + trials.size() + " trials";
+        return busy.stream()
+                .max(Comparator.comparingInt(trial -> trial.signs.size()))
+                .map(worst -> BusyNote.BEGINNING + " for " + extent + ", so the measured times include its own delays ("
+                        + String.join("; ", worst.signs) + "): " + worst.remedy() + ".");
     }
 
-    private void look(Usage from, Usage until) {
+    private String remedy() {
+        if (byOthers) {
+            return "stop the other programs, and run it again";
+        }
+        return throttled.isEmpty()
+                ? "run it again with less load, fewer nodes, a longer warm-up or more processors"
+                : "run it again with a higher limit (--cpus) or less load";
+    }
+
+    private void add(Usage from, Usage until) {
         double span = until.timeNanos() - from.timeNanos();
         if (span > 0) {
             used += (until.processorNanos() - from.processorNanos()) / span;
@@ -78,23 +95,23 @@ public final class BusyMachine {
         }
     }
 
-    private List<String> signs() {
-        List<String> signs = new ArrayList<>();
-        if (used > BUSY * processors) {
-            signs.add(String.format(
-                    Locale.ROOT, "the run's processes used %.1f of the machine's %d processors", used, processors));
+    private void judgeProcessors(double busyShare) {
+        double own = used / processors;
+        if (Math.max(own, busyShare) > BUSY) {
+            byOthers = busyShare > 1.5 * own;
+            signs.add(
+                    byOthers
+                            ? String.format(
+                                    Locale.ROOT,
+                                    "its processors were %.0f %% busy, only %.0f %% with the run's processes",
+                                    100 * busyShare,
+                                    100 * own)
+                            : String.format(
+                                    Locale.ROOT,
+                                    "the run's processes used %.1f of the machine's %d processors",
+                                    used,
+                                    processors));
         }
-        throttled.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(worst -> signs.add(held(worst)));
-        PooledDurations.of(live.sampled(), Kind.LATE)
-                .map(late -> late.quantile(0.99))
-                .filter(late -> late > LATE)
-                .ifPresent(late -> signs.add(
-                        "the load generator started 1 % of the operations more than " + TimeText.text(late) + " late"));
-        long processes = live.usage().stream().map(Usage::process).distinct().count();
-        if (!signs.isEmpty() && processes > processors) {
-            signs.add(processes + " processes shared " + processors + (processors == 1 ? " processor" : " processors"));
-        }
-        return signs;
     }
 
     private String held(Map.Entry<String, Double> worst) {

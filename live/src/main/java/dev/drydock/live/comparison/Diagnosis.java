@@ -18,21 +18,20 @@ final class Diagnosis {
 
     private final LiveRecord live;
     private final ModelAssumptions assumed;
-    private final int processors;
+    private final Optional<String> busy;
     private final List<Suggestion> suggestions = new ArrayList<>();
 
     /**
-     * @param processors of the machine
+     * @param busy the note that the machine was too busy
      */
-    Diagnosis(LiveRecord live, ModelAssumptions assumed, int processors) {
+    Diagnosis(LiveRecord live, ModelAssumptions assumed, Optional<String> busy) {
         this.live = live;
         this.assumed = assumed;
-        this.processors = processors;
+        this.busy = busy;
     }
 
     List<Suggestion> suggestions() {
-        Optional<Suggestion> busy = BusyMachine.of(live, processors);
-        busy.ifPresent(suggestions::add);
+        busy.ifPresent(note -> add(Cause.BUSY, true, note));
         times(Kind.DISK_SYNC, Cause.DISK, "Journal syncs");
         times(Kind.STEP_MESSAGE, Cause.STEPS, "Protocol steps for messages");
         times(Kind.STEP_REQUEST, Cause.STEPS, "Protocol steps for requests");

@@ -1,5 +1,6 @@
 package dev.drydock.live.comparison;
 
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
@@ -53,11 +54,7 @@ public final class LiveComparer {
     private LiveComparer(Input input, Tolerances tolerances) {
         this.input = input;
         this.tolerances = tolerances;
-        this.suggestions = new Diagnosis(
-                        input.live(),
-                        input.assumed(),
-                        input.measured().machine().processors())
-                .suggestions();
+        this.suggestions = new Diagnosis(input.live(), input.assumed(), BusyNote.of(input.measured())).suggestions();
     }
 
     /**

@@ -68,6 +68,7 @@ public final class Tolerances {
     private static Map<String, Double> defaults() {
         Map<String, Double> defaults = new LinkedHashMap<>();
         defaults.put("p50", 0.15);
+        defaults.put(Measures.SOJOURN + ".mean", 0.2);
         defaults.put("p90", 0.25);
         defaults.put("p95", 0.3);
         defaults.put("p99", 0.35);

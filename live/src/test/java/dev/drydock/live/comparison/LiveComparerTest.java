@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.live.plan.Delays;
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Agreement;
@@ -13,7 +14,6 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
-import dev.drydock.record.LiveRecord.Usage;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.LiveFiles;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LiveComparerTest {
+    private static final String BUSY = BusyNote.BEGINNING + " for this run.";
 
     @Test
     void theSameDistributionsAreInside() {
@@ -52,11 +53,9 @@ class LiveComparerTest {
                 "Docker",
                 List.of(),
                 List.of(new Sampled(Kind.DISK_SYNC, "n1", 100, List.of(8_000_000L, 9_000_000L, 10_000_000L))),
-                List.of(
-                        new Usage(0, "n1", 0, 0, 0, 0, 0),
-                        new Usage(10 * Runs.SECOND, "n1", 35 * Runs.SECOND, 5 * Runs.SECOND, 0, 0, 0)),
+                List.of(),
                 List.of());
-        LiveComparison comparison = compared(2, 12, live);
+        LiveComparison comparison = onABusyMachine(live);
         OfVariant variant = comparison.variants().getFirst();
         for (String name : List.of("write.p50", "write.p99", "leaderless.total", Tolerances.LEADERLESS_MEDIAN)) {
             Compared compared = variant.named(name).orElseThrow();
@@ -65,8 +64,7 @@ class LiveComparerTest {
             assertThat(compared.suggestions())
                     .as(name)
                     .anyMatch(why -> why.contains("Journal syncs took 9.00 ms at the median"))
-                    .anyMatch(why -> why.contains("3.5 of the machine's 4"))
-                    .anyMatch(why -> why.contains("n1 was throttled by its processor limit for 50 %"));
+                    .contains(BUSY);
         }
         assertThat(variant.named("throughput").orElseThrow().status()).isEqualTo(Status.INSIDE);
         assertThat(variant.kinds().getFirst().distance()).isCloseTo(0.51, within(0.04));
@@ -82,16 +80,9 @@ class LiveComparerTest {
             sampled.add(new Sampled(Kind.DELAY_ADDED, "n1->n" + i, 100, List.of(i * 10_000_000L)));
         }
         LiveRecord live = new LiveRecord("Docker", List.of(), sampled, List.of(), List.of());
-        List<String> suggestions = compared(2, 12, live).suggestions();
+        List<String> suggestions = onABusyMachine(live).suggestions();
 
-        assertThat(BusyMachine.sentence(live, 4)).contains(suggestions.getFirst());
-        assertThat(BusyMachine.sentence(Runs.NOTHING_SEEN, 4)).isEmpty();
-
-        assertThat(suggestions).hasSize(3);
-        assertThat(suggestions.getFirst())
-                .startsWith("The machine was too busy for this run")
-                .contains("the load generator started 1 % of the operations more than 39.6 ms late")
-                .endsWith("run it again with less load, fewer nodes, a longer warm-up or more processors.");
+        assertThat(suggestions).hasSize(3).startsWith(BUSY);
         assertThat(suggestions.getLast())
                 .isEqualTo("4 of 4 links added more delay than planned; the worst, n1->n5, should have added"
                         + " 10.0 ms at the median but added 50.0 ms.");
@@ -204,6 +195,11 @@ class LiveComparerTest {
         assertThat(files.comparison()).contains(comparison);
         assertThat(files.live()).contains(Runs.NOTHING_SEEN);
         assertThat(files.blocks()).isEqualTo(blocks);
+    }
+
+    private static LiveComparison onABusyMachine(LiveRecord live) {
+        Runs.Made slow = new Runs(2, 2).run(12);
+        return compare(new Runs(1, 1).run(20), new Runs.Made(slow.run().noting(List.of(BUSY)), slow.blocks()), live);
     }
 
     private static LiveComparison compared(double scale, int trials, LiveRecord live) {

@@ -4,56 +4,70 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Compared;
-import dev.drydock.record.LiveComparison.OfVariant;
-import dev.drydock.record.LiveComparison.Ranking;
-import dev.drydock.record.Measure;
+import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.wording.MeasurePhrase;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
-import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Answers how far the simulation was from a live run, for the measure that the scenario is about. */
 public final class LiveAnswer {
     private LiveAnswer() {}
 
-    /** Returns the answer in a sentence, two if variants are ranked; empty if the runs have no measure in common. */
+    /**
+     * Returns the answer in a sentence; a second names another key measure that the simulation got wrong, and one more
+     * the ranking of variants. Empty if the runs have no measure in common.
+     */
     public static Optional<String> of(RunRecord live, LiveComparison comparison) {
-        return Variants.answers(live).stream()
-                .filter(measure -> comparison.variants().stream()
-                        .allMatch(variant -> compared(variant, measure).isPresent()))
+        List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
+        return Stream.concat(
+                        keys.stream(),
+                        Variants.answers(live).stream().flatMap(measure -> KeyMeasure.of(measure, comparison).stream()))
+                .filter(LiveAnswer::hasIntervals)
                 .findFirst()
-                .map(measure -> sentence(comparison, measure)
-                        + comparison.rankings().stream()
-                                .findFirst()
-                                .map(LiveAnswer::ranking)
-                                .orElse(""));
+                .map(first -> "The " + sentence(first)
+                        + (first.status() == Status.OUTSIDE ? "" : but(keys))
+                        + ranking(comparison));
     }
 
     /** A ratio without an interval would look more certain than it is. */
-    private static Optional<Compared> compared(OfVariant variant, Measure measure) {
-        return variant.named(measure.name()).filter(found -> found.apart() != null);
+    private static boolean hasIntervals(KeyMeasure key) {
+        return key.variants().stream().allMatch(each -> each.apart() != null);
     }
 
-    private static String sentence(LiveComparison comparison, Measure measure) {
-        List<Compared> all = comparison.variants().stream()
-                .map(variant -> compared(variant, measure).orElseThrow())
-                .toList();
-        String phrase = MeasurePhrase.of(measure);
+    /** Agreement in one measure must not hide that another is far off: no errors, but no answers either. */
+    private static String but(List<KeyMeasure> keys) {
+        return keys.stream()
+                .filter(key -> key.status() == Status.OUTSIDE && hasIntervals(key))
+                .findFirst()
+                .map(key -> " But the " + sentence(key))
+                .orElse("");
+    }
+
+    private static String sentence(KeyMeasure key) {
+        List<Compared> all = key.variants();
+        String phrase = key.phrase();
         if (all.size() == 1) {
             Compared only = all.getFirst();
-            return "The " + phrase + " was " + Quantities.format(only.measured().value(), only.unit()) + " live, "
+            return phrase + " was " + Quantities.format(only.measured().value(), only.unit()) + " live, "
                     + apart(only) + " the " + Quantities.format(only.simulated().value(), only.unit())
                     + " of the simulation" + interval(only) + ".";
         }
-        Comparator<Compared> byDistance =
-                Comparator.comparingDouble(each -> each.apart().value());
-        return "Depending on the variant, the " + phrase + " was from "
-                + apart(all.stream().min(byDistance).orElseThrow()) + " to "
-                + apart(all.stream().max(byDistance).orElseThrow()) + " that of the simulation.";
+        DoubleSummaryStatistics apart =
+                all.stream().mapToDouble(each -> each.apart().value()).summaryStatistics();
+        String range = all.getFirst().basis() == Basis.RATIO
+                ? String.format(Locale.ROOT, "%.2f to %.2f times that of", apart.getMin(), apart.getMax())
+                : String.format(
+                                Locale.ROOT,
+                                "%+.1f to %+.1f points from that of",
+                                100 * apart.getMin(),
+                                100 * apart.getMax())
+                        .replace('-', '−');
+        return phrase + " live was " + range + " the simulation, depending on the variant.";
     }
 
     /** States the difference, to be followed by the simulated value, such as {@code 4.2 % more than}. */
@@ -90,8 +104,11 @@ public final class LiveAnswer {
         return compared.basis() == Basis.RATIO && (value < 0.5 || value > 2);
     }
 
-    private static String ranking(Ranking ranking) {
-        return switch (ranking.status()) {
+    private static String ranking(LiveComparison comparison) {
+        if (comparison.rankings().isEmpty()) {
+            return "";
+        }
+        return switch (ModelVerdict.ranking(comparison)) {
             case HELD -> " The variants rank the same.";
             case BROKEN -> " The variants rank differently.";
             case UNDECIDED -> " Whether the variants rank the same is undecided.";

@@ -10,6 +10,7 @@ import static j2html.TagCreator.label;
 import static j2html.TagCreator.li;
 import static j2html.TagCreator.option;
 import static j2html.TagCreator.p;
+import static j2html.TagCreator.pre;
 import static j2html.TagCreator.section;
 import static j2html.TagCreator.select;
 import static j2html.TagCreator.strong;
@@ -17,6 +18,7 @@ import static j2html.TagCreator.summary;
 import static j2html.TagCreator.text;
 import static j2html.TagCreator.ul;
 
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveRecord;
@@ -45,21 +47,23 @@ public final class LiveSection {
     }
 
     private static DomContent compared(RunRecord run, LiveResults beside, LiveData data, LiveComparison comparison) {
-        Verdict.Status status = LiveWords.status(comparison);
+        ModelVerdict verdict = ModelVerdict.of(run, comparison);
         return each(
                 List.of(
                         h2("Simulated and measured"),
                         div(
-                                        strong(
-                                                switch (status) {
-                                                    case HELD -> "The model holds. ";
-                                                    case BROKEN -> LiveWords.off(comparison);
-                                                    case UNDECIDED -> "The model may hold. ";
-                                                }),
-                                        text(LiveWords.sentence(comparison)))
-                                .withClass("banner " + RunOutcome.styleClass(status)),
+                                        text(verdict.text()),
+                                        each(
+                                                verdict.command().stream().toList(),
+                                                command -> pre(code(command)).attr("tabindex", "0")))
+                                .withClass("banner " + RunOutcome.styleClass(verdict.status())),
+                        p("Counting every comparison: " + LiveWords.sentence(comparison)),
                         trust(comparison),
-                        each(comparison.notes(), note -> p(note).withClass("note")),
+                        each(
+                                comparison.notes().stream()
+                                        .filter(note -> !note.startsWith(BusyNote.BEGINNING))
+                                        .toList(),
+                                note -> p(note).withClass("note")),
                         curves(data),
                         each(comparison.variants(), variant -> variant(variant, comparison)),
                         each(comparison.rankings(), LiveTables::ranking),

@@ -1,5 +1,7 @@
 package dev.drydock.report.live;
 
+import dev.drydock.record.BusyNote;
+import dev.drydock.record.CommandLineText;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.Distribution;
@@ -9,19 +11,22 @@ import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Comparison of a live run with its simulation, for a terminal. */
+/** Comparison of a live run with its simulation, for a terminal: the key measures, or all of them. */
 public final class LiveText {
     /** Columns omitted on narrow terminals: the interval of the difference, and the tolerance. */
     private static final List<Integer> SPARE = List.of(4, 5);
@@ -32,21 +37,34 @@ public final class LiveText {
     /** The same for rankings: the simulated and the measured difference. */
     private static final List<Integer> SPARE_OF_PAIRS = List.of(1, 2);
 
+    private final RunRecord live;
+    private final LiveComparison comparison;
     private final TextStyle style;
     private final StringBuilder text = new StringBuilder();
 
-    private LiveText(TextStyle style) {
+    private LiveText(RunRecord live, LiveComparison comparison, TextStyle style) {
+        this.live = live;
+        this.comparison = comparison;
         this.style = style;
-    }
-
-    /** Returns the whole text, which ends with a line break. */
-    public static String render(LiveComparison comparison, TextStyle style) {
-        return new LiveText(style).render(comparison);
-    }
-
-    private String render(LiveComparison comparison) {
         line(style.bold("Simulated and measured"));
         line("");
+    }
+
+    /** Returns the text with every measure, which ends with a line break. */
+    public static String render(RunRecord live, LiveComparison comparison, TextStyle style) {
+        return new LiveText(live, comparison, style).all();
+    }
+
+    /**
+     * Returns the text with the measures that the scenario is about, which ends with a line break.
+     *
+     * @param folder of the run
+     */
+    public static String summary(RunRecord live, LiveComparison comparison, Path folder, TextStyle style) {
+        return new LiveText(live, comparison, style).summary(folder);
+    }
+
+    private String all() {
         for (OfVariant variant : comparison.variants()) {
             if (!variant.settings().isEmpty()) {
                 line(style.bold(style.shown(variant.settings())));
@@ -54,22 +72,71 @@ public final class LiveText {
             variant(variant);
         }
         comparison.rankings().forEach(this::ranking);
-        reasons(comparison);
-        Verdict.Status status = LiveWords.status(comparison);
-        line(style.of(status, style.sign(status)) + " " + wrapped(LiveWords.sentence(comparison)));
+        reasons(LiveWords.all(comparison).filter(each -> each.status() != Status.INSIDE));
+        line(paragraph(LiveWords.sentence(comparison)));
+        return withVerdict();
+    }
+
+    private String summary(Path folder) {
+        List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
+        List<Compared> shown =
+                keys.stream().flatMap(key -> key.variants().stream()).toList();
+        if (comparison.variants().size() == 1) {
+            table("", shown.stream().map(each -> row(LiveWords.title(each), each)));
+        } else if (!keys.isEmpty()) {
+            order(keys.getFirst());
+        }
+        if (BusyNote.of(live).isEmpty()) {
+            reasons(shown.stream().filter(each -> each.status() == Status.OUTSIDE));
+        }
+        line(paragraph(LiveWords.others(comparison, keys) + " To see every measure:"));
+        line("  drydock compare-live " + style.shown(CommandLineText.quoted(folder.toString())));
+        return withVerdict();
+    }
+
+    /** Lists the variants from the lowest simulated value of a measure to the highest. */
+    private void order(KeyMeasure key) {
+        List<Compared> all = key.variants();
+        table(
+                LiveWords.title(all.getFirst()),
+                IntStream.range(0, all.size())
+                        .boxed()
+                        .sorted(Comparator.comparingDouble(
+                                i -> all.get(i).simulated().value()))
+                        .map(i -> row(comparison.variants().get(i).settings(), all.get(i))));
+        comparison.rankings().forEach(ranking -> line(paragraph(LiveWords.sentence(ranking))));
+        if (!comparison.rankings().isEmpty()) {
+            line("");
+        }
+    }
+
+    private String withVerdict() {
+        ModelVerdict verdict = ModelVerdict.of(live, comparison);
+        line("");
+        String sign = style.sign(verdict.status());
+        String indent = " ".repeat(sign.length() + 1);
+        line(style.of(verdict.status(), sign) + " "
+                + TextStyle.wrap(style.shown(verdict.text()), style.width() - indent.length(), indent));
+        verdict.command().ifPresent(command -> line(indent + style.bold(style.shown(command))));
         return text.toString();
     }
 
-    private void variant(OfVariant variant) {
+    private void table(String heading, Stream<List<Cell>> rows) {
         TextTable table = new TextTable();
-        table.add(Stream.of("", "simulated", "measured", "difference", "interval", "tolerance", "")
+        table.add(Stream.of(heading, "simulated", "measured", "difference", "interval", "tolerance", "")
                 .map(style::faintCell)
                 .toList());
-        variant.measures().forEach(each -> table.add(row(each)));
-        variant.faults().forEach(each -> table.add(row(each)));
+        rows.forEach(table::add);
         table.fit(style.width(), SPARE);
         table.fit(style.width(), List.of(DIFFERENCE));
         text.append(table.render()).append('\n');
+    }
+
+    private void variant(OfVariant variant) {
+        table(
+                "",
+                Stream.concat(variant.measures().stream(), variant.faults().stream())
+                        .map(each -> row(LiveWords.title(each), each)));
         for (Distribution kind : variant.kinds()) {
             line(style.shown(String.format(
                     Locale.ROOT, "%s: Kolmogorov-Smirnov distance %.3f", Titles.ofTime(kind.kind()), kind.distance())));
@@ -80,11 +147,11 @@ public final class LiveText {
         line("");
     }
 
-    private List<Cell> row(Compared compared) {
+    private List<Cell> row(String title, Compared compared) {
         Verdict.Status verdict = LiveWords.verdict(compared.status());
         String word = LiveWords.word(compared.status());
         return List.of(
-                style.cell(LiveWords.title(compared)),
+                style.cell(title),
                 style.cell(Quantities.value(compared.simulated(), compared.unit())),
                 new Cell(style.shown(Quantities.value(compared.measured(), compared.unit())), style::bold),
                 style.cell(ascii(LiveWords.apart(compared))),
@@ -116,11 +183,10 @@ public final class LiveText {
         line("");
     }
 
-    private void reasons(LiveComparison comparison) {
-        List<String> reasons = new ArrayList<>(comparison.variants().stream()
-                .flatMap(variant -> Stream.concat(variant.measures().stream(), variant.faults().stream()))
-                .filter(each -> each.status() != Status.INSIDE)
+    private void reasons(Stream<Compared> differing) {
+        List<String> reasons = new ArrayList<>(differing
                 .flatMap(each -> each.suggestions().stream())
+                .filter(each -> !each.startsWith(BusyNote.BEGINNING))
                 .distinct()
                 .toList());
         // Here the cause that affects most of the run comes first.
@@ -135,6 +201,10 @@ public final class LiveText {
 
     private String wrapped(String sentence) {
         return TextStyle.wrap(style.shown(sentence), style.width() - 2, "  ");
+    }
+
+    private String paragraph(String sentences) {
+        return TextStyle.wrap(style.shown(sentences), style.width(), "");
     }
 
     private String ascii(String words) {

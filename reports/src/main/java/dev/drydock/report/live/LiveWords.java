@@ -4,9 +4,11 @@ import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Agreement;
 import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Compared;
+import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.wording.MeasurePhrase;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
 import java.util.ArrayList;
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 final class LiveWords {
     /** Not in the catalogue of measures, because it is computed over all losses of a leader, not over trials. */
     private static final String LEADERLESS_MEDIAN = "leaderless.median";
+
+    private static final int MOST_NAMED = 3;
 
     private LiveWords() {}
 
@@ -105,26 +109,6 @@ final class LiveWords {
         };
     }
 
-    /** Broken if something contradicts the model, undecided if nothing supports it either, otherwise held. */
-    static Verdict.Status status(LiveComparison comparison) {
-        if (!comparison.holds()) {
-            return Verdict.Status.BROKEN;
-        }
-        return all(comparison).anyMatch(each -> each.status() == Status.UNDECIDED)
-                ? Verdict.Status.UNDECIDED
-                : Verdict.Status.HELD;
-    }
-
-    /** States in which way the model is off. */
-    static String off(LiveComparison comparison) {
-        long outside = count(comparison, Status.OUTSIDE);
-        if (outside > 0) {
-            return "The model is off for " + Quantities.count(outside) + (outside == 1 ? " measure. " : " measures. ");
-        }
-        boolean ranked = comparison.rankings().stream().anyMatch(each -> each.status() == Verdict.Status.BROKEN);
-        return ranked ? "The model ranks differently. " : "The model is off. ";
-    }
-
     /** Summary such as {@code 12 of 14 measures are inside their tolerance, 1 outside, 1 undecided.} */
     static String sentence(LiveComparison comparison) {
         long count = all(comparison).count();
@@ -145,11 +129,54 @@ final class LiveWords {
         return String.join(", ", parts) + ".";
     }
 
+    /** Names the measures beyond the key ones that are outside their tolerance, so that none is dropped in silence. */
+    static String others(LiveComparison comparison, List<KeyMeasure> keys) {
+        List<String> shown = keys.stream().map(key -> key.measure().name()).toList();
+        List<Compared> others =
+                all(comparison).filter(each -> !shown.contains(each.name())).toList();
+        long count = others.stream().map(Compared::name).distinct().count();
+        List<String> outside = others.stream()
+                .filter(each -> each.status() == Status.OUTSIDE)
+                .map(LiveWords::title)
+                .distinct()
+                .toList();
+        String opening =
+                Quantities.count(count) + (count == 1 ? " more measure was" : " more measures were") + " compared";
+        if (outside.isEmpty()) {
+            return opening + ".";
+        }
+        String more = outside.size() > MOST_NAMED ? "; and " + (outside.size() - MOST_NAMED) + " more" : "";
+        return opening + "; outside the tolerance: "
+                + String.join("; ", outside.subList(0, Math.min(MOST_NAMED, outside.size()))) + more + ".";
+    }
+
+    /** Summarises how the pairs of a ranking came out live. */
+    static String sentence(Ranking ranking) {
+        String opening =
+                "By the " + MeasurePhrase.of(Measures.named(ranking.measure()).orElseThrow()) + ", the simulation";
+        int pairs = ranking.pairs().size();
+        if (pairs == 0) {
+            return opening + " tells no two variants apart.";
+        }
+        long agree = count(ranking, Agreement.AGREES);
+        long contrary = count(ranking, Agreement.CONTRADICTS);
+        long opposite = contrary + count(ranking, Agreement.LEANS_AWAY);
+        return opening + " orders " + pairs + (pairs == 1 ? " pair" : " pairs") + " of variants. Live, "
+                + (pairs - opposite) + " had the same order (" + agree + " significantly)"
+                + (opposite == 0 ? "." : " and " + opposite + " the opposite (" + contrary + " significantly).");
+    }
+
+    private static long count(Ranking ranking, Agreement agreement) {
+        return ranking.pairs().stream()
+                .filter(pair -> pair.agreement() == agreement)
+                .count();
+    }
+
     private static long count(LiveComparison comparison, Status status) {
         return all(comparison).filter(each -> each.status() == status).count();
     }
 
-    private static Stream<Compared> all(LiveComparison comparison) {
+    static Stream<Compared> all(LiveComparison comparison) {
         return comparison.variants().stream()
                 .flatMap(variant -> Stream.concat(variant.measures().stream(), variant.faults().stream()));
     }

@@ -98,6 +98,10 @@ public final class Variants {
     }
 
     /** Measures with expectations, in the order of these. */
+    public static List<Measure> expected(RunRecord run) {
+        return expected(run, measures(run)).distinct().toList();
+    }
+
     private static Stream<Measure> expected(RunRecord run, List<Measure> measures) {
         return run.variants().stream()
                 .flatMap(variant -> variant.expectations().stream())

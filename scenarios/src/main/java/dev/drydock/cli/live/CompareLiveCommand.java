@@ -17,6 +17,7 @@ import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.Reports;
+import dev.drydock.report.TextReport;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
@@ -153,9 +154,10 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
             out.print(text(folder.file(LiveFiles.COMPARISON)));
         } else if (!quiet) {
             TextStyle style = Console.style();
+            out.print(TextReport.busyNote(measured, Optional.of(comparison), style));
             LiveAnswer.of(measured, comparison)
                     .ifPresent(answer -> out.println(TextStyle.wrap(style.shown(answer), style.width(), "") + "\n"));
-            out.print(LiveText.render(comparison, style));
+            out.print(LiveText.render(measured, comparison, style));
             out.println("Report: " + folder.file(RunFolder.REPORT));
         }
         out.flush();

@@ -4,11 +4,13 @@ import dev.drydock.cli.given.RecordedScenario;
 import dev.drydock.cli.run.Records;
 import dev.drydock.live.comparison.LiveComparer;
 import dev.drydock.live.comparison.Tolerances;
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.History;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
+import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.scenario.Protocols;
@@ -53,7 +55,11 @@ final class LiveComparisons {
     static LiveResults renew(
             RunFolder folder, RunFolder simulated, RunFolder to, Protocols protocols, Tolerances tolerances) {
         LiveFiles files = new LiveFiles(folder);
-        RunRecord measured = folder.read();
+        RunRecord stored = folder.read();
+        RunRecord measured = BusyNote.of(stored).isPresent()
+                ? stored
+                : stored.noting(
+                        BusyNote.of(stored, formerComparison(files)).stream().toList());
         RunRecord model = simulated.read();
         LiveRecord live = RecordedScenario.live(folder);
         LiveComparer.Input both = new LiveComparer.Input(
@@ -69,5 +75,14 @@ final class LiveComparisons {
             RunFolder.create(renewed.simulated().path()).write(model);
         }
         return new LiveResults(live, Optional.of(model), Optional.of(comparison));
+    }
+
+    /** A damaged comparison is no obstacle to making a new one. */
+    private static Optional<LiveComparison> formerComparison(LiveFiles files) {
+        try {
+            return files.comparison();
+        } catch (RecordFileException e) {
+            return Optional.empty();
+        }
     }
 }

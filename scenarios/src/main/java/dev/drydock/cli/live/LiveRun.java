@@ -8,7 +8,7 @@ import dev.drydock.cli.run.RunResults;
 import dev.drydock.cli.run.RunTests;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
-import dev.drydock.live.comparison.BusyMachine;
+import dev.drydock.live.conduct.ProcessErrorException;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.protocol.EnvironmentException;
@@ -65,7 +65,7 @@ record LiveRun(
         try {
             return run(live);
         } catch (FleetException | IllegalStateException e) {
-            if (stop.isAsked()) {
+            if (stop.isAsked() && !(e.getCause() instanceof ProcessErrorException)) {
                 return nothingMeasured();
             }
             throw e;
@@ -99,11 +99,12 @@ record LiveRun(
         RunRecord ended = live.cutShort()
                 .map(sentence -> whole.stopped(List.of(sentence)))
                 .orElse(whole);
-        // A comparison lists this among its reasons.
-        RunRecord record = compares() ? ended : ended.noting(busy(ended, live.measurements()));
+        RunRecord record = ended.noting(live.measurements().busyNote().stream().toList());
         Kept kept = write(record, runner, live.measurements());
         results.print(record, kept.comparison(), kept.folder());
-        kept.comparison().ifPresent(both -> results.print(LiveText.render(both, Console.style())));
+        kept.comparison()
+                .ifPresent(both -> results.print(
+                        LiveText.summary(record, both, kept.folder().path(), Console.style())));
         if (!kept.missing().isEmpty()) {
             throw Records.incomplete(kept.folder(), kept.missing());
         }
@@ -113,15 +114,6 @@ record LiveRun(
 
     private boolean compares() {
         return options.compare && !stop.isAsked();
-    }
-
-    /** Reports in a sentence that the machine was too busy; empty if it was not. */
-    private static List<String> busy(RunRecord measured, HostMeasurements seen) {
-        return seen
-                .record()
-                .flatMap(live -> BusyMachine.sentence(live, measured.machine().processors()))
-                .stream()
-                .toList();
     }
 
     /** Folder of the run, the comparison if one was made, and errors for files that could not be written. */

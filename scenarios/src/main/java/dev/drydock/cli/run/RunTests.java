@@ -2,6 +2,7 @@ package dev.drydock.cli.run;
 
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
+import dev.drydock.record.BusyNote;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
@@ -47,6 +48,7 @@ public final class RunTests {
     }
 
     private List<TestCase> all() {
+        BusyNote.of(run).ifPresent(note -> tests.add(TestCase.skipped("the machine was fit to measure", note)));
         String finished = "all trials finished";
         String stopped = "The run was interrupted " + Interrupted.when(run) + ".";
         tests.add(

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.live;
 
+import dev.drydock.live.comparison.BusyMachine;
 import dev.drydock.live.outcome.LiveRecords;
 import dev.drydock.live.outcome.LiveTrace;
 import dev.drydock.live.outcome.TrialData;
@@ -16,6 +17,7 @@ import java.util.Optional;
 public final class HostMeasurements {
     private final IdentityHashMap<TrialSpec, Integer> variants = new IdentityHashMap<>();
     private final List<LiveRecord> records = new ArrayList<>();
+    private final List<BusyMachine> machines = new ArrayList<>();
     private final List<LatencyBlock> blocks = new ArrayList<>();
     private List<TraceEvent> trace = List.of();
 
@@ -24,7 +26,8 @@ public final class HostMeasurements {
         return variants.computeIfAbsent(spec, each -> variants.size());
     }
 
-    synchronized void add(LiveRecord record, List<LatencyBlock> latencies) {
+    synchronized void add(LiveRecord record, BusyMachine machine, List<LatencyBlock> latencies) {
+        machines.add(machine);
         records.add(record);
         blocks.addAll(latencies);
     }
@@ -39,6 +42,11 @@ public final class HostMeasurements {
     /** Every event of the first trial, ordered by time; empty if the run records no trace. */
     public synchronized List<TraceEvent> trace() {
         return trace;
+    }
+
+    /** The note that the machine was too busy; empty if it was not in any trial. */
+    public synchronized Optional<String> busyNote() {
+        return BusyMachine.note(machines);
     }
 
     /** Latencies of blocks of the trials. */

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.live;
 
+import dev.drydock.live.comparison.BusyMachine;
 import dev.drydock.live.conduct.Conductor;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.RunResults;
@@ -12,6 +13,7 @@ import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.History;
+import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.Verdict;
@@ -126,7 +128,13 @@ public final class LiveTrials implements TrialRunner {
             if (options.trace()) {
                 seen.trace(material);
             }
-            seen.add(plan.measurements(collected), LatencyBlocks.of(seen.variant(spec), material));
+            LiveRecord measurements = plan.measurements(collected);
+            BusyMachine machine = new BusyMachine(
+                    measurements,
+                    collected.use(),
+                    material.window(),
+                    Runtime.getRuntime().availableProcessors());
+            seen.add(measurements, machine, LatencyBlocks.of(seen.variant(spec), material));
             TrialOutcome outcome = withFinalReads(LiveOutcome.of(material), plan.finalReads(collected));
             return isCut ? undecided(outcome) : outcome;
         } catch (InterruptedException e) {

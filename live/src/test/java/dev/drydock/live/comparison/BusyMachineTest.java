@@ -1,0 +1,83 @@
+package dev.drydock.live.comparison;
+
+import static dev.drydock.live.comparison.Runs.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.live.outcome.MachineUse;
+import dev.drydock.record.LiveRecord;
+import dev.drydock.record.LiveRecord.Kind;
+import dev.drydock.record.LiveRecord.Sampled;
+import dev.drydock.record.LiveRecord.Usage;
+import dev.drydock.record.course.Window;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class BusyMachineTest {
+    private static final Window WINDOW = new Window(5 * SECOND, 15 * SECOND, SECOND);
+    private static final MachineUse UNKNOWN = new MachineUse(OptionalDouble.empty(), Set.of());
+    private static final List<Usage> CALM = List.of(used(5, 0, 0), used(15, 4, 0));
+    private static final List<Usage> THROTTLED = List.of(used(5, 0, 0), used(15, 4, 5));
+
+    @Test
+    void aCalmMachineHasNoNote() {
+        assertThat(note(trial(CALM, new MachineUse(OptionalDouble.of(0.2), Set.of()))))
+                .isEmpty();
+        assertThat(note(trial(List.of(), UNKNOWN))).isEmpty();
+    }
+
+    @Test
+    void startingAndTheTestOfDurabilityDoNotCount() {
+        List<Usage> usage = List.of(used(-5, 0, 0), used(5, 40, 9), used(15, 44, 9), used(25, 84, 19));
+        assertThat(note(trial(usage, UNKNOWN))).isEmpty();
+    }
+
+    @Test
+    void theRunsOwnProcessesCanBeTooMany() {
+        assertThat(note(trial(List.of(used(5, 0, 0), used(15, 38, 0)), UNKNOWN)).orElseThrow())
+                .startsWith("The machine was too busy for this run")
+                .contains("the run's processes used 3.8 of the machine's 4 processors")
+                .endsWith("run it again with less load, fewer nodes, a longer warm-up or more processors.");
+    }
+
+    @Test
+    void otherProgramsAreNamedAsTheCause() {
+        assertThat(note(trial(CALM, new MachineUse(OptionalDouble.of(0.99), Set.of())))
+                        .orElseThrow())
+                .contains("its processors were 99 % busy, only 10 % with the run's processes")
+                .endsWith("stop the other programs, and run it again.");
+    }
+
+    @Test
+    void aLimitIsTooTightUnlessTheScenarioAskedForIt() {
+        assertThat(note(trial(THROTTLED, UNKNOWN)).orElseThrow())
+                .contains("n1 was throttled by its processor limit for 50 % of the time", "--cpus");
+        assertThat(note(trial(THROTTLED, new MachineUse(OptionalDouble.empty(), Set.of("n1")))))
+                .isEmpty();
+    }
+
+    @Test
+    void oneBadTrialAmongManyIsNotAveragedAway() {
+        Sampled late = new Sampled(Kind.LATE, "load", 100, List.of(0L, 40_000_000L));
+        BusyMachine bad =
+                new BusyMachine(new LiveRecord("", List.of(), List.of(late), CALM, List.of()), UNKNOWN, WINDOW, 4);
+        assertThat(note(trial(CALM, UNKNOWN), bad, trial(CALM, UNKNOWN)).orElseThrow())
+                .startsWith("The machine was too busy for 1 of 3 trials")
+                .contains("the load generator started 1 % of the operations more than 39.6 ms late");
+    }
+
+    private static Optional<String> note(BusyMachine... trials) {
+        return BusyMachine.note(List.of(trials));
+    }
+
+    private static BusyMachine trial(List<Usage> usage, MachineUse use) {
+        return new BusyMachine(new LiveRecord("", List.of(), List.of(), usage, List.of()), use, WINDOW, 4);
+    }
+
+    /** All in seconds. */
+    private static Usage used(long time, long processor, long throttled) {
+        return new Usage(time * SECOND, "n1", processor * SECOND, throttled * SECOND, 0, 0, 0);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.drydock.report.live;
+
+import dev.drydock.record.LiveComparison;
+import dev.drydock.record.LiveComparison.Compared;
+import dev.drydock.record.LiveComparison.Status;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.report.wording.MeasurePhrase;
+import dev.drydock.report.wording.Variants;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One of the few measures by which a live run judges its simulation.
+ *
+ * @param variants its comparison in each variant, in their order
+ */
+record KeyMeasure(Measure measure, List<Compared> variants) {
+    /** What every user of a service or a group notices: whether it answers, and how fast. */
+    private static final List<String> USUAL = List.of(
+            Measures.LEADERLESS_MEAN,
+            "sojourn.p50",
+            "sojourn.p99",
+            Measures.GOODPUT,
+            "all.p50",
+            "all.p99",
+            Measures.THROUGHPUT);
+
+    /** Returns the measures that the scenario names in its expectations, then the usual ones. */
+    static List<KeyMeasure> of(RunRecord live, LiveComparison comparison) {
+        return Stream.concat(
+                        Variants.expected(live).stream(), USUAL.stream().flatMap(name -> Measures.named(name).stream()))
+                .distinct()
+                .flatMap(measure -> of(measure, comparison).stream())
+                .toList();
+    }
+
+    /** Returns a measure; empty unless every variant has it in both runs. */
+    static Optional<KeyMeasure> of(Measure measure, LiveComparison comparison) {
+        List<Compared> all = new ArrayList<>();
+        comparison.variants().forEach(variant -> variant.named(measure.name()).ifPresent(all::add));
+        return all.isEmpty() || all.size() < comparison.variants().size()
+                ? Optional.empty()
+                : Optional.of(new KeyMeasure(measure, all));
+    }
+
+    /** Returns the worst status of any variant. */
+    Status status() {
+        return Stream.of(Status.OUTSIDE, Status.UNDECIDED)
+                .filter(status -> variants.stream().anyMatch(each -> each.status() == status))
+                .findFirst()
+                .orElse(Status.INSIDE);
+    }
+
+    /** Returns its name within a sentence, to follow an article. */
+    String phrase() {
+        return MeasurePhrase.of(measure);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.drydock.report.live;
+
+import dev.drydock.record.BusyNote;
+import dev.drydock.record.LiveComparison;
+import dev.drydock.record.LiveComparison.Ranking;
+import dev.drydock.record.LiveComparison.Status;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.Verdict;
+import dev.drydock.report.wording.RunOutcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Whether the simulation was close enough in the measures that a scenario is about, and what decides the rest.
+ *
+ * @param text whole sentences; it ends with a colon if there is a command
+ * @param command the run that should decide what is undecided
+ */
+record ModelVerdict(Verdict.Status status, String text, Optional<String> command) {
+
+    static ModelVerdict of(RunRecord live, LiveComparison comparison) {
+        List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
+        if (BusyNote.of(live, Optional.of(comparison)).isPresent()) {
+            return undecided("This run does not judge the simulation, because the machine was too busy.");
+        } else if (comparison.variants().stream()
+                .anyMatch(variant -> variant.againstItself().status() == Verdict.Status.BROKEN)) {
+            return undecided("This run does not judge the simulation, because its own trials disagree: the speed of"
+                    + " the machine changed.");
+        } else if (keys.isEmpty()) {
+            return undecided("This run does not judge the simulation: it has no latency, rate or expected measure"
+                    + " that both runs have.");
+        }
+        Verdict.Status ranking = ranking(comparison);
+        List<String> sentences = new ArrayList<>();
+        phrases(keys, Status.OUTSIDE).ifPresent(list -> sentences.add("The simulation is off for " + list + "."));
+        if (ranking == Verdict.Status.BROKEN) {
+            sentences.add("It ranks the variants differently.");
+        }
+        boolean off = !sentences.isEmpty();
+        phrases(keys, Status.INSIDE)
+                .ifPresent(list ->
+                        sentences.add((off ? "It" : "The simulation") + " is within tolerance for " + list + "."));
+        if (ranking == Verdict.Status.HELD && comparison.variants().size() > 1) {
+            sentences.add("The ranking is confirmed.");
+        }
+        List<String> open = new ArrayList<>(named(keys, Status.UNDECIDED));
+        if (ranking == Verdict.Status.UNDECIDED) {
+            open.add("the ranking");
+        }
+        Optional<String> command = Optional.empty();
+        if (!open.isEmpty()) {
+            MoreTrials more = MoreTrials.toDecide(keys, comparison);
+            int trials = comparison.variants().getFirst().measuredTrials();
+            sentences.add((trials == 1 ? "One trial is" : trials + " trials are") + " too few to judge " + list(open)
+                    + "; " + more.live() + " should be enough, in about " + more.minutes(live) + " min:");
+            command = Optional.of(more.command(live));
+        }
+        Verdict.Status status =
+                off ? Verdict.Status.BROKEN : open.isEmpty() ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
+        return new ModelVerdict(status, String.join(" ", sentences), command);
+    }
+
+    private static ModelVerdict undecided(String why) {
+        return new ModelVerdict(Verdict.Status.UNDECIDED, why, Optional.empty());
+    }
+
+    /** Held also if there is only one variant. */
+    static Verdict.Status ranking(LiveComparison comparison) {
+        if (comparison.variants().size() > 1 && comparison.rankings().isEmpty()) {
+            return Verdict.Status.UNDECIDED;
+        }
+        return RunOutcome.worst(
+                comparison.rankings().stream().map(Ranking::status).toList());
+    }
+
+    private static Optional<String> phrases(List<KeyMeasure> keys, Status status) {
+        return Optional.of(named(keys, status)).filter(some -> !some.isEmpty()).map(ModelVerdict::list);
+    }
+
+    private static List<String> named(List<KeyMeasure> keys, Status status) {
+        return keys.stream()
+                .filter(key -> key.status() == status)
+                .map(key -> "the " + key.phrase())
+                .toList();
+    }
+
+    private static String list(List<String> parts) {
+        return parts.size() == 1
+                ? parts.getFirst()
+                : String.join(", ", parts.subList(0, parts.size() - 1)) + " and " + parts.getLast();
+    }
+}

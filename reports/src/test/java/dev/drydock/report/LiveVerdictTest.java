@@ -1,0 +1,157 @@
+package dev.drydock.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.record.BusyNote;
+import dev.drydock.record.Estimate;
+import dev.drydock.record.LiveComparison;
+import dev.drydock.record.LiveComparison.AgainstItself;
+import dev.drydock.record.LiveComparison.Agreement;
+import dev.drydock.record.LiveComparison.Basis;
+import dev.drydock.record.LiveComparison.Compared;
+import dev.drydock.record.LiveComparison.OfVariant;
+import dev.drydock.record.LiveComparison.Pair;
+import dev.drydock.record.LiveComparison.Ranking;
+import dev.drydock.record.LiveComparison.Status;
+import dev.drydock.record.LiveRecord;
+import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunRecordBuilder;
+import dev.drydock.record.Verdict;
+import dev.drydock.report.live.LiveAnswer;
+import dev.drydock.report.live.LiveResults;
+import dev.drydock.report.live.LiveText;
+import dev.drydock.report.text.TextStyle;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What a live run concludes about its simulation. */
+class LiveVerdictTest {
+    private static final String BUSY = BusyNote.BEGINNING + " for this run.";
+    private static final RunRecord RUN = RunRecordBuilder.builder(SampleRuns.leaderCrash())
+            .command("drydock live 'my file.yaml' --trials 2 --seed 3")
+            .build();
+
+    private static final Compared CLOSE = compared("write.p99", 1.02, 0.03, Status.INSIDE);
+
+    @Test
+    void theKeyMeasuresDecideAndOthersThatAreOffAreNamed() {
+        String text = summary(RUN, single(CLOSE, compared("leaderless.bytes", 2.8, 0.1, Status.OUTSIDE)));
+
+        assertThat(text)
+                .contains("1 more measure was compared; outside the tolerance: Bytes without a leader.")
+                .contains("drydock compare-live 'runs/my run'")
+                .endsWith("✓ The simulation is within tolerance for the 99th percentile of the write latency.\n");
+    }
+
+    @Test
+    void whatIsUndecidedComesWithTheCommandThatDecidesIt() {
+        String text = summary(RUN, single(CLOSE, compared("leaderless.mean", 1.1, 0.3, Status.UNDECIDED)));
+
+        assertThat(text)
+                .contains("? The simulation is within tolerance for")
+                .contains("2 trials are too few to judge the mean leaderless time; 14 should be enough")
+                .endsWith("\n  drydock live 'my file.yaml' --seed 3 --trials 14 --simulated-trials 70\n");
+    }
+
+    @Test
+    void agreementInOneMeasureDoesNotHideThatNothingWasAnswered() {
+        LiveComparison dead = single(CLOSE, compared(Measures.THROUGHPUT, 0, 0, Status.OUTSIDE));
+
+        assertThat(LiveAnswer.of(RUN, dead).orElseThrow()).contains(" But the throughput was 0/s live");
+        assertThat(summary(RUN, dead)).contains("✗ The simulation is off for the throughput.");
+    }
+
+    @Test
+    void nothingComparedIsNoAgreement() {
+        assertThat(summary(RUN, single()))
+                .contains("? This run does not judge the simulation")
+                .doesNotContain("✓");
+        assertThat(page(RUN, single())).doesNotContain("within tolerance for");
+    }
+
+    @Test
+    void variantsAreListedInTheOrderOfTheSimulation() {
+        Compared slow = new Compared(
+                CLOSE.name(),
+                CLOSE.unit(),
+                estimate(9e9, 0),
+                estimate(9e9, 0),
+                Basis.RATIO,
+                CLOSE.apart(),
+                0.2,
+                Status.INSIDE,
+                List.of());
+        Pair pair = new Pair("quick", "slow", estimate(-1, 0), estimate(-1, 2), Agreement.LEANS);
+        LiveComparison both = new LiveComparison(
+                0.95,
+                List.of(variant("slow", slow), variant("quick", CLOSE)),
+                List.of(new Ranking("write.p99", Verdict.Status.UNDECIDED, List.of(pair))),
+                List.of(),
+                List.of());
+
+        assertThat(summary(RUN, both))
+                .containsSubsequence("\nquick ", "\nslow ", "Live, 1 had the same order (0 significantly).")
+                .contains("too few to judge the ranking")
+                .doesNotContain("confirmed");
+    }
+
+    @Test
+    void aBusyMachineComesFirstEverywhereAndPreventsAVerdict() {
+        RunRecord busy = RUN.noting(List.of(BUSY));
+        Optional<LiveComparison> beside = Optional.of(single(CLOSE));
+
+        assertThat(TextReport.render(busy, beside, TextStyle.PLAIN))
+                .startsWith(BUSY)
+                .containsOnlyOnce(BUSY);
+        assertThat(TextReport.render(busy, TextStyle.PLAIN)).startsWith(BUSY);
+        assertThat(JsonReport.of(busy, beside, null)).contains("\"answer\" : \"" + BUSY, "\"machineTooBusy\" : true");
+        assertThat(page(busy, single(CLOSE))).containsSubsequence("</h1>", BUSY, "</header>");
+        assertThat(summary(busy, single(CLOSE)))
+                .endsWith("? This run does not judge the simulation, because the machine was too busy.\n");
+        assertThat(JsonReport.of(RUN, beside, null)).doesNotContain("busy", "Busy");
+    }
+
+    @Test
+    void aStoredRunThatHasTheNoteOnlyInItsComparisonSaysItFirstToo() {
+        LiveComparison stored = new LiveComparison(0.95, single(CLOSE).variants(), List.of(), List.of(), List.of(BUSY));
+        assertThat(TextReport.render(RUN, Optional.of(stored), TextStyle.PLAIN)).startsWith(BUSY);
+    }
+
+    private static String summary(RunRecord run, LiveComparison comparison) {
+        return LiveText.summary(run, comparison, Path.of("runs/my run"), new TextStyle(false, true, 300));
+    }
+
+    private static String page(RunRecord run, LiveComparison comparison) {
+        LiveRecord live = new LiveRecord("Docker", List.of(), List.of(), List.of(), List.of());
+        return HtmlReport.render(run, Optional.of(new LiveResults(live, Optional.empty(), Optional.of(comparison))));
+    }
+
+    private static LiveComparison single(Compared... measures) {
+        return new LiveComparison(0.95, List.of(variant("", measures)), List.of(), List.of(), List.of());
+    }
+
+    private static OfVariant variant(String name, Compared... measures) {
+        AgainstItself unknown = new AgainstItself(Verdict.Status.UNDECIDED, 1, "Too few.");
+        return new OfVariant(name, 20, 2, List.of(), List.of(measures), List.of(), unknown);
+    }
+
+    private static Compared compared(String name, double ratio, double half, Status status) {
+        return new Compared(
+                name,
+                Measures.named(name).orElseThrow().unit(),
+                estimate(1e6, 1e4),
+                estimate(1e6 * ratio, 0),
+                Basis.RATIO,
+                estimate(ratio, half),
+                0.2,
+                status,
+                List.of());
+    }
+
+    private static Estimate estimate(double value, double half) {
+        return new Estimate(value, value - half, value + half, 0.95, 20);
+    }
+}
