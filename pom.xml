@@ -25,6 +25,7 @@
 
   <!-- In reading order, which is also dependency order: docs/architecture.md. -->
   <modules>
+    <module>sim-core/testing</module>
     <module>sim-core</module>
     <module>raft</module>
     <module>paxos</module>
@@ -98,12 +99,21 @@
     <jetcd.version>0.8.6</jetcd.version>
     <grpc.version>1.76.0</grpc.version>
 
-    <!-- Warnings are errors; the launcher lets a try-out build with warnings. -->
+    <!-- Warnings are errors, and Error Prone looks for more; the profile "quick" does without both. -->
     <warnings>-Werror</warnings>
-    <!-- A try-out build goes without Error Prone too, which takes longer than the compiler. -->
     <analysis>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:ConstantOverflow:OFF</analysis>
-    <surefire.jvm.args>-Xmx1g</surefire.jvm.args>
-    <excluded.test.groups>long</excluded.test.groups>
+
+    <!-- Quick tests are over before Java's second compiler pays for itself. -->
+    <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm.args>
+    <test.forks>2</test.forks>
+    <!-- Tests with these tags need -Pall: CONTRIBUTING.md. -->
+    <slow.test.groups>simulation | process | browser | docker</slow.test.groups>
+    <excluded.test.groups>long | ${slow.test.groups}</excluded.test.groups>
+    <!-- Of all property tests: a number, or "fresh". -->
+    <drydock.seed>1</drydock.seed>
+
+    <!-- What takes long to build, and no quick test needs: the lab page and benchmarks.jar. -->
+    <skip.products>true</skip.products>
   </properties>
 
   <dependencyManagement>
@@ -349,7 +359,6 @@
           <version>3.16.0</version>
           <configuration>
             <release>${maven.compiler.release}</release>
-            <fork>true</fork>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
@@ -361,6 +370,9 @@
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <!-- Error Prone: hashing and random numbers overflow on purpose. -->
               <arg>${analysis}</arg>
+              <!-- For a compiler of another JDK than Maven's. Otherwise it runs inside Maven, with .mvn/jvm.config. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -387,10 +399,17 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${surefire.jvm.args}</argLine>
+            <forkCount>${test.forks}</forkCount>
             <excludedGroups>${excluded.test.groups}</excludedGroups>
+            <systemPropertyVariables>
+              <drydock.seed>${drydock.seed}</drydock.seed>
+            </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <properties>
-              <configurationParameters>jqwik.database = target/jqwik.db</configurationParameters>
+              <configurationParameters>
+                jqwik.database = ${project.build.directory}/jqwik.db
+                jqwik.reporting.onlyfailures = true
+              </configurationParameters>
             </properties>
           </configuration>
         </plugin>
@@ -427,6 +446,10 @@
             <doclint>all,-missing</doclint>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
+            <additionalJOptions>
+              <option>-J-XX:TieredStopAtLevel=1</option>
+              <option>-J-XX:+UseSerialGC</option>
+            </additionalJOptions>
             <!-- What users write or call, before what Drydock is made of. -->
             <groups>
               <group>
@@ -541,11 +564,82 @@
 
   <profiles>
     <profile>
-      <!-- ./mvnw package -Ppackages: what people install, in dist/. -->
+      <!-- A module with tests gets what all tests share. -->
+      <id>with-tests</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.drydock</groupId>
+          <artifactId>drydock-testing</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- For ./drydock, .ci/test and packages: no checks. It has an output folder of its own, because Maven would take its classes
+           for checked ones. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <warnings>-Xdiags:compact</warnings>
+        <analysis>-Xdiags:compact</analysis>
+        <forbiddenapis.skip>true</forbiddenapis.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <skip.products>false</skip.products>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/quick</directory>
+      </build>
+    </profile>
+    <profile>
+      <!-- For .ci/test: only the module that has this file is tested, not those that it needs. -->
+      <id>other-module</id>
+      <activation>
+        <property>
+          <name>tested.file</name>
+        </property>
+        <file>
+          <missing>${basedir}/${tested.file}</missing>
+        </file>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw package -DskipTests is run for what it builds. -->
+      <id>products</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <skip.products>false</skip.products>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw package -Ppackages -Dmaven.test.skip: what people install, in dist/. -->
       <id>packages</id>
       <modules>
         <module>scenarios/packages</module>
       </modules>
+      <properties>
+        <skip.products>false</skip.products>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Javadoc beside each jar, for a Maven repository. -->
+      <id>javadoc</id>
       <build>
         <plugins>
           <plugin>
@@ -587,10 +681,24 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw verify -Plong: the tests tagged "long" too (thousands of seeds). -->
+      <!-- ./mvnw verify -Pall: also the tests with processes, browsers, Docker or many simulated trials. -->
+      <id>all</id>
+      <properties>
+        <excluded.test.groups>long</excluded.test.groups>
+        <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC</surefire.jvm.args>
+        <test.forks>1</test.forks>
+        <skip.products>false</skip.products>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw verify -Plong: all of those, and the searches tagged "long", with fresh seeds. -->
       <id>long</id>
       <properties>
         <excluded.test.groups/>
+        <surefire.jvm.args>-Xmx1g</surefire.jvm.args>
+        <test.forks>1</test.forks>
+        <skip.products>false</skip.products>
+        <drydock.seed>fresh</drydock.seed>
       </properties>
     </profile>
   </profiles>

@@ -156,7 +156,8 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <finalName>benchmarks</finalName>
+              <skip>${skip.products}</skip>
+              <outputFile>${project.basedir}/target/benchmarks.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">

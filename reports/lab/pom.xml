@@ -62,6 +62,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
+              <skip>${skip.products}</skip>
               <outputDirectory>${project.build.directory}/editor/packages</outputDirectory>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
@@ -150,6 +151,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${skip.products}</skip>
               <target>
                 <subant inheritall="true" inheritrefs="true">
                   <fileset dir="${project.basedir}" includes="editor.xml"/>
@@ -172,9 +174,11 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${skip.products}</skip>
               <executable>java</executable>
               <arguments>
                 <argument>-Xmx3g</argument>
+                <argument>-XX:+UseParallelGC</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.drydock.lab.build.LabBuild</argument>

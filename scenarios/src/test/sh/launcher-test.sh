@@ -38,9 +38,9 @@ cat >"$tree/mvnw" <<STUB
 echo built >>"$work/builds"
 [ ! -f "$work/slow" ] || sleep 3
 [ ! -f "$work/broken" ] || { echo "[ERROR] no such symbol"; exit 1; }
-mkdir -p scenarios/target/application
-cp "$home"/scenarios/target/app/*.jar scenarios/target/application/
-mv scenarios/target/application/drydock-scenarios-*.jar scenarios/target/
+mkdir -p scenarios/target/quick/application
+cp "$home"/scenarios/target/app/*.jar scenarios/target/quick/application/
+mv scenarios/target/quick/application/drydock-scenarios-*.jar scenarios/target/quick/
 STUB
 chmod +x "$tree/mvnw" "$tree/drydock"
 : >"$work/builds"

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
  * longer.
  */
 @Tag("docker")
-@Tag("long")
 class PlacedRunDockerTest {
     private static final long SECOND = 1_000_000_000L;
 

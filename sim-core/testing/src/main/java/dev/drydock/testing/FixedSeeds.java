@@ -1,0 +1,36 @@
+package dev.drydock.testing;
+
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.PropagationMode;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+
+/**
+ * Gives each property that names no seed the same one in every build, so that a commit cannot pass once and then fail.
+ * The system property {@value #PROPERTY} chooses other seeds: a number, or {@value #FRESH} for new ones each time.
+ */
+public final class FixedSeeds implements AroundPropertyHook {
+    /** Name of the system property. */
+    public static final String PROPERTY = "drydock.seed";
+
+    /** Its value for seeds that jqwik draws. */
+    public static final String FRESH = "fresh";
+
+    @Override
+    public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+        String root = System.getProperty(PROPERTY, "1");
+        if (!root.equals(FRESH) && context.attributes().seed().isEmpty()) {
+            // Properties with the same parameters would otherwise all try the same values.
+            String name = context.containerClass().getName() + "."
+                    + context.targetMethod().getName();
+            context.attributes().setSeed(Long.toString((Long.parseLong(root) << Integer.SIZE) + name.hashCode()));
+        }
+        return property.execute();
+    }
+
+    @Override
+    public PropagationMode propagateTo() {
+        return PropagationMode.ALL_DESCENDANTS;
+    }
+}
