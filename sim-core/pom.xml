@@ -56,16 +56,17 @@
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
         <configuration>
-          <includes>
-            <include>dev/drydock/protocol/**</include>
-            <include>dev/drydock/sim/**</include>
-            <include>dev/drydock/check/**</include>
-          </includes>
+          <!-- Every class is checked, in a new package too, unless it is listed here with a reason. -->
           <excludes>
-            <!-- Searches keys that know nothing of each other in several threads; the answer does not depend on them. -->
-            <exclude>dev/drydock/check/KeySearches*</exclude>
+            <!-- Stores a run after its trials have ended: files, locks, and the age of abandoned folders. -->
+            <exclude>dev/drydock/record/files/**</exclude>
+            <!-- Reads and writes files of histories, outside any trial. -->
+            <exclude>dev/drydock/record/edn/**</exclude>
+            <!-- Searches independent keys in several threads; the answer does not depend on their number. -->
+            <exclude>dev/drydock/check/KeySearches.class</exclude>
+            <exclude>dev/drydock/check/KeySearches$*.class</exclude>
             <!-- For tests of protocols: compares scripts with files. -->
-            <exclude>dev/drydock/check/schedule/ScriptFile*</exclude>
+            <exclude>dev/drydock/check/schedule/ScriptFile.class</exclude>
           </excludes>
         </configuration>
       </plugin>
