@@ -12,9 +12,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -26,10 +28,17 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.cycle_detection.CycleDetector;
+import com.tngtech.archunit.library.cycle_detection.Edge;
+import dev.drydock.SourceUses.Use;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.sim.node.Membership;
+import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Holds the arrows of docs/architecture.md. */
 @AnalyzeClasses(
@@ -49,8 +58,29 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> OPERATOR =
             resideInAPackage("dev.drydock.sim.operator..").or(type(Membership.class));
 
+    private static final List<String> TEXT_PACKAGES = List.of("scenario.text", "scenario.form");
+    private static final List<String> MANIFEST_TOOL_PACKAGES =
+            List.of("manifest.place", "manifest.rollout", "manifest.change", "manifest.scenario");
+    private static final List<String> LIVE_SCENARIO_PACKAGES =
+            List.of("scenario.live", "scenario.placed", "scenario.model");
+
+    /** YAML with positions, and options as keys: what the readers of manifests and of scenarios share. */
+    private static final DescribedPredicate<JavaClass> TEXT = in(TEXT_PACKAGES);
+
+    /** What is computed from manifests, also by running scenarios. */
+    private static final DescribedPredicate<JavaClass> MANIFEST_TOOLS = in(MANIFEST_TOOL_PACKAGES);
+
+    /** The only packages of {@code scenario} that may use {@code live}, and with it Netty and Docker. */
+    private static final DescribedPredicate<JavaClass> LIVE_SCENARIO = in(LIVE_SCENARIO_PACKAGES);
+
+    private static DescribedPredicate<JavaClass> in(List<String> packages) {
+        return resideInAnyPackage(
+                packages.stream().map(name -> "dev.drydock." + name + "..").toArray(String[]::new));
+    }
+
+    /** Fails too if a layer has no classes, or a class has no layer. */
     @ArchTest
-    static final ArchRule eachRoomUsesOnlyTheRoomsItMay = layeredArchitecture()
+    static final ArchRule eachPackageUsesOnlyPackagesBelowIt = layeredArchitecture()
             .consideringOnlyDependenciesInAnyPackage("dev.drydock..")
             .layer("protocol")
             .definedBy("dev.drydock.protocol..")
@@ -90,10 +120,16 @@ class ArchitectureTest {
             .definedBy("dev.drydock.turns..")
             .layer("regression")
             .definedBy("dev.drydock.regression..")
+            .layer("text")
+            .definedBy(TEXT)
+            .layer("manifest readers")
+            .definedBy(resideInAPackage("dev.drydock.manifest..").and(not(MANIFEST_TOOLS)))
             .layer("scenario")
-            .definedBy("dev.drydock.scenario..")
-            .layer("manifest")
-            .definedBy("dev.drydock.manifest..")
+            .definedBy(resideInAPackage("dev.drydock.scenario..").and(not(TEXT)).and(not(LIVE_SCENARIO)))
+            .layer("manifest tools")
+            .definedBy(MANIFEST_TOOLS)
+            .layer("live scenario")
+            .definedBy(LIVE_SCENARIO)
             .layer("player")
             .definedBy("dev.drydock.player..")
             .layer("cli")
@@ -135,10 +171,86 @@ class ArchitectureTest {
             .mayNotAccessAnyLayer()
             .whereLayer("regression")
             .mayOnlyAccessLayers("protocol", "record", "stats", "turns")
+            .whereLayer("live")
+            .mayOnlyBeAccessedByLayers("live scenario", "cli")
+            .whereLayer("turns")
+            .mayOnlyBeAccessedByLayers("regression", "cli")
+            .whereLayer("regression")
+            .mayOnlyBeAccessedByLayers("cli")
+            .whereLayer("text")
+            .mayOnlyBeAccessedByLayers(
+                    "manifest readers", "scenario", "manifest tools", "live scenario", "player", "cli")
+            .whereLayer("manifest readers")
+            .mayOnlyBeAccessedByLayers("scenario", "manifest tools", "live scenario", "player", "cli")
             .whereLayer("scenario")
-            .mayOnlyBeAccessedByLayers("player", "cli", "manifest")
+            .mayOnlyBeAccessedByLayers("manifest tools", "live scenario", "player", "cli")
+            .whereLayer("manifest tools")
+            .mayOnlyBeAccessedByLayers("player", "cli")
+            .whereLayer("live scenario")
+            .mayOnlyBeAccessedByLayers("cli")
             .whereLayer("player")
-            .mayOnlyBeAccessedByLayers("cli");
+            .mayOnlyBeAccessedByLayers("cli")
+            .whereLayer("cli")
+            .mayNotBeAccessedByAnyLayer()
+            .ensureAllClassesAreContainedInArchitecture();
+
+    /** A layer can be made of several packages, and would not be empty if one of them were missing. */
+    @ArchTest
+    static void everyPackageThatIsNamedHereHasClasses(JavaClasses classes) {
+        assertThat(Stream.of(TEXT_PACKAGES, MANIFEST_TOOL_PACKAGES, LIVE_SCENARIO_PACKAGES)
+                        .flatMap(List::stream))
+                .as("packages of the layers; if one was renamed or moved, change its name in ArchitectureTest")
+                .allMatch(name -> classes.containPackage("dev.drydock." + name), "has classes");
+    }
+
+    /** The classes of {@code cli} that hosts still use. Entries may be removed, never added. */
+    private static final List<String> HOSTS_USE_OF_CLI = List.of(
+            "junit.SavedRun -> cli.run.Records",
+            "junit.ScenarioRun -> cli.run.RunRecords",
+            "lab.Bench -> cli.run.CompareCommand",
+            "lab.Bench -> cli.run.ComparisonSetup",
+            "lab.LabRun -> cli.run.RunRecords");
+
+    /** The hosts, {@code junit} and {@code lab}, are built after this module, so their sources are read. */
+    private static final List<Use> HOSTS = Stream.of(
+                    SourceUses.of(Path.of("junit/src/main/java"), "dev.drydock.junit"),
+                    SourceUses.of(Path.of("../reports/lab/src/main/java"), "dev.drydock.lab"))
+            .flatMap(List::stream)
+            .toList();
+
+    @ArchTest
+    static void hostsUseNeitherTheCommandLineNorEachOther(JavaClasses unused) {
+        List<String> found = HOSTS.stream()
+                .filter(use -> use.isOf("dev.drydock.cli")
+                        || (use.isOf("dev.drydock.junit") && !use.isIn("dev.drydock.junit"))
+                        || (use.isOf("dev.drydock.lab") && use.isIn("dev.drydock.junit")))
+                .map(use -> (use.user() + " -> " + use.usedClass()).replace("dev.drydock.", ""))
+                .distinct()
+                .toList();
+        assertThat(found)
+                .as("hosts must use neither cli nor each other: move what they need to a package below them")
+                .isSubsetOf(HOSTS_USE_OF_CLI);
+        assertThat(HOSTS_USE_OF_CLI)
+                .as("every exception must still be needed: remove the others from HOSTS_USE_OF_CLI")
+                .isSubsetOf(found);
+    }
+
+    @ArchTest
+    static void noPackagesOfHostsGoInCircles(JavaClasses unused) {
+        Set<String> packages = HOSTS.stream().map(Use::userPackage).collect(Collectors.toSet());
+        Set<Edge<String>> edges = HOSTS.stream()
+                .filter(use -> packages.contains(use.usedPackage())
+                        && !use.usedPackage().equals(use.userPackage()))
+                .map(use -> List.of(use.userPackage(), use.usedPackage()))
+                .distinct()
+                .map(pair -> Edge.create(pair.getFirst(), pair.getLast()))
+                .collect(Collectors.toSet());
+        assertThat(CycleDetector.detectCycles(packages, edges).stream()
+                        .map(cycle ->
+                                cycle.getEdges().stream().map(Edge::getOrigin).toList()))
+                .as("packages must not use each other in a circle: move what they share to one of them")
+                .isEmpty();
+    }
 
     /** A provider puts the parts of its protocol together, so it alone may look both ways. */
     @ArchTest
@@ -157,6 +269,14 @@ class ArchitectureTest {
             .accessTargetWhere(target(fullNameMatching(INEXACT)))
             .because("the last bit must be the same everywhere, in a browser too: use Commons Math's FastMath for"
                     + " logarithms, powers and angles, and Math for all else");
+
+    @ArchTest
+    static void logarithmsOfHostsAreTheSameEverywhere(JavaClasses unused) {
+        assertThat(HOSTS)
+                .as("the last bit must be the same everywhere: use Commons Math's FastMath")
+                .filteredOn(use -> (use.name().replaceFirst("^(java.lang.)?", "java.lang.") + "(").matches(INEXACT))
+                .isEmpty();
+    }
 
     /** TeaVM, which compiles the lab page, would take the method for one that overrides the other. */
     @ArchTest
