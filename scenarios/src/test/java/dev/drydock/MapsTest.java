@@ -2,6 +2,7 @@ package dev.drydock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.files.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -79,19 +79,19 @@ class MapsTest {
 
     private static Map<String, List<Source>> types() throws IOException {
         Map<String, List<Source>> types = new HashMap<>();
-        try (Stream<Path> files = Files.walk(PROJECT)) {
-            for (Path file : files.filter(each ->
-                            each.toString().endsWith(".java") && each.toString().contains("src"))
-                    .toList()) {
-                String text = Files.readString(file);
-                String folder = file.getParent().toString().replace('\\', '/') + "/";
-                Matcher type = TYPE.matcher(text);
-                while (type.find()) {
-                    types.computeIfAbsent(type.group(1), name -> new ArrayList<>())
-                            .add(new Source(folder, text));
-                }
+        // Other modules may be built meanwhile, which deletes files.
+        for (Path file : FileTree.find(PROJECT, Integer.MAX_VALUE, (each, attributes) -> isSource(each))) {
+            String text = Files.readString(file);
+            String folder = file.getParent().toString().replace('\\', '/') + "/";
+            Matcher type = TYPE.matcher(text);
+            while (type.find()) {
+                types.computeIfAbsent(type.group(1), name -> new ArrayList<>()).add(new Source(folder, text));
             }
         }
         return types;
+    }
+
+    private static boolean isSource(Path file) {
+        return file.toString().endsWith(".java") && file.toString().contains("src");
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.bench.live;
 
 import dev.drydock.bench.live.LoadPlan.Way;
+import dev.drydock.record.files.FileTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,7 +107,7 @@ public final class EtcdRace {
                 }
             }
         } finally {
-            Folders.remove(folder);
+            FileTree.remove(folder);
         }
     }
 

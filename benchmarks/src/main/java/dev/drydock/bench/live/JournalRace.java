@@ -4,6 +4,7 @@ import dev.drydock.live.journal.JournalMeasures;
 import dev.drydock.live.journal.JournalOptions;
 import dev.drydock.live.journal.NodeJournal.Listener;
 import dev.drydock.live.journal.SegmentedJournal;
+import dev.drydock.record.files.FileTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -77,7 +78,7 @@ public final class JournalRace {
         waiters.free.acquire(waiting);
         JournalMeasures measures = journal.measures();
         journal.close();
-        Folders.remove(folder);
+        FileTree.remove(folder);
         String detail = String.format(
                 Locale.ROOT,
                 "sync p50 %.0f us, p99 %.0f us, %.1f records a sync",

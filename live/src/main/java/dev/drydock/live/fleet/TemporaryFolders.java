@@ -1,5 +1,6 @@
 package dev.drydock.live.fleet;
 
+import dev.drydock.record.files.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +98,7 @@ public final class TemporaryFolders {
                             .toArray(CompletableFuture[]::new))
                     .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                     .join();
-            delete(folder);
+            FileTree.remove(folder);
         } catch (IOException | RuntimeException e) {
             if (Files.notExists(folder)) {
                 return;
@@ -117,16 +118,6 @@ public final class TemporaryFolders {
                     .contains(folder.toString());
         } catch (IOException e) {
             return process.info().commandLine().orElse("").contains(folder.toString());
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> walk = Files.walk(folder)) {
-            for (Path each : walk.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(each);
-            }
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /** Lists and deletes files in a folder while other runs may create and delete files there. */
 public final class FileTree {
@@ -42,6 +43,33 @@ public final class FileTree {
         });
         files.sort(null);
         return files;
+    }
+
+    /**
+     * Finds files and folders that meet a condition, the start included. It skips what is deleted during the search,
+     * where {@link Files#find} fails.
+     *
+     * @param depth number of levels to search; 1 for the folder's own files
+     * @return in no particular order; empty if the start does not exist
+     */
+    public static List<Path> find(Path start, int depth, BiPredicate<Path, BasicFileAttributes> wanted)
+            throws IOException {
+        List<Path> found = new ArrayList<>();
+        Files.walkFileTree(start, EnumSet.noneOf(FileVisitOption.class), depth, new Visitor() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
+                return visitFile(each, attributes);
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (wanted.test(file, attributes)) {
+                    found.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return found;
     }
 
     /** Deletes a folder and its content; does nothing if it does not exist. */

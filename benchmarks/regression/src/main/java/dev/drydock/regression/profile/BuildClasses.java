@@ -3,6 +3,7 @@ package dev.drydock.regression.profile;
 import dev.drydock.regression.Build;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
@@ -35,7 +36,7 @@ final class BuildClasses {
                 } else {
                     addJar(place);
                 }
-            } catch (IOException e) {
+            } catch (IOException | UncheckedIOException e) {
                 // The JVM finds no classes here either.
             }
         }

@@ -1,14 +1,12 @@
 package dev.drydock.regression.turns;
 
+import dev.drydock.record.files.FileTree;
 import dev.drydock.turns.JmhHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Folder that is deleted with its contents when it is closed, or when the program ends before that. */
 public final class TemporaryFolder implements AutoCloseable {
@@ -37,16 +35,10 @@ public final class TemporaryFolder implements AutoCloseable {
         OPEN.remove(path);
     }
 
-    /** Deletes a folder and its contents, as far as possible. */
+    /** Deletes a folder and its contents, as far as possible. Another process may be deleting them too. */
     public static void delete(Path folder) {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> found = Files.walk(folder)) {
-            List<Path> deepestFirst = found.sorted(Comparator.reverseOrder()).toList();
-            for (Path path : deepestFirst) {
-                Files.deleteIfExists(path);
-            }
+        try {
+            FileTree.remove(folder);
         } catch (IOException e) {
             // Whatever remains is small.
         }
