@@ -54,12 +54,12 @@ public final class DockerEngine implements AutoCloseable {
 
     private static DockerEngine connect(DefaultDockerClientConfig config) {
         requireSocket(config.getDockerHost());
-        DockerHttpClient http = new TimedHttpClient(new ZerodepDockerHttpClient.Builder()
+        DockerHttpClient http = new LateErrors(new TimedHttpClient(new ZerodepDockerHttpClient.Builder()
                 .dockerHost(config.getDockerHost())
                 .sslConfig(config.getSSLConfig())
                 .maxConnections(CONNECTIONS)
                 .connectionTimeout(CONNECT)
-                .build());
+                .build()));
         DockerEngine engine = new DockerEngine(DockerClientImpl.getInstance(config, http), http);
         try {
             engine.client.pingCmd().exec();

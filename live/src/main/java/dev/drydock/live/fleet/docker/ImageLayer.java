@@ -77,6 +77,7 @@ record ImageLayer(String parent, String reference, String content, List<String> 
                         .withTag(tag())
                         .withLabels(labels())
                         .exec());
+        LiveImage.idOfCreated(engine, reference);
     }
 
     private String repository() {

@@ -115,6 +115,18 @@ public record LiveImage(String reference, String java, String classPath) {
         return bytes.toByteArray();
     }
 
+    /**
+     * Returns the engine's identifier of an image that it has just been asked to create.
+     *
+     * @throws FleetException when it does not have the image
+     */
+    static String idOfCreated(DockerEngine engine, String reference) {
+        return idOf(engine, reference)
+                .orElseThrow(() -> new FleetException("Docker must have the image " + reference
+                        + " after creating it, but does not, and reported no error; check its log and its free disk"
+                        + " space"));
+    }
+
     /** Returns the engine's identifier of an image; empty if it does not have the image. */
     static Optional<String> idOf(DockerEngine engine, String reference) {
         return engine.call("look for the image " + reference, () -> {

@@ -9,6 +9,7 @@ import dev.drydock.live.fleet.image.SavedImage;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -47,22 +48,24 @@ final class RuntimeImage {
             RuntimeTree.write(folder.resolve("java"), layer);
             Path image = folder.resolve("image.tar");
             SavedImage.write(layer, reference, Map.of(ImageLayer.LABEL, "runtime"), image);
-            load(engine, image, reference);
+            String id = load(engine, image, reference);
             notes.accept("created the image %s: %d MB in %.1f s"
                     .formatted(reference, Files.size(layer) >> 20, (System.nanoTime() - start) / 1e9));
-            return LiveImage.idOf(engine, reference).orElseThrow();
-        } catch (IOException e) {
+            return id;
+        } catch (IOException | UncheckedIOException e) {
             throw new FleetException("cannot write the files of the image: " + e.getMessage(), e);
         } finally {
             guard.remove();
         }
     }
 
-    private static void load(DockerEngine engine, Path image, String reference) throws IOException {
+    /** Passes a saved image to the engine, and returns the engine's identifier of it. */
+    static String load(DockerEngine engine, Path image, String reference) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(image))) {
             engine.call(
                     "load the image " + reference,
                     () -> engine.client().loadImageCmd(in).exec());
         }
+        return LiveImage.idOfCreated(engine, reference);
     }
 }
