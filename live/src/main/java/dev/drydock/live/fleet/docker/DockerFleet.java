@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.RestartPolicy;
 import com.github.dockerjava.api.model.Ulimit;
 import dev.drydock.live.fleet.Capabilities;
+import dev.drydock.live.fleet.Capabilities.Kind;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.FleetProcessSpec;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
@@ -55,8 +57,13 @@ public final class DockerFleet implements ProcessFleet {
         }
     }
 
-    /** The open run. */
-    private record Run(String name, Map<String, String> labels, LiveImage image, RunNetwork network) {}
+    /**
+     * The open run.
+     *
+     * @param refused the limits with which the engine does not start a container
+     */
+    private record Run(
+            String name, Map<String, String> labels, LiveImage image, RunNetwork network, Set<Kind> refused) {}
 
     private DockerFleet(DockerEngine engine, Options options, String program) {
         this.engine = engine;
@@ -84,7 +91,8 @@ public final class DockerFleet implements ProcessFleet {
 
     @Override
     public Capabilities capabilities() {
-        return EngineProbes.of(engine, run == null ? LiveImage.of(engine, options) : run.image());
+        return EngineProbes.of(engine, run == null ? LiveImage.of(engine, options) : run.image())
+                .capabilities();
     }
 
     @Override
@@ -97,10 +105,10 @@ public final class DockerFleet implements ProcessFleet {
                     "a run's name must consist of letters, digits, dots, dashes and underscores, not '" + name + "'");
         }
         LiveImage image = LiveImage.of(engine, options);
-        EngineProbes.of(engine, image);
+        Set<Kind> refused = EngineProbes.of(engine, image).refused();
         Map<String, String> labels = RunOwner.self().labels(name);
         guard.watch();
-        run = new Run(name, labels, image, guard.make(() -> RunNetwork.create(engine, name, labels)));
+        run = new Run(name, labels, image, guard.make(() -> RunNetwork.create(engine, name, labels)), refused);
     }
 
     @Override
@@ -139,7 +147,7 @@ public final class DockerFleet implements ProcessFleet {
                         .withUser(Tarball.USER + ":" + Tarball.USER)
                         .withCmd(of.image().program(spec.heapBytes(), program, List.of(LiveImage.PLAN)))
                         .withIpv4Address(address)
-                        .withHostConfig(limits(spec, of.network().name(), name))
+                        .withHostConfig(limits(spec, of.network().name(), name, of.refused()))
                         .exec()
                         .getId());
         engine.call(
@@ -155,7 +163,8 @@ public final class DockerFleet implements ProcessFleet {
         return container;
     }
 
-    private static HostConfig limits(FleetProcessSpec spec, String network, String volume) {
+    /** Returns the settings of a container, without the limits that the engine refuses. */
+    static HostConfig limits(FleetProcessSpec spec, String network, String volume, Set<Kind> refused) {
         HostConfig config = HostConfig.newHostConfig()
                 .withNetworkMode(network)
                 .withMounts(List.of(new Mount()
@@ -171,10 +180,10 @@ public final class DockerFleet implements ProcessFleet {
                 .withRestartPolicy(RestartPolicy.noRestart())
                 .withLogConfig(
                         new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "512m", "max-file", "4")));
-        if (spec.processors() > 0) {
+        if (spec.processors() > 0 && !refused.contains(Kind.PROCESSOR_LIMIT)) {
             config.withCpuPeriod(DockerProcess.PERIOD_MICROS).withCpuQuota(DockerProcess.quota(spec.processors()));
         }
-        if (spec.memoryBytes() > 0) {
+        if (spec.memoryBytes() > 0 && !refused.contains(Kind.MEMORY_LIMIT)) {
             config.withMemory(spec.memoryBytes()).withMemorySwap(spec.memoryBytes());
         }
         return config;

@@ -12,6 +12,9 @@ final class EngineDisk {
 
     /** Returns its device, such as {@code /dev/vda}; empty if it is not on this machine. */
     static Optional<String> of(Info info) {
+        if (info.getDockerRootDir() == null) {
+            return Optional.empty();
+        }
         try {
             long number = (Long) Files.getAttribute(Path.of(info.getDockerRootDir()), "unix:dev");
             long major = (number >>> 8 & 0xfff) | (number >>> 32 & ~0xfffL);

@@ -1,5 +1,6 @@
 package dev.drydock.live.fleet.docker;
 
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.BlkioRateDevice;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Info;
@@ -16,18 +17,36 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
-/** Tests in a temporary container which features an engine and its kernel support. */
+/**
+ * Tests in a temporary container which features an engine and its kernel support. A test that fails means that the
+ * feature is missing. Only a container that starts and can be reached is required.
+ */
 final class EngineProbes {
-    private static final Map<String, Capabilities> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<String, Findings> KNOWN = new ConcurrentHashMap<>();
+
+    /** The sets of limits with which a container is started until the engine accepts one; the largest come first. */
+    private static final List<Set<Kind>> LIMITS = List.of(
+            Set.of(Kind.MEMORY_LIMIT, Kind.PROCESSOR_LIMIT, Kind.DISK_THROTTLE),
+            Set.of(Kind.MEMORY_LIMIT, Kind.PROCESSOR_LIMIT),
+            Set.of(Kind.MEMORY_LIMIT, Kind.DISK_THROTTLE),
+            Set.of(Kind.PROCESSOR_LIMIT, Kind.DISK_THROTTLE),
+            Set.of(Kind.MEMORY_LIMIT),
+            Set.of(Kind.PROCESSOR_LIMIT),
+            Set.of(Kind.DISK_THROTTLE),
+            Set.of());
+
     private static final int PORT = 7_000;
     private static final long MEMORY_BYTES = 128L << 20;
     private static final int WRITTEN_BYTES = 2 << 20;
@@ -36,104 +55,182 @@ final class EngineProbes {
     private static final int PATIENCE_MILLIS = 30_000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final String address;
+    private final DockerEngine engine;
+    private final LiveImage image;
+    private final RunNetwork network;
+    private final Map<String, String> labels;
     private final Optional<String> disk;
-    private final DockerProcess container;
+    private final Requests requests;
+    private final ShutdownGuard guard;
+    /** The engine's reason for each limit with which it does not start a container. */
+    private final Map<Kind, String> refused = new EnumMap<>(Kind.class);
 
-    private EngineProbes(String address, Optional<String> disk, DockerProcess container) {
-        this.address = address;
+    private int created;
+    private String address;
+    private DockerProcess container;
+
+    /**
+     * The result of the tests.
+     *
+     * @param refused the limits with which the engine does not start a container
+     */
+    record Findings(Capabilities capabilities, Set<Kind> refused) {}
+
+    /** Sends requests to the {@link ProbeProcess} in a container. */
+    interface Requests {
+        /** Returns the answer to a line; empty if there is none in time. */
+        String ask(String address, String line, int patienceMillis);
+    }
+
+    private EngineProbes(
+            DockerEngine engine,
+            LiveImage image,
+            Optional<String> disk,
+            Requests requests,
+            String run,
+            ShutdownGuard guard) {
+        this.engine = engine;
+        this.image = image;
         this.disk = disk;
-        this.container = container;
+        this.requests = requests;
+        this.guard = guard;
+        this.labels = RunOwner.self().labels(run);
+        this.network = guard.make(() -> RunNetwork.create(engine, run, labels));
     }
 
     /** Returns an engine's features. They are tested once per engine while this program runs. */
-    static Capabilities of(DockerEngine engine, LiveImage image) {
+    static Findings of(DockerEngine engine, LiveImage image) {
         Info info = engine.call(
                 "report its version", () -> engine.client().infoCmd().exec());
-        return KNOWN.computeIfAbsent(
-                info.getId() + " " + info.getServerVersion(),
-                key -> new Capabilities("Docker " + info.getServerVersion(), probe(engine, image, info)));
+        return KNOWN.computeIfAbsent(info.getId() + " " + info.getServerVersion(), key -> probe(engine, image, info));
     }
 
     /** Tests the features, without using earlier results. */
-    static List<Feature> probe(DockerEngine engine, LiveImage image, Info info) {
+    static Findings probe(DockerEngine engine, LiveImage image, Info info) {
+        return probe(engine, image, info, EngineDisk.of(info), EngineProbes::askOverTcp);
+    }
+
+    /** Tests the features with this disk, and with this way of reaching the container. */
+    static Findings probe(DockerEngine engine, LiveImage image, Info info, Optional<String> disk, Requests requests) {
         String run = "probe-" + UUID.randomUUID().toString().substring(0, 8);
         ShutdownGuard guard = new ShutdownGuard(() -> DockerRuns.remove(engine, run), 0);
         guard.watch();
         try {
-            Map<String, String> labels = RunOwner.self().labels(run);
-            RunNetwork network = guard.make(() -> RunNetwork.create(engine, run, labels));
-            List<Feature> features =
-                    new ArrayList<>(guard.make(() -> start(engine, image, network, labels, EngineDisk.of(info)))
-                            .tryAll());
-            features.add(swarm(info));
-            return features;
+            return new EngineProbes(engine, image, disk, requests, run, guard).tryAll(info);
         } finally {
             guard.remove();
         }
     }
 
-    /** Starts the container. If the engine refuses to throttle its disk, the other features are tested without that. */
-    private static EngineProbes start(
-            DockerEngine engine,
-            LiveImage image,
-            RunNetwork network,
-            Map<String, String> labels,
-            Optional<String> disk) {
+    private Findings tryAll(Info info) {
+        startWithMostLimits();
+        String limits = awaitStart();
+        Feature reached = new Feature(Kind.INTERNAL_NETWORK, true, "reached at " + address);
+        Feature memory = attempt(Kind.MEMORY_LIMIT, () -> memory(limits));
+        Feature processors = attempt(Kind.PROCESSOR_LIMIT, this::processors);
+        Feature throttling = attempt(Kind.DISK_THROTTLE, this::throttling);
+        Feature pause = attempt(Kind.PAUSE, this::pause);
+        Feature disconnect = attempt(Kind.DISCONNECT, () -> {
+            if (!pause.works()) {
+                // The first container may still be paused.
+                start(Set.of());
+                awaitStart();
+            }
+            return disconnect();
+        });
+        return new Findings(
+                new Capabilities(
+                        "Docker " + info.getServerVersion(),
+                        List.of(reached, memory, processors, pause, disconnect, throttling, swarm(info))),
+                Set.copyOf(refused.keySet()));
+    }
+
+    /** Runs the test of one feature. If the engine fails it, the feature is missing, with the engine's reason. */
+    private Feature attempt(Kind kind, Supplier<Feature> test) {
+        if (refused.containsKey(kind)) {
+            return new Feature(kind, false, refused.get(kind));
+        }
         try {
-            DockerProcess container = create(engine, image, network, labels, disk);
-            container.start();
-            return new EngineProbes(network.address(0), disk, container);
+            return test.get();
         } catch (FleetException e) {
-            if (disk.isEmpty()) {
+            if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            return start(engine, image, network, labels, Optional.empty());
+            return new Feature(kind, false, e.getMessage());
         }
     }
 
-    private static DockerProcess create(
-            DockerEngine engine,
-            LiveImage image,
-            RunNetwork network,
-            Map<String, String> labels,
-            Optional<String> disk) {
-        HostConfig config = HostConfig.newHostConfig()
-                .withNetworkMode(network.name())
-                .withMemory(MEMORY_BYTES)
-                .withMemorySwap(MEMORY_BYTES)
-                .withCpuPeriod(DockerProcess.PERIOD_MICROS)
-                .withCpuQuota(DockerProcess.quota(1));
-        disk.ifPresent(device -> config.withBlkioDeviceWriteBps(
-                List.of(new BlkioRateDevice().withPath(device).withRate(BYTES_PER_SECOND))));
+    /** Starts the container with as many limits as the engine accepts, and records why it refuses the others. */
+    private void startWithMostLimits() {
+        Map<Set<Kind>, String> reasons = new LinkedHashMap<>();
+        for (Set<Kind> limits : LIMITS) {
+            if (disk.isEmpty() && limits.contains(Kind.DISK_THROTTLE)) {
+                continue;
+            }
+            try {
+                start(limits);
+            } catch (FleetException e) {
+                if (limits.isEmpty() || !(e.getCause() instanceof DockerException)) {
+                    throw e;
+                }
+                reasons.put(limits, e.getMessage());
+                continue;
+            }
+            // The last set that adds a limit to the accepted ones adds only that limit, so its reason is about it.
+            reasons.forEach((more, reason) -> {
+                if (more.containsAll(limits)) {
+                    more.stream().filter(kind -> !limits.contains(kind)).forEach(kind -> refused.put(kind, reason));
+                }
+            });
+            return;
+        }
+    }
+
+    /** Starts a new container, which the following tests use. */
+    private void start(Set<Kind> limits) {
+        int index = created++;
+        address = network.address(index);
+        container = guard.make(() -> {
+            DockerProcess process = create(network.name() + "-" + index, limits);
+            process.start();
+            return process;
+        });
+    }
+
+    private DockerProcess create(String name, Set<Kind> limits) {
+        HostConfig config = HostConfig.newHostConfig().withNetworkMode(network.name());
+        if (limits.contains(Kind.MEMORY_LIMIT)) {
+            config.withMemory(MEMORY_BYTES).withMemorySwap(MEMORY_BYTES);
+        }
+        if (limits.contains(Kind.PROCESSOR_LIMIT)) {
+            config.withCpuPeriod(DockerProcess.PERIOD_MICROS).withCpuQuota(DockerProcess.quota(1));
+        }
+        if (limits.contains(Kind.DISK_THROTTLE)) {
+            config.withBlkioDeviceWriteBps(
+                    List.of(new BlkioRateDevice().withPath(disk.orElseThrow()).withRate(BYTES_PER_SECOND)));
+        }
         String id = engine.call(
                 "create a container to test its features",
                 () -> engine.client()
                         .createContainerCmd(image.reference())
-                        .withName(network.name() + (disk.isPresent() ? "-throttled" : ""))
+                        .withName(name)
                         .withLabels(labels)
                         .withCmd(image.program(
                                 32L << 20, ProbeProcess.class.getName(), List.of(String.valueOf(PORT), "/drydock")))
-                        .withIpv4Address(network.address(0))
+                        .withIpv4Address(address)
                         .withHostConfig(config)
                         .exec()
                         .getId());
-        return new DockerProcess(engine, "probe", new DockerProcess.Place(id, network.name(), network.address(0)));
+        return new DockerProcess(engine, "probe", new DockerProcess.Place(id, network.name(), address));
     }
 
-    private List<Feature> tryAll() {
+    /** Waits for the container's first answer, and returns the limits that it reports. */
+    private String awaitStart() {
         String limits = await("limits");
         if (limits.isEmpty()) {
             throw silence();
         }
-        List<Feature> features = new ArrayList<>();
-        features.add(new Feature(Kind.INTERNAL_NETWORK, true, "reached at " + address));
-        features.add(memory(limits));
-        features.add(processors());
-        features.add(pause());
-        features.add(disconnect());
-        features.add(throttling());
-        return features;
+        return limits;
     }
 
     /**
@@ -174,7 +271,10 @@ final class EngineProbes {
         boolean silent = ask("limits", SILENCE_MILLIS).isEmpty();
         container.unpause();
         boolean back = !await("limits").isEmpty();
-        return new Feature(Kind.PAUSE, silent && back, silent ? "paused and resumed" : "it answered while paused");
+        return new Feature(
+                Kind.PAUSE,
+                silent && back,
+                silent ? (back ? "paused and resumed" : "could not be resumed") : "it answered while paused");
     }
 
     private Feature disconnect() {
@@ -192,7 +292,7 @@ final class EngineProbes {
 
     private Feature throttling() {
         if (disk.isEmpty()) {
-            return new Feature(Kind.DISK_THROTTLE, false, "the engine's disk is unknown or cannot be throttled");
+            return new Feature(Kind.DISK_THROTTLE, false, "the engine's disk is unknown");
         }
         String answer = ask("write " + WRITTEN_BYTES, PATIENCE_MILLIS);
         double seconds = answer.isEmpty() ? 0 : Long.parseLong(answer) / 1e9;
@@ -227,6 +327,10 @@ final class EngineProbes {
     }
 
     private String ask(String line, int patienceMillis) {
+        return requests.ask(address, line, patienceMillis);
+    }
+
+    private static String askOverTcp(String address, String line, int patienceMillis) {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(patienceMillis);
             socket.connect(new InetSocketAddress(address, PORT), patienceMillis);
