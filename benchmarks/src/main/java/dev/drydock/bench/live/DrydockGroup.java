@@ -39,7 +39,7 @@ final class DrydockGroup extends Group {
     /** Starts the processes in a folder, with additional JVM options. */
     DrydockGroup(Path folder, List<String> javaOptions) throws IOException, InterruptedException {
         super(folder);
-        List<Address> ports = freePorts(3 * SIZE);
+        List<Address> ports = reservePorts(3 * SIZE);
         clients = ports.subList(0, SIZE);
         controls = ports.subList(SIZE, 2 * SIZE);
         List<Address> peers = ports.subList(2 * SIZE, 3 * SIZE);

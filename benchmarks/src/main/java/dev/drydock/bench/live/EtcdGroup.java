@@ -17,7 +17,7 @@ final class EtcdGroup extends Group {
     /** Starts the processes in a folder. */
     EtcdGroup(String program, Path folder) throws IOException {
         super(folder);
-        List<Address> ports = freePorts(2 * SIZE);
+        List<Address> ports = reservePorts(2 * SIZE);
         clients = ports.subList(0, SIZE);
         List<Address> peers = ports.subList(SIZE, 2 * SIZE);
         String cluster = IntStream.range(0, SIZE)

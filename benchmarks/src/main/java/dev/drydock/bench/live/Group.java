@@ -1,6 +1,6 @@
 package dev.drydock.bench.live;
 
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.ReservedPorts;
 import dev.drydock.live.plan.Address;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +28,7 @@ abstract class Group implements AutoCloseable {
 
     private final List<Process> processes = new ArrayList<>();
     private final Thread guard = new Thread(this::kill);
+    private final ReservedPorts reserved = new ReservedPorts();
     private final Path folder;
 
     /** Creates a group whose processes use this folder. */
@@ -75,11 +76,11 @@ abstract class Group implements AutoCloseable {
                 .sum();
     }
 
-    /** Returns ports on loopback that are currently free. */
-    static List<Address> freePorts(int count) throws IOException {
+    /** Reserves ports on loopback until the group is closed. */
+    final List<Address> reservePorts(int count) throws IOException {
         List<Address> ports = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            ports.add(FreePorts.next());
+            ports.add(reserved.next());
         }
         return ports;
     }
@@ -135,6 +136,7 @@ abstract class Group implements AutoCloseable {
         Runtime.getRuntime().removeShutdownHook(guard);
         kill();
         processes.forEach(Group::awaitEnd);
+        reserved.close();
     }
 
     private static void awaitEnd(Process process) {

@@ -1,6 +1,7 @@
 package dev.drydock.bench.live;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.drydock.live.fleet.local.ReservedPorts;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpPeer;
@@ -33,7 +34,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,6 +62,8 @@ public final class LoopRace {
     private static final int REQUESTS = 3_000;
     private static final byte[] REQUEST = "GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
+    private static final ReservedPorts PORTS = new ReservedPorts();
+
     private LoopRace() {}
 
     /** An event loop that serves a port. */
@@ -82,7 +84,7 @@ public final class LoopRace {
         Map<String, Integer> ports = new TreeMap<>();
         List<String> names = List.of("loop", "epoll", "epoll, slack 1 us", "nio");
         for (String name : args.length < 2 ? names : List.of(args).subList(1, args.length)) {
-            int port = freePort();
+            int port = PORTS.next().port();
             ports.put(name, port);
             loops.put(name, name.equals("loop") ? loop(port) : netty(name, port));
         }
@@ -182,12 +184,6 @@ public final class LoopRace {
         }
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     private static Ticking loop(int port) throws IOException {
         Loop loop = new Loop("loop", Throwable::printStackTrace);
         HttpPort.open(
@@ -203,7 +199,7 @@ public final class LoopRace {
     private static int proxy(int port) throws IOException {
         Loop loop = new Loop("proxy", Throwable::printStackTrace);
         HttpPeer peer = new HttpPeer(loop, new Address("127.0.0.1", port), HttpLimits.DEFAULT);
-        Address at = new Address("127.0.0.1", freePort());
+        Address at = PORTS.next();
         HttpPort.open(
                 loop,
                 at,

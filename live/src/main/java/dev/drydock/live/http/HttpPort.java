@@ -76,6 +76,8 @@ public final class HttpPort implements AutoCloseable {
                 .group(loop.events())
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                // A local fleet keeps the port reserved.
+                .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.ALLOCATOR, Loop.BUFFERS)
                 .childHandler(new ChannelInitializer<SocketChannel>() {

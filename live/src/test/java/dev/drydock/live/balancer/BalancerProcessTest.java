@@ -2,7 +2,7 @@ package dev.drydock.live.balancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.HttpPort;
@@ -279,7 +279,7 @@ class BalancerProcessTest {
     /** Requests reach the server with the client's headers, and answers come back unchanged. */
     @Test
     void passesOnWhatIsForTheOtherEnd() throws Exception {
-        Address at = FreePorts.next();
+        Address at = TestPorts.next();
         List<Exchange> asked = new CopyOnWriteArrayList<>();
         Loop loop = new Loop("server", thrown -> {});
         HttpPort server = HttpPort.open(

@@ -1,7 +1,7 @@
 package dev.drydock.live.conduct;
 
 import dev.drydock.live.fleet.FleetProcess;
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.Events;
@@ -35,7 +35,7 @@ final class ControlPorts implements AutoCloseable {
     /** Starts this process, which accepts commands on these paths. */
     void add(FleetProcess process, List<String> paths) throws Exception {
         String name = process.name();
-        Address at = FreePorts.next();
+        Address at = TestPorts.next();
         ControlPort port = new ControlPort(at, TOKEN, new Watchdog(60_000_000_000L, () -> {}), events);
         ports.put(name, port);
         for (String path : paths) {

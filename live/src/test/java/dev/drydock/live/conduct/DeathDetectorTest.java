@@ -1,5 +1,6 @@
 package dev.drydock.live.conduct;
 
+import dev.drydock.live.fleet.local.TestPorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.plan.Address;
@@ -24,11 +25,8 @@ class DeathDetectorTest {
 
     @Test
     void aProcessThatDoesNotListenTellsNothing() throws Exception {
-        Address nobody;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = new Address("127.0.0.1", closed.getLocalPort());
-        }
-        try (DeathDetector line = DeathDetector.to(nobody)) {
+        
+        try (DeathDetector line = DeathDetector.to(TestPorts.next())) {
             assertThat(line.died()).isEmpty();
         }
     }

@@ -2,7 +2,7 @@ package dev.drydock.live.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.HttpLimits;
 import java.io.IOException;
@@ -106,7 +106,7 @@ class HttpPeerTest {
 
     @Test
     void saysWhetherARequestMayHaveReachedAnybody() throws Exception {
-        ask(peer(FreePorts.next()), "GET");
+        ask(peer(TestPorts.next()), "GET");
         assertThat(heard()).isEqualTo("refused");
         ask(peer, "GET");
         server.accept().close();

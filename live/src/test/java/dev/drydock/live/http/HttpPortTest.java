@@ -2,7 +2,7 @@ package dev.drydock.live.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.service.TestServers;
@@ -30,7 +30,7 @@ class HttpPortTest {
 
     @BeforeEach
     void open() throws IOException {
-        at = FreePorts.next();
+        at = TestPorts.next();
         port = HttpPort.open(loop, at, SMALL, this::handle, (who, why) -> refused.add(why));
     }
 

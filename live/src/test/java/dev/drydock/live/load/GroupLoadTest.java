@@ -5,7 +5,7 @@ import static dev.drydock.live.load.Runs.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.HistoryChecks;
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.node.NodeProcess;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.NodePart;
@@ -157,7 +157,7 @@ class GroupLoadTest {
     private static SortedMap<Integer, Address> ports(int count) throws IOException {
         SortedMap<Integer, Address> ports = new TreeMap<>();
         for (int i = 1; i <= count; i++) {
-            ports.put(i, FreePorts.next());
+            ports.put(i, TestPorts.next());
         }
         return ports;
     }

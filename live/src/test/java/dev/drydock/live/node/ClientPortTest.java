@@ -2,7 +2,7 @@ package dev.drydock.live.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.node.ClientPort.Handler;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.HttpLimits;
@@ -69,7 +69,7 @@ class ClientPortTest {
 
     @BeforeEach
     void open() throws IOException {
-        at = FreePorts.next();
+        at = TestPorts.next();
         port = new ClientPort(at, desk, SMALL, (who, why) -> {});
     }
 
@@ -205,7 +205,7 @@ class ClientPortTest {
     @Test
     void keepsTheRulesOfHttp() throws Exception {
         prompt = true;
-        Address patient = FreePorts.next();
+        Address patient = TestPorts.next();
         try (ClientPort other = new ClientPort(patient, desk, ClientPort.LIMITS, (who, why) -> {})) {
             new HttpRules(patient, "/status", "/kv/put", "{\"key\":\"k\",\"value\":\"v\"}", "").hold();
             assertThat(other.connections()).isNotNegative();

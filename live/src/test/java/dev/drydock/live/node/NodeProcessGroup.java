@@ -2,7 +2,7 @@ package dev.drydock.live.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.NodePart;
 import dev.drydock.live.plan.NodePart.ClockPlan;
@@ -93,9 +93,9 @@ final class NodeProcessGroup implements AutoCloseable {
     NodeProcessGroup(Settings settings) throws IOException {
         this.settings = settings;
         for (int i = 1; i <= settings.count(); i++) {
-            clients.put(i, FreePorts.next());
-            peers.put(i, FreePorts.next());
-            controls.put(i, FreePorts.next());
+            clients.put(i, TestPorts.next());
+            peers.put(i, TestPorts.next());
+            controls.put(i, TestPorts.next());
             voices.put(i, new ByteArrayOutputStream());
         }
     }

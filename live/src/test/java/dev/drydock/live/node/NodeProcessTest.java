@@ -2,7 +2,7 @@ package dev.drydock.live.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.NodePart;
 import dev.drydock.live.plan.NodePart.ClockPlan;
@@ -40,14 +40,14 @@ class NodeProcessTest {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private ProcessPlan plan() throws IOException {
-        Address control = FreePorts.next();
+        Address control = TestPorts.next();
         NodePart part = new NodePart(
                 1,
                 "raft",
                 Plans.json().createObjectNode(),
                 List.of(1),
-                new TreeMap<>(Map.of(1, FreePorts.next())),
-                new TreeMap<>(Map.of(1, FreePorts.next())),
+                new TreeMap<>(Map.of(1, TestPorts.next())),
+                new TreeMap<>(Map.of(1, TestPorts.next())),
                 new TreeMap<>(),
                 new Security(
                         Security.Mode.MAC,

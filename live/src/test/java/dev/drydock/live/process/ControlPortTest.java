@@ -2,7 +2,7 @@ package dev.drydock.live.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.service.HttpRules;
 import java.io.ByteArrayOutputStream;
@@ -28,7 +28,7 @@ class ControlPortTest {
 
     @BeforeEach
     void open() throws IOException {
-        at = FreePorts.next();
+        at = TestPorts.next();
         port = new ControlPort(at, TOKEN, new Watchdog(60_000_000_000L, () -> {}), events);
         port.register("/control/echo", body -> body);
         port.registerText("/text", "text/plain", out -> out.write("words".getBytes(StandardCharsets.US_ASCII)));

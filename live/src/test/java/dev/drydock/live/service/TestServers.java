@@ -2,7 +2,7 @@ package dev.drydock.live.service;
 
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.balancer.BalancerProcess;
-import dev.drydock.live.fleet.local.FreePorts;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.BalancerPart.ProbePlan;
@@ -72,7 +72,7 @@ public final class TestServers {
         return new ServerPart(
                 "api",
                 number,
-                FreePorts.next(),
+                TestPorts.next(),
                 1,
                 1,
                 Optional.empty(),
@@ -100,7 +100,7 @@ public final class TestServers {
                 1,
                 0,
                 List.of(),
-                FreePorts.next(),
+                TestPorts.next(),
                 policy,
                 null,
                 places,
@@ -130,7 +130,7 @@ public final class TestServers {
 
     /** Starts a process, after its plan was converted to JSON and back, as on its way to a container. */
     public TestProcess start(ProcessPart part) throws Exception {
-        Address control = FreePorts.next();
+        Address control = TestPorts.next();
         ProcessPlan plan = Plans.json()
                 .readValue(
                         Plans.write(new ProcessPlan("d-test", "p", TOKEN, control, 60_000_000_000L, part)),

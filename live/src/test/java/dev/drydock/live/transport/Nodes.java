@@ -1,5 +1,6 @@
 package dev.drydock.live.transport;
 
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LinkPlan;
 import dev.drydock.live.plan.Security;
@@ -32,7 +33,7 @@ final class Nodes implements AutoCloseable {
     final Map<Integer, TcpTransport<TestMessage>> transports = new ConcurrentHashMap<>();
     final List<Heard> heard = new CopyOnWriteArrayList<>();
     final List<String> refusals = new CopyOnWriteArrayList<>();
-    private final Map<Integer, ServerSocket> ports = new TreeMap<>();
+    
     LinkPlan link = LinkPlan.BARE;
 
     /** A received message. */
@@ -41,9 +42,7 @@ final class Nodes implements AutoCloseable {
     /** Reserves ports for this number of nodes without starting them. */
     Nodes(int count) throws IOException {
         for (int node = 1; node <= count; node++) {
-            ServerSocket port = TcpTransport.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            ports.put(node, port);
-            peers.put(node, new Address("127.0.0.1", port.getLocalPort()));
+            peers.put(node, TestPorts.next());
         }
     }
 
@@ -58,11 +57,7 @@ final class Nodes implements AutoCloseable {
         return nodes;
     }
 
-    /** Replaces the address of a node by this port of a test double. */
-    void move(int node, int port) {
-        Sockets.close(ports.remove(node));
-        peers.put(node, new Address("127.0.0.1", port));
-    }
+    
 
     TransportPlan plan(int self) {
         TreeMap<Integer, LinkPlan> links = peers.keySet().stream()
@@ -76,10 +71,7 @@ final class Nodes implements AutoCloseable {
 
     TcpTransport<TestMessage> start(TransportPlan plan, Codec<TestMessage> codec) throws IOException {
         int self = plan.self();
-        ServerSocket port = ports.remove(self);
-        if (port == null) {
-            port = TcpTransport.listen(peers.get(self).socketAddress());
-        }
+        ServerSocket port = TcpTransport.listen(peers.get(self).socketAddress());
         TcpTransport<TestMessage> transport = new TcpTransport<>(
                 plan,
                 codec,
@@ -121,6 +113,6 @@ final class Nodes implements AutoCloseable {
     @Override
     public void close() {
         transports.values().forEach(TcpTransport::close);
-        ports.values().forEach(Sockets::close);
+        
     }
 }

@@ -28,8 +28,8 @@ class SilentPeerTest {
     void aSilentPeersConnectionStaysInUseUntilAnotherComesUp()
             throws IOException, RefusedException, MalformedException {
         try (Nodes nodes = new Nodes(2);
-                ServerSocket silent = TcpTransport.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
-            nodes.move(2, silent.getLocalPort());
+                ServerSocket silent = TcpTransport.listen(nodes.peers.get(2).socketAddress())) {
+            
             TcpTransport<TestMessage> transport = nodes.start(1);
             try (Socket first = silent.accept()) {
                 FrameReader reader = greet(first, nodes);

@@ -30,13 +30,13 @@ import java.util.stream.Collectors;
  * tests. They can be killed and paused, but neither limited nor disconnected from the network. One fleet runs one run.
  */
 public final class LocalFleet implements ProcessFleet {
-    private static final String HOST = "127.0.0.1";
 
     private final List<Path> plugins;
     private final Consumer<String> notes;
     private final String program;
     private final List<LocalProcess> processes = new ArrayList<>();
-    private final Map<String, Integer> ports = new TreeMap<>();
+    private final ReservedPorts reserved = new ReservedPorts();
+    private final Map<String, Address> addresses = new TreeMap<>();
     private final ShutdownGuard guard = new ShutdownGuard(this::remove, 0);
     private Path folder;
 
@@ -86,15 +86,15 @@ public final class LocalFleet implements ProcessFleet {
         guard.watch();
     }
 
-    /** Returns an address with a port that is free when it is first requested. */
+    /** Returns an address whose port is reserved until the fleet is closed, also while its process is down. */
     @Override
     public synchronized Address address(int index, Port port) {
-        return new Address(HOST, ports.computeIfAbsent(index + " " + port, name -> freePort()));
+        return addresses.computeIfAbsent(index + " " + port, name -> reserve());
     }
 
-    private static int freePort() {
+    private Address reserve() {
         try {
-            return FreePorts.next().port();
+            return reserved.next();
         } catch (IOException e) {
             throw new FleetException("cannot find a free port: " + e.getMessage(), e);
         }
@@ -149,7 +149,7 @@ public final class LocalFleet implements ProcessFleet {
         return folder;
     }
 
-    /** Kills all processes and removes their files. */
+    /** Kills all processes, releases their ports and removes their files. */
     @Override
     public void close() {
         guard.remove();
@@ -158,6 +158,7 @@ public final class LocalFleet implements ProcessFleet {
     private synchronized void remove() {
         processes.forEach(LocalProcess::kill);
         processes.forEach(LocalProcess::forget);
+        reserved.close();
         if (folder != null) {
             TemporaryFolders.remove(folder);
             folder = null;

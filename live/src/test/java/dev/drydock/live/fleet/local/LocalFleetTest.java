@@ -1,5 +1,8 @@
 package dev.drydock.live.fleet.local;
 
+import java.io.IOException;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import static dev.drydock.live.fleet.EchoProcesses.answers;
 import static dev.drydock.live.fleet.EchoProcesses.eventually;
 import static dev.drydock.live.fleet.EchoProcesses.spec;
@@ -68,7 +71,25 @@ class LocalFleetTest {
     }
 
     @Test
-    void everyPortIsItsOwnAndStays() {
+@EnabledOnOs(OS.LINUX)
+void thePortsOfAProcessAreReservedWhileItIsDown() throws IOException {
+List<String> lines = new CopyOnWriteArrayList<>();
+try (LocalFleet fleet = fleet()) {
+fleet.open(RUN);
+FleetProcess process = fleet.create(spec(fleet, RUN, 0, A_MINUTE));
+process.follow(lines::add);
+ReservedPortsTest.assertHeldAndRefusing(fleet.address(0, Port.CONTROL));
+
+process.start();
+assertThat(eventually(() -> lines.stream().anyMatch(line -> line.contains("life 1")))).isTrue();
+process.kill();
+
+ReservedPortsTest.assertHeldAndRefusing(fleet.address(0, Port.CONTROL));
+}
+}
+
+@Test
+void everyPortIsItsOwnAndStays() {
         try (LocalFleet fleet = fleet()) {
             fleet.open(RUN);
             assertThat(fleet.address(3, Port.PEER)).isEqualTo(fleet.address(3, Port.PEER));
