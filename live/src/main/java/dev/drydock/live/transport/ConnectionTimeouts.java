@@ -10,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ConnectionTimeouts implements AutoCloseable {
     static final long TICK_MILLIS = 50;
 
+    final TimeLimits limits;
+
     private final Set<Timed> watched = ConcurrentHashMap.newKeySet();
     private final Thread thread = Thread.ofVirtual().name("watch").unstarted(this::run);
 
@@ -27,6 +29,10 @@ final class ConnectionTimeouts implements AutoCloseable {
         void extend(long millis) {
             left = ticks(millis);
         }
+    }
+
+    ConnectionTimeouts(TimeLimits limits) {
+        this.limits = limits;
     }
 
     void start() {

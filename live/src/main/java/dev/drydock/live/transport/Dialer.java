@@ -17,9 +17,6 @@ import java.util.function.Consumer;
  * the first, whereas after a network failure only a new one works immediately.
  */
 final class Dialer {
-    private static final int CONNECT_MILLIS = 500;
-    private static final int HANDSHAKE_MILLIS = 1_000;
-    private static final int LISTEN_MILLIS = 250;
     private static final int MOST_SILENCES = 6;
     private static final int FIRST_PAUSE_MILLIS = 5;
     private static final int LAST_PAUSE_MILLIS = 200;
@@ -101,19 +98,21 @@ final class Dialer {
 
     /** Opens a connection; returns null if that fails at the moment. */
     private OutgoingConnection connect() throws InterruptedException {
+        TimeLimits limits = watch.limits;
         Socket socket = new Socket();
-        ConnectionTimeouts.Timed timed = watch.add(CONNECT_MILLIS + HANDSHAKE_MILLIS, () -> Sockets.abort(socket));
+        ConnectionTimeouts.Timed timed =
+                watch.add(limits.connectMillis() + limits.dialMillis(), () -> Sockets.abort(socket));
         try {
             socket.setTcpNoDelay(true);
-            socket.connect(address.socketAddress(), CONNECT_MILLIS);
+            socket.connect(address.socketAddress(), limits.connectMillis());
             if (socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())) {
                 // Nothing listens there, and the system chose that very port as the local one.
                 throw new ConnectException("connected to itself");
             }
-            socket.setSoTimeout(HANDSHAKE_MILLIS);
+            socket.setSoTimeout(limits.dialMillis());
             OutgoingConnection outgoing = new OutgoingConnection(
                     socket, handshake.dial(peer, socket.getInputStream(), socket.getOutputStream()));
-            socket.setSoTimeout(LISTEN_MILLIS);
+            socket.setSoTimeout(limits.listenMillis());
             return outgoing;
         } catch (RefusedException e) {
             refusalLog.add(e.getMessage());

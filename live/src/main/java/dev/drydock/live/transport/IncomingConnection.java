@@ -10,8 +10,6 @@ import java.net.Socket;
 
 /** An authenticated connection from a peer. */
 final class IncomingConnection {
-    private static final long SILENT_MILLIS = 3_000;
-    private static final long SUPERSEDED_MILLIS = 1_000;
     private static final long KEEP_ALIVE_MILLIS = 400;
 
     private final Socket socket;
@@ -45,10 +43,10 @@ final class IncomingConnection {
      */
     void read(Frames.Listener listener) throws MalformedException {
         Thread signs = Thread.ofVirtual().name("signs to n" + peer).start(this::sendKeepAlives);
-        ConnectionTimeouts.Timed timed = watch.add(SILENT_MILLIS, () -> Sockets.close(socket));
+        ConnectionTimeouts.Timed timed = watch.add(watch.limits.silentMillis(), () -> Sockets.close(socket));
         try {
             while (reader.read(listener)) {
-                timed.extend(superseded ? SUPERSEDED_MILLIS : SILENT_MILLIS);
+                timed.extend(superseded ? watch.limits.supersededMillis() : watch.limits.silentMillis());
             }
         } catch (IOException e) {
             // The connection broke; the peer will reconnect.

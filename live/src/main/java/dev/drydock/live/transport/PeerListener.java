@@ -21,8 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class PeerListener implements AutoCloseable {
     static final int MOST_UNAUTHENTICATED = 32;
-    static final long HANDSHAKE_MILLIS = 2_000;
-
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(30);
     private static final long PAUSE_NANOS = 1_000_000;
 
     private final ServerSocket server;
@@ -99,8 +98,9 @@ final class PeerListener implements AutoCloseable {
 
     private IncomingConnection accepted(Socket socket) throws IOException, RefusedException {
         SocketAddress from = socket.getRemoteSocketAddress();
-        ConnectionTimeouts.Timed timed = watch.add(HANDSHAKE_MILLIS, () -> {
-            refusalLog.add("refused " + from + ": it did not authenticate within " + HANDSHAKE_MILLIS + " ms");
+        int millis = watch.limits.acceptMillis();
+        ConnectionTimeouts.Timed timed = watch.add(millis, () -> {
+            refusalLog.add("refused " + from + ": it did not authenticate within " + millis + " ms");
             Sockets.close(socket);
         });
         try {
@@ -147,7 +147,7 @@ final class PeerListener implements AutoCloseable {
         sockets.forEach(Sockets::close);
         try {
             // The port is free only after accept() has returned.
-            accepting.join(Duration.ofSeconds(1));
+            accepting.join(CLOSE_PATIENCE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -35,7 +35,7 @@ public final class TcpTransport<M> implements Transport<M> {
     private final Codec<M> codec;
     private final Receiver<M> receiver;
     private final MessageCounts traffic = new MessageCounts();
-    private final ConnectionTimeouts watch = new ConnectionTimeouts();
+    private final ConnectionTimeouts watch;
     private final RefusalLog refusalLog;
     private final PeerListener acceptor;
     private final SortedMap<Integer, PeerLink> links = new TreeMap<>();
@@ -55,17 +55,13 @@ public final class TcpTransport<M> implements Transport<M> {
      */
     public TcpTransport(TransportPlan plan, Codec<M> codec, Receiver<M> receiver, RefusalListener refusals)
             throws IOException {
-        this(
-                plan,
-                codec,
-                receiver,
-                refusals,
-                listen(plan.peers().get(plan.self()).socketAddress()));
+        this(plan, codec, receiver, refusals, TimeLimits.DEFAULT);
     }
 
-    /** Uses a port that is already open. */
-    TcpTransport(
-            TransportPlan plan, Codec<M> codec, Receiver<M> receiver, RefusalListener refusals, ServerSocket server) {
+    /** Opens a transport with other time limits. */
+    TcpTransport(TransportPlan plan, Codec<M> codec, Receiver<M> receiver, RefusalListener refusals, TimeLimits limits)
+            throws IOException {
+        this.watch = new ConnectionTimeouts(limits);
         this.codec = codec;
         this.receiver = receiver;
         this.refusalLog = new RefusalLog(refusals);
@@ -74,6 +70,7 @@ public final class TcpTransport<M> implements Transport<M> {
                 plan.peers().keySet(),
                 new Identity.Language(plan.run(), plan.protocol(), codec.schema()),
                 plan.security()));
+        ServerSocket server = listen(plan.peers().get(plan.self()).socketAddress());
         this.acceptor = new PeerListener(server, handshake, watch, refusalLog, this::arrivals);
         SplittableRandom seeds = new SplittableRandom(plan.seed());
         for (Map.Entry<Integer, Address> peer : plan.peers().entrySet()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.plan.LinkPlan;
 import dev.drydock.live.plan.Security;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.wire.Codec;
 import dev.drydock.live.wire.FrameWriter;
 import dev.drydock.live.wire.Handshake;
@@ -23,7 +24,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -45,8 +45,7 @@ class AuthenticationTest {
 
     @Test
     void whoRepeatsWhatAPeerOnceSaidIsRefused() throws Exception {
-        assertThat(inTime(AuthenticationTest::refusalOfRepetition))
-                .endsWith(": it claims to be n2 but does not know the run's key");
+        assertThat(refusalOfRepetition()).endsWith(": it claims to be n2 but does not know the run's key");
     }
 
     private static String refusalOfRepetition() throws Exception {
@@ -139,6 +138,7 @@ class AuthenticationTest {
     @Test
     void whoSaysNothingOrTooSlowlyIsSentAway() throws Exception {
         try (Nodes nodes = new Nodes(2)) {
+            nodes.limits = Nodes.limits(100, HangGuard.MILLIS);
             nodes.start(1);
             try (Socket silent = connect(nodes, 1);
                     Socket slow = connect(nodes, 1)) {
@@ -147,7 +147,7 @@ class AuthenticationTest {
                 awaitEnd(slow);
                 Nodes.await(() -> nodes.refusals.size() == 2);
 
-                assertThat(nodes.refusals).allMatch(each -> each.endsWith("it did not authenticate within 2000 ms"));
+                assertThat(nodes.refusals).allMatch(each -> each.endsWith("it did not authenticate within 100 ms"));
             }
         }
     }
@@ -225,10 +225,7 @@ class AuthenticationTest {
 
     /** Returns the refusal of a peer that knows the key but sends these bytes instead of its first three frames. */
     private static String refusalOf(Function<List<byte[]>, byte[]> changed) throws Exception {
-        return inTime(() -> refusalOfFrames(changed));
-    }
 
-    private static String refusalOfFrames(Function<List<byte[]>, byte[]> changed) throws Exception {
         try (Nodes nodes = Nodes.running(3, LinkPlan.BARE);
                 Socket socket = connect(nodes, 1)) {
             Session session = new Handshake(identity(nodes)).dial(1, socket.getInputStream(), socket.getOutputStream());
@@ -255,15 +252,6 @@ class AuthenticationTest {
         }
     }
 
-    /** Tries again if this machine was too slow for the two seconds allowed for a handshake. */
-    private static String inTime(Callable<String> attempt) throws Exception {
-        try {
-            return attempt.call();
-        } catch (IOException e) {
-            return attempt.call();
-        }
-    }
-
     private static TransportPlan with(TransportPlan plan, String run, String protocol, Security security) {
         return new TransportPlan(run, protocol, plan.self(), plan.peers(), plan.links(), security, plan.seed());
     }
@@ -271,7 +259,7 @@ class AuthenticationTest {
     private static Socket connect(Nodes nodes, int node) throws IOException {
         Socket socket = new Socket();
         socket.connect(nodes.peers.get(node).socketAddress());
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(HangGuard.MILLIS);
         return socket;
     }
 

@@ -4,20 +4,20 @@ import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LinkPlan;
 import dev.drydock.live.plan.Security;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.wire.Codec;
 import dev.drydock.live.wire.RecordCodec;
+import dev.drydock.record.LiveRecord.Kind;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -27,14 +27,14 @@ final class Nodes implements AutoCloseable {
     static final Security KEY = new Security(
             Security.Mode.MAC,
             Base64.getEncoder().encodeToString("a key for these tests, 32 bytes.".getBytes(StandardCharsets.US_ASCII)));
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
 
     final TreeMap<Integer, Address> peers = new TreeMap<>();
     final Map<Integer, TcpTransport<TestMessage>> transports = new ConcurrentHashMap<>();
-    final List<Heard> heard = new CopyOnWriteArrayList<>();
+    final List<Heard> heard = Collections.synchronizedList(new ArrayList<>());
     final List<String> refusals = new CopyOnWriteArrayList<>();
-    
+
     LinkPlan link = LinkPlan.BARE;
+    TimeLimits limits = limits(HangGuard.MILLIS, HangGuard.MILLIS);
 
     /** A received message. */
     record Heard(int from, int to, TestMessage word, long nanos) {}
@@ -57,7 +57,11 @@ final class Nodes implements AutoCloseable {
         return nodes;
     }
 
-    
+    /** Returns these two limits, and otherwise such that no machine is too slow for them. */
+    static TimeLimits limits(int acceptMillis, int listenMillis) {
+        int never = HangGuard.MILLIS;
+        return new TimeLimits(never, never, acceptMillis, listenMillis, never, never);
+    }
 
     TransportPlan plan(int self) {
         TreeMap<Integer, LinkPlan> links = peers.keySet().stream()
@@ -71,13 +75,13 @@ final class Nodes implements AutoCloseable {
 
     TcpTransport<TestMessage> start(TransportPlan plan, Codec<TestMessage> codec) throws IOException {
         int self = plan.self();
-        ServerSocket port = TcpTransport.listen(peers.get(self).socketAddress());
+
         TcpTransport<TestMessage> transport = new TcpTransport<>(
                 plan,
                 codec,
                 (from, word) -> heard.add(new Heard(from, self, word, System.nanoTime())),
                 refusals::add,
-                port);
+                limits);
         transports.put(self, transport);
         return transport;
     }
@@ -88,10 +92,18 @@ final class Nodes implements AutoCloseable {
 
     /** Returns the numbers received by one node, in order. */
     List<Long> numbers(int at) {
-        return heard.stream()
+        return List.copyOf(heard).stream()
                 .filter(each -> each.to() == at && each.word() instanceof TestMessage.Say)
                 .map(each -> ((TestMessage.Say) each.word()).number())
                 .toList();
+    }
+
+    /** Returns the number of written messages whose delay a node has recorded. */
+    long delaysAdded(int node) {
+        return node(node).measured().stream()
+                .filter(each -> each.kind() == Kind.DELAY_ADDED)
+                .mapToLong(each -> each.count())
+                .sum();
     }
 
     void awaitConnected() {
@@ -99,20 +111,13 @@ final class Nodes implements AutoCloseable {
                 .allMatch(transport -> transport.connected().size() == peers.size() - 1));
     }
 
-    /** Waits for a condition that will hold soon. */
+    /** Waits until a condition holds. */
     static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (!condition.getAsBoolean()) {
-            if (end - System.nanoTime() < 0) {
-                throw new AssertionError("it never came about");
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
+        HangGuard.await("a condition", condition);
     }
 
     @Override
     public void close() {
         transports.values().forEach(TcpTransport::close);
-        
     }
 }

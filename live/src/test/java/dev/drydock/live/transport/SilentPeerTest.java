@@ -2,6 +2,7 @@ package dev.drydock.live.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.transport.TestMessage.Say;
 import dev.drydock.live.wire.FrameReader;
 import dev.drydock.live.wire.Handshake;
@@ -10,8 +11,6 @@ import dev.drydock.live.wire.MalformedException;
 import dev.drydock.live.wire.RefusedException;
 import dev.drydock.live.wire.Session;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -29,7 +28,9 @@ class SilentPeerTest {
             throws IOException, RefusedException, MalformedException {
         try (Nodes nodes = new Nodes(2);
                 ServerSocket silent = TcpTransport.listen(nodes.peers.get(2).socketAddress())) {
-            
+
+            silent.setSoTimeout(HangGuard.MILLIS);
+            nodes.limits = Nodes.limits(HangGuard.MILLIS, 10);
             TcpTransport<TestMessage> transport = nodes.start(1);
             try (Socket first = silent.accept()) {
                 FrameReader reader = greet(first, nodes);
@@ -39,30 +40,18 @@ class SilentPeerTest {
                 transport.send(2, Say.of(1));
                 assertThat(next(reader)).isEqualTo(Say.of(1));
 
-                FrameReader better = greetNext(silent, nodes);
-                transport.send(2, Say.of(2));
-                assertThat(next(better)).isEqualTo(Say.of(2));
-                assertThat(transport.counters()).containsEntry("reconnects", 1L);
-            }
-        }
-    }
-
-    /** Accepts connections until one is in use: one may have timed out because this machine was too slow. */
-    private static FrameReader greetNext(ServerSocket silent, Nodes nodes) throws MalformedException, RefusedException {
-        while (true) {
-            try {
-                FrameReader reader = greet(silent.accept(), nodes);
-                if (reader.read((nanos, bytes) -> {})) {
-                    return reader;
+                try (Socket second = silent.accept()) {
+                    FrameReader better = greet(second, nodes);
+                    Nodes.await(() -> transport.counters().get("reconnects") == 1);
+                    transport.send(2, Say.of(2));
+                    assertThat(next(better)).isEqualTo(Say.of(2));
                 }
-            } catch (IOException e) {
-                // Try the next one.
             }
         }
     }
 
     private static FrameReader greet(Socket socket, Nodes nodes) throws IOException, RefusedException {
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(HangGuard.MILLIS);
         Session session = new Handshake(new Identity(
                         2,
                         nodes.peers.keySet(),

@@ -42,7 +42,7 @@ class TcpTransportTest {
             for (long number = 0; number < 20_000; number++) {
                 nodes.node(1).send(2, Say.of(number));
             }
-            Nodes.await(() -> nodes.numbers(2).size() == 20_000);
+            Nodes.await(() -> nodes.heard.size() == 20_000);
 
             assertThat(nodes.numbers(2))
                     .isEqualTo(LongStream.range(0, 20_000).boxed().toList());
@@ -115,7 +115,7 @@ class TcpTransportTest {
 
             assertThat(nodes.numbers(2)).containsExactly(1L, 2L);
             assertThat(nodes.numbers(1)).containsExactly(3L);
-            assertThat(nodes.node(1).counters()).containsEntry("reconnects", 1L);
+            Nodes.await(() -> nodes.node(1).counters().get("reconnects") == 1);
         }
     }
 
@@ -180,7 +180,7 @@ class TcpTransportTest {
                 nodes.node(1).send(2, Say.of(number));
             }
             Nodes.await(() -> nodes.heard.size() == 100);
-            Nodes.await(() -> nodes.node(1).measured().get(1).count() == 100);
+            Nodes.await(() -> nodes.delaysAdded(1) == 100);
 
             assertThat(nodes.node(1).measured())
                     .extracting(sampled -> sampled.kind() + " " + sampled.subject() + " " + sampled.count())
