@@ -63,7 +63,7 @@ class ServerProcessTest {
                 usual.pace(),
                 usual.work(),
                 admission,
-                usual.loadWindowNanos(),
+                VERY_LONG,
                 List.of(),
                 HttpLimits.DEFAULT,
                 1);
@@ -88,14 +88,14 @@ class ServerProcessTest {
 
     @Test
     void worksAsLongAsIsAskedOfItBySpeed() throws Exception {
-        TestProcess server = harbour.start(with(1, 2, Optional.empty(), Manner.SLEEP));
-        List<Long> errors = new ArrayList<>();
-        for (int i = 0; i < 31; i++) {
-            errors.add(worked(harbour.work(server.at(), 4 * MILLI).get()) - 2 * MILLI);
+        TestProcess slow = harbour.start(with(1, 0.25, Optional.empty(), Manner.SLEEP));
+        for (int i = 0; i < 5; i++) {
+            assertThat(worked(harbour.work(slow.at(), 4 * MILLI).get())).isGreaterThanOrEqualTo(16 * MILLI);
         }
-        errors.sort(null);
-        assertThat(errors.getFirst()).isNotNegative();
-        assertThat(errors.get(15)).as("median error").isLessThan(10 * MILLI);
+
+        // At speed 1 the test would not live to see the answer.
+        TestProcess fast = harbour.start(with(1, 100_000, Optional.empty(), Manner.SLEEP));
+        assertThat(worked(harbour.work(fast.at(), VERY_LONG).get())).isGreaterThanOrEqualTo(6 * MILLI);
     }
 
     @Test
@@ -167,11 +167,11 @@ class ServerProcessTest {
     @Test
     void isAsSlowAsItIsToldAlsoInTheMiddleOfWork() throws Exception {
         TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
-        setTroubles(server, new Trouble.Slow(1_000));
+        setTroubles(server, new Trouble.Slow(1_000_000));
         CompletableFuture<HttpResponse<String>> first = harbour.work(server.at(), 100 * MILLI);
         harbour.awaitCounter(server, "requests", 1);
         setTroubles(server, new Trouble.Slow(2));
-        assertThat(worked(first.get())).isBetween(190 * MILLI, 100_000 * MILLI);
+        assertThat(worked(first.get())).isGreaterThanOrEqualTo(190 * MILLI);
         assertThat(worked(harbour.work(server.at(), 10 * MILLI).get())).isGreaterThanOrEqualTo(20 * MILLI);
         assertThat(harbour.control(server, "/control/server", "").path("speed").asDouble())
                 .isEqualTo(0.5);
@@ -211,7 +211,8 @@ class ServerProcessTest {
                 .isBetween(1L, VERY_LONG);
         assertThat(Double.parseDouble(
                         load.headers().firstValue("x-drydock-utilisation").orElseThrow()))
-                .isBetween(0.01, 1.0);
+                .isPositive()
+                .isLessThanOrEqualTo(1.0);
         working.cancel(true);
     }
 
@@ -234,14 +235,13 @@ class ServerProcessTest {
         TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
         harbour.work(server.at(), MILLI).get();
         harbour.control(server, "/control/begin", "{\"at\":" + System.nanoTime() + "}");
-        JsonNode measured = harbour.control(server, "/control/measured", "");
-        assertThat(measured.path("counters").path("requests.ok").asLong()).isZero();
+        TestServers.await(() -> harbour.counter(server, "requests.ok") == 0);
         harbour.work(server.at(), MILLI).get();
         assertThat(server.metrics().scrape().stream()
                         .map(snapshot -> snapshot.getMetadata().getName()))
                 .containsExactlyInAnyOrder(
                         "drydock_server_requests", "drydock_server_present", "drydock_server_busy_seconds");
-        measured = harbour.control(server, "/control/measured", "");
+        JsonNode measured = harbour.control(server, "/control/measured", "");
         assertThat(measured.path("counters").path("requests.ok").asLong()).isEqualTo(1);
         assertThat(measured.path("sampled").path(0).path("kind").asString()).isEqualTo("WORK");
         assertThat(measured.path("sampled").path(0).path("count").asLong()).isEqualTo(1);

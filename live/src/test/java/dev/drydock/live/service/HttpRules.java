@@ -21,12 +21,11 @@ import java.util.Locale;
  * @param credentials a line with the headers that both requests need, or empty
  */
 public record HttpRules(Address at, String readable, String posted, String body, String credentials) {
-    private static final int PATIENCE_MILLIS = 30_000;
 
     /** Sends bytes, closes the sending side of the connection, and reads the whole answer. */
     public static String talk(Address at, String text) throws IOException {
         try (Socket socket = new Socket(at.host(), at.port())) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(HangGuard.MILLIS);
             socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
@@ -117,7 +116,7 @@ public record HttpRules(Address at, String readable, String posted, String body,
 
     private void invitations() throws IOException {
         try (Socket socket = new Socket(at.host(), at.port())) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(HangGuard.MILLIS);
             String head = "POST " + posted + " HTTP/1.1\r\nHost: a\r\n" + credentials + "Connection: close\r\n"
                     + "Expect: 100-continue\r\nContent-Length: " + body.length() + "\r\n\r\n";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.ISO_8859_1));

@@ -29,7 +29,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,15 +36,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
 /** Starts servers and balancers of a test, and ends them when it is closed. */
 public final class TestServers {
     public static final String TOKEN = "0123456789abcdef0123456789abcdef";
-    private static final long LOOK_NANOS = 1_000_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Deque<Ending> open = new ArrayDeque<>();
     private final HttpClient client =
@@ -166,7 +162,7 @@ public final class TestServers {
     public CompletableFuture<HttpResponse<String>> work(Address at, String nanos, String... headers) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + at + "/work"))
                 .POST(HttpRequest.BodyPublishers.noBody())
-                .timeout(PATIENCE)
+                .timeout(HangGuard.DURATION)
                 .header("x-drydock-work", nanos);
         for (int i = 0; i < headers.length; i += 2) {
             request.header(headers[i], headers[i + 1]);
@@ -176,7 +172,7 @@ public final class TestServers {
 
     public HttpResponse<String> read(Address at, String path) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + at + path))
-                .timeout(PATIENCE)
+                .timeout(HangGuard.DURATION)
                 .build();
         return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
@@ -195,39 +191,31 @@ public final class TestServers {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + process.control() + path))
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .header("Authorization", "Bearer " + token)
-                .timeout(PATIENCE)
+                .timeout(HangGuard.DURATION)
                 .build();
         return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
     /** Returns a counter from {@code /control/measured}; 0 if it is missing. */
-    public long counter(TestProcess process, String name) throws Exception {
-        return control(process, "/control/measured", "")
-                .path("counters")
-                .path(name)
-                .asLong(0);
+    public long counter(TestProcess process, String name) {
+        try {
+            return control(process, "/control/measured", "")
+                    .path("counters")
+                    .path(name)
+                    .asLong(0);
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
     }
 
     /** Waits until a condition holds. */
     public static void await(BooleanSupplier holds) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!holds.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("it does not come true");
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        HangGuard.await("a condition", holds);
     }
 
     /** Waits until a counter has at least this value. */
     public void awaitCounter(TestProcess process, String name, long least) {
-        await(() -> {
-            try {
-                return counter(process, name) >= least;
-            } catch (Exception e) {
-                throw new AssertionError(e);
-            }
-        });
+        HangGuard.await(name + " to reach " + least, () -> counter(process, name) >= least);
     }
 
     /** Ends all processes. */
