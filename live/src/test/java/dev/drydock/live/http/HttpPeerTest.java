@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.HttpLimits;
+import dev.drydock.live.service.HangGuard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -29,7 +30,7 @@ class HttpPeerTest {
     @BeforeEach
     void open() throws IOException {
         server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        server.setSoTimeout(30_000);
+        server.setSoTimeout(HangGuard.MILLIS);
         peer = peer(new Address("127.0.0.1", server.getLocalPort()));
     }
 
@@ -64,14 +65,17 @@ class HttpPeerTest {
     }
 
     private String heard() throws InterruptedException {
-        return heard.poll(30, TimeUnit.SECONDS);
+        return heard.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private static void readRequest(Socket socket) throws IOException {
+        socket.setSoTimeout(HangGuard.MILLIS);
         InputStream in = socket.getInputStream();
         StringBuilder text = new StringBuilder();
         while (text.indexOf("\r\n\r\n") < 0) {
-            text.append((char) in.read());
+            int next = in.read();
+            assertThat(next).as("the connection stays open").isNotNegative();
+            text.append((char) next);
         }
     }
 
@@ -128,7 +132,7 @@ class HttpPeerTest {
                 call.cancel();
                 return true;
             });
-            socket.setSoTimeout(30_000);
+            socket.setSoTimeout(HangGuard.MILLIS);
             assertThat(isOver(socket)).isTrue();
         }
         assertThat(loop.call(peer::inProgress)).isZero();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.HttpLimits;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.TestServers;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,34 +20,59 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class HttpPortTest {
-    private static final HttpLimits SMALL = new HttpLimits(3, 10, 512, 100, 300_000_000L);
+    /** So long that a connection which stays open by mistake fails its test. */
+    private static final long PATIENT = 2 * HangGuard.NANOS;
 
     private final List<Throwable> troubles = new CopyOnWriteArrayList<>();
     private final List<String> refused = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> gone = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> waiting = new CompletableFuture<>();
     private final Loop loop = new Loop("test", troubles::add);
     private Address at;
     private HttpPort port;
 
     @BeforeEach
     void open() throws IOException {
-        at = TestPorts.next();
-        port = HttpPort.open(loop, at, SMALL, this::handle, (who, why) -> refused.add(why));
+        open(100, PATIENT);
     }
 
-    @AfterEach
-    void close() {
+    /** Replaces the port by one with these limits. */
+    private void open(int connections, long patienceNanos) throws IOException {
+        if (port != null) {
+            closePort();
+        }
+        at = TestPorts.next();
+        HttpLimits limits = new HttpLimits(connections, 10, 512, 100, patienceNanos);
+        port = HttpPort.open(loop, at, limits, this::handle, (who, why) -> refused.add(why));
+    }
+
+    private void closePort() {
         loop.call(() -> {
             port.close();
             return true;
         });
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = new Socket();
+        socket.setSoTimeout(HangGuard.MILLIS);
+        socket.connect(at.socketAddress(), HangGuard.MILLIS);
+        return socket;
+    }
+
+    @AfterEach
+    void close() {
+        closePort();
         loop.close();
         assertThat(troubles).isEmpty();
     }
 
     private void handle(Exchange exchange) throws HttpException {
         switch (exchange.path()) {
-            case "/never" -> exchange.onDisconnect(() -> gone.complete(true));
+            case "/never" -> {
+                exchange.onDisconnect(() -> gone.complete(true));
+                waiting.complete(true);
+            }
             case "/begun" -> {
                 exchange.begun();
                 exchange.answer(200, new HeaderText());
@@ -62,8 +88,8 @@ class HttpPortTest {
 
     /** Sends bytes and reads everything until the port closes the connection. */
     private String talk(String text) throws IOException {
-        try (Socket socket = new Socket(at.host(), at.port())) {
-            socket.setSoTimeout(30_000);
+        try (Socket socket = connect()) {
+
             socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
@@ -132,7 +158,7 @@ class HttpPortTest {
         String text = "POST / HTTP/1.1\r\nHost: a\r\n" + CLOSE + "Transfer-Encoding: chunked\r\n\r\n"
                 + "3\r\nabc\r\n00A;q=\"r\"\r\n0123456789\r\n0\r\nA: b\r\n\r\n";
         for (int cut = 1; cut < text.length(); cut += 3) {
-            try (Socket socket = new Socket(at.host(), at.port())) {
+            try (Socket socket = connect()) {
                 socket.setTcpNoDelay(true);
                 socket.getOutputStream().write(text.substring(0, cut).getBytes(StandardCharsets.US_ASCII));
                 // The port has read the first part before the second is sent.
@@ -168,6 +194,7 @@ class HttpPortTest {
 
     @Test
     void closesOnWhoIsTooSlow() throws IOException {
+        open(100, 20_000_000);
         assertThat(talk("POST /work HTTP/1.1\r\nHost: a\r\nContent-Length: 50\r\n\r\nslow"))
                 .isEmpty();
         assertThat(talk("G")).isEmpty();
@@ -176,25 +203,27 @@ class HttpPortTest {
 
     @Test
     void noticesThatSomebodyWentAway() throws Exception {
-        try (Socket socket = new Socket(at.host(), at.port())) {
+        try (Socket socket = connect()) {
             socket.getOutputStream()
                     .write("GET /never HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            TestServers.await(() -> loop.call(() -> port.connections()) == 1);
+            // An open connection is not enough: only a request that has reached its handler can be missed.
+            HangGuard.await("the request", waiting::isDone);
         }
-        assertThat(gone.get(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(gone.get(HangGuard.MILLIS, TimeUnit.MILLISECONDS)).isTrue();
     }
 
     @Test
     void holdsNoMoreConnectionsThanItMay() throws IOException {
-        try (Socket first = new Socket(at.host(), at.port());
-                Socket second = new Socket(at.host(), at.port());
-                Socket third = new Socket(at.host(), at.port())) {
+        open(3, PATIENT);
+        try (Socket first = connect();
+                Socket second = connect();
+                Socket third = connect()) {
             TestServers.await(() -> loop.call(() -> port.connections()) == 3);
             assertThat(first.isConnected() && second.isConnected() && third.isConnected())
                     .isTrue();
-            try (Socket fourth = new Socket(at.host(), at.port());
+            try (Socket fourth = connect();
                     InputStream in = fourth.getInputStream()) {
-                fourth.setSoTimeout(30_000);
+
                 assertThat(in.read()).isEqualTo(-1);
             }
         }

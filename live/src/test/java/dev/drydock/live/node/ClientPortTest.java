@@ -6,6 +6,7 @@ import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.node.ClientPort.Handler;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.HttpLimits;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.HttpRules;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ClientPortTest {
-    private static final HttpLimits SMALL = new HttpLimits(3, 10, 8_192, 1_000, 50_000_000);
 
     private final BlockingQueue<PendingRequest> taken = new LinkedBlockingQueue<>();
     private final BlockingQueue<PendingRequest> gone = new LinkedBlockingQueue<>();
@@ -69,8 +69,16 @@ class ClientPortTest {
 
     @BeforeEach
     void open() throws IOException {
+        open(100, HangGuard.NANOS);
+    }
+
+    /** Replaces the port by one with these limits. */
+    private void open(int connections, long patienceNanos) throws IOException {
+        if (port != null) {
+            port.close();
+        }
         at = TestPorts.next();
-        port = new ClientPort(at, desk, SMALL, (who, why) -> {});
+        port = new ClientPort(at, desk, new HttpLimits(connections, 10, 8_192, 1_000, patienceNanos), (who, why) -> {});
     }
 
     @AfterEach
@@ -83,7 +91,7 @@ class ClientPortTest {
 
     private Socket connect() throws IOException {
         Socket socket = new Socket(at.host(), at.port());
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(HangGuard.MILLIS);
         sockets.add(socket);
         return socket;
     }
@@ -132,7 +140,7 @@ class ClientPortTest {
     private ClientRequest carried(String path, String body) throws Exception {
         Socket socket = connect();
         send(socket, post(path, body));
-        return taken.poll(30, TimeUnit.SECONDS).request;
+        return taken.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS).request;
     }
 
     @Test
@@ -166,7 +174,7 @@ class ClientPortTest {
         List<String> heard = new ArrayList<>();
         for (Reply reply : replies) {
             send(socket, post("/kv/get", "{\"key\":\"k\"}"));
-            taken.poll(30, TimeUnit.SECONDS).answer(reply);
+            taken.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS).answer(reply);
             heard.add(hear(socket));
         }
         assertThat(heard)
@@ -179,7 +187,7 @@ class ClientPortTest {
                         "421 {\"leader\":null}",
                         "503 {\"refused\":\"why\"}");
         send(socket, post("/kv/get", "{\"key\":\"k\"}"));
-        taken.poll(30, TimeUnit.SECONDS).giveUp("nobody knows");
+        taken.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS).giveUp("nobody knows");
         assertThat(hear(socket)).isEqualTo("504 {\"unknown\":\"nobody knows\"}");
     }
 
@@ -230,7 +238,7 @@ class ClientPortTest {
                 socket,
                 "POST /admin/members HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer right\r\nContent-Length: "
                         + body.length() + "\r\n\r\n" + body);
-        PendingRequest pending = taken.poll(30, TimeUnit.SECONDS);
+        PendingRequest pending = taken.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS);
         assertThat(pending.request.command())
                 .isEqualTo(new Administration.TransferLeadership(Optional.of(new NodeId(2))));
         pending.answer(new Reply.Answered(new Administration.Done()));
@@ -244,11 +252,11 @@ class ClientPortTest {
                 socket,
                 post("/kv/get", "{\"key\":\"a\"}") + post("/kv/get", "{\"key\":\"b\"}")
                         + "GET /status HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
-        PendingRequest first = taken.poll(30, TimeUnit.SECONDS);
+        PendingRequest first = taken.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS);
         assertThat(((KeyValueCommand) first.request.command()).key()).isEqualTo("a");
         assertThat(taken).isEmpty();
         first.answer(new Reply.Refused("a"));
-        taken.poll(30, TimeUnit.SECONDS).answer(new Reply.Refused("b"));
+        taken.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS).answer(new Reply.Refused("b"));
         assertThat(hear(socket)).contains("\"a\"");
         assertThat(hear(socket)).contains("\"b\"");
         assertThat(hear(socket)).isEqualTo("200 {\"node\":\"n1\"}");
@@ -257,11 +265,12 @@ class ClientPortTest {
 
     @Test
     void whoDawdlesIsCutOff() throws Exception {
+        open(100, 50_000_000);
         Socket slow = connect();
         send(slow, "POST /kv/put HTTP/1.1\r\nHost: a\r\nContent-Length: 100\r\n\r\n{");
         Socket honest = connect();
         send(honest, post("/kv/get", "{\"key\":\"k\"}"));
-        PendingRequest pending = taken.poll(30, TimeUnit.SECONDS);
+        PendingRequest pending = taken.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS);
         assertThat(slow.getInputStream().read()).isEqualTo(-1);
         pending.answer(new Reply.Refused("late, but not the client's fault"));
         assertThat(hear(honest)).startsWith("503");
@@ -271,13 +280,14 @@ class ClientPortTest {
     void aClientThatGoesAwayIsMissed() throws Exception {
         Socket socket = connect();
         send(socket, post("/kv/get", "{\"key\":\"k\"}"));
-        PendingRequest pending = taken.poll(30, TimeUnit.SECONDS);
+        PendingRequest pending = taken.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS);
         socket.close();
-        assertThat(gone.poll(30, TimeUnit.SECONDS)).isSameAs(pending);
+        assertThat(gone.poll(HangGuard.MILLIS, TimeUnit.MILLISECONDS)).isSameAs(pending);
     }
 
     @Test
     void thereAreOnlySoManyConnections() throws Exception {
+        open(3, HangGuard.NANOS);
         for (int i = 0; i < 3; i++) {
             Socket socket = connect();
             send(socket, "GET /status HTTP/1.1\r\nHost: a\r\n\r\n");
