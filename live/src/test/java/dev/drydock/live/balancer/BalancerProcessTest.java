@@ -13,6 +13,7 @@ import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.HttpRules;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.live.service.TestServers.TestProcess;
@@ -79,7 +80,7 @@ class BalancerProcessTest {
         for (int i = 0; i < 20; i++) {
             CompletableFuture<HttpResponse<String>> answer = harbour.work(balancer.at(), MILLI);
             long turn = i + 1L;
-            TestServers.await(() -> answer.isDone() || count(stalled) > stuck.size());
+            TestServers.await(() -> answer.isDone() || harbour.counter(stalled, "requests") > stuck.size());
             if (answer.isDone()) {
                 well++;
             } else {
@@ -89,14 +90,6 @@ class BalancerProcessTest {
         }
         assertThat(stuck).hasSizeLessThanOrEqualTo(1);
         stuck.forEach(each -> each.cancel(true));
-    }
-
-    private long count(TestProcess server) {
-        try {
-            return harbour.counter(server, "requests");
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 
     @Test
@@ -178,7 +171,7 @@ class BalancerProcessTest {
                 Optional.empty(),
                 Optional.empty(),
                 usual.probes(),
-                new HttpLimits(100, 2, 1_024, 100, 1_000_000_000L),
+                new HttpLimits(100, 2, 1_024, 100, HangGuard.NANOS),
                 1));
         List<CompletableFuture<HttpResponse<String>>> held = new ArrayList<>();
         for (int i = 1; i <= 2; i++) {
@@ -209,7 +202,7 @@ class BalancerProcessTest {
         assertThat(nowhere.statusCode()).isEqualTo(503);
         assertThat(header(nowhere, "x-drydock-ended")).isEqualTo("UNROUTED");
         harbour.control(balancer, "/control/begin", "{\"at\":" + System.nanoTime() + "}");
-        TestServers.await(() -> count(balancer, "requests.unrouted") == 0);
+        TestServers.await(() -> harbour.counter(balancer, "requests.unrouted") == 0);
         assertThat(harbour.work(balancer.at(), MILLI).get().statusCode()).isEqualTo(503);
         assertThat(harbour.controlled(balancer, "/control/servers", "{\"listed\":[2,1]}", TestServers.TOKEN)
                         .body())
@@ -247,7 +240,7 @@ class BalancerProcessTest {
         TestProcess balancer = harbour.start(TestServers.balancer("round-robin", harbour.servers(2)));
         harbour.work(balancer.at(), MILLI).get();
         harbour.control(balancer, "/control/begin", "{\"at\":" + System.nanoTime() + "}");
-        TestServers.await(() -> count(balancer, "requests.ok") == 0);
+        TestServers.await(() -> harbour.counter(balancer, "requests.ok") == 0);
         harbour.work(balancer.at(), MILLI).get();
         assertThat(harbour.counter(balancer, "requests.ok")).isEqualTo(1);
         assertThat(harbour.controlled(balancer, "/control/measured", "", "another")
@@ -260,14 +253,6 @@ class BalancerProcessTest {
                         "drydock_balancer_picks",
                         "drydock_balancer_in_flight",
                         "drydock_balancer_servers");
-    }
-
-    private long count(TestProcess process, String name) {
-        try {
-            return harbour.counter(process, name);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 
     @Test

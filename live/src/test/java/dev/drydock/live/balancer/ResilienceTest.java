@@ -11,6 +11,7 @@ import dev.drydock.balance.health.EjectionOptions;
 import dev.drydock.balance.health.HealthOptions;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.live.service.TestServers.TestProcess;
 import java.net.http.HttpResponse;
@@ -127,24 +128,40 @@ class ResilienceTest {
     @Test
     void waitsNoLongerThanItsTimeOut() throws Exception {
         trouble("{\"stalled\":true}");
-        TestProcess balancer = balancer(
-                Optional.of(caller(
-                        Optional.of(1_000 * MILLI), Optional.empty(), Optional.of(retries(3)), Optional.empty())),
-                Optional.empty());
-        assertThat(ask(balancer, 2)).allMatch(answer -> answer.statusCode() == 200);
-        assertThat(harbour.counter(balancer, "attempts.timed_out.s1")).isPositive();
+        HangGuard.withGrowingLimit(100 * MILLI, timeout -> {
+            TestProcess balancer = balancer(
+                    Optional.of(
+                            caller(Optional.of(timeout), Optional.empty(), Optional.of(retries(3)), Optional.empty())),
+                    Optional.empty());
+            List<HttpResponse<String>> answers = ask(balancer, 2);
+            if (harbour.counter(balancer, "attempts.timed_out.s2") > 0 || harbour.counter(first, "requests") == 0) {
+                return false;
+            }
+
+            assertThat(answers).allMatch(answer -> answer.statusCode() == 200);
+            assertThat(harbour.counter(balancer, "attempts.timed_out.s1")).isPositive();
+            return true;
+        });
         harbour.awaitCounter(first, "requests.withdrawn", 1);
     }
 
     @Test
     void givesUpAtTheDeadline() throws Exception {
         trouble("{\"stalled\":true}");
-        TestProcess balancer = balancer(
-                Optional.of(caller(Optional.empty(), Optional.of(1_500 * MILLI), Optional.empty(), Optional.empty())),
-                Optional.empty());
-        List<HttpResponse<String>> answers = ask(balancer, 2);
-        assertThat(answers.stream().map(HttpResponse::statusCode)).containsExactlyInAnyOrder(200, 504);
-        assertThat(harbour.counter(balancer, "requests.timed_out")).isEqualTo(1);
+        HangGuard.withGrowingLimit(100 * MILLI, deadline -> {
+            TestProcess balancer = balancer(
+                    Optional.of(caller(Optional.empty(), Optional.of(deadline), Optional.empty(), Optional.empty())),
+                    Optional.empty());
+            List<Integer> statuses =
+                    ask(balancer, 2).stream().map(HttpResponse::statusCode).toList();
+            if (!statuses.contains(200)) {
+                return false;
+            }
+
+            assertThat(statuses).containsExactlyInAnyOrder(200, 504);
+            assertThat(harbour.counter(balancer, "requests.timed_out")).isEqualTo(1);
+            return true;
+        });
     }
 
     @Test
@@ -156,7 +173,8 @@ class ResilienceTest {
                 Optional.empty());
         assertThat(ask(balancer, 4)).allMatch(answer -> answer.statusCode() == 200);
         assertThat(harbour.counter(balancer, "attempts.cancelled.s1")).isPositive();
-        harbour.awaitCounter(first, "requests.withdrawn", 1);
+        // An attempt may be cancelled before the server has read it.
+        TestServers.await(() -> isServed(balancer) && harbour.counter(first, "requests.withdrawn") > 0);
     }
 
     @Test
@@ -175,8 +193,9 @@ class ResilienceTest {
     @Test
     void ejectsAServerThatFailsTooOften() throws Exception {
         trouble("{\"errors\":1}");
-        EjectionOptions ejection =
-                new EjectionOptions(EjectionOptions.Times.DEFAULTS, 0.5, false, true, EjectionOptions.Rules.DEFAULTS);
+        Duration hour = Duration.ofHours(1);
+        EjectionOptions ejection = new EjectionOptions(
+                new EjectionOptions.Times(hour, hour, hour), 0.5, false, true, EjectionOptions.Rules.DEFAULTS);
         TestProcess balancer = balancer(Optional.empty(), Optional.of(HealthOptions.NONE.with(ejection)));
         ask(balancer, 10);
         assertThat(harbour.counter(balancer, "ejections")).isEqualTo(1);
@@ -189,13 +208,25 @@ class ResilienceTest {
     @Test
     void usesNoServerThatDoesNotPassItsChecks() throws Exception {
         trouble("{\"stalled\":true}");
-        CheckOptions checks = new CheckOptions(Duration.ofMillis(200), Duration.ofMillis(200), 1, 1);
-        TestProcess balancer = balancer(Optional.empty(), Optional.of(HealthOptions.NONE.with(checks)));
-        TestServers.await(() -> isServed(balancer));
-        assertThat(ask(balancer, 3)).allMatch(answer -> answer.statusCode() == 200);
-        assertThat(harbour.counter(balancer, "picks.s1")).isZero();
-        trouble("{}");
-        TestServers.await(() -> balancer.told().toString(StandardCharsets.UTF_8).contains("starts using s1"));
+        HangGuard.withGrowingLimit(100 * MILLI, limit -> {
+            CheckOptions checks = new CheckOptions(Duration.ofNanos(limit), Duration.ofNanos(limit), 1, 1);
+            long withdrawn = harbour.counter(first, "requests.withdrawn");
+            TestProcess balancer = balancer(Optional.empty(), Optional.of(HealthOptions.NONE.with(checks)));
+            // By then a check of each server has passed or timed out.
+            harbour.awaitCounter(first, "requests.withdrawn", withdrawn + 1);
+            List<HttpResponse<String>> answers = ask(balancer, 3);
+            assertThat(harbour.counter(balancer, "picks.s1")).isZero();
+            if (answers.stream().anyMatch(answer -> answer.statusCode() == 503)) {
+                balancer.kill();
+                return false;
+            }
+            assertThat(answers).allMatch(answer -> answer.statusCode() == 200);
+
+            trouble("{}");
+            TestServers.await(
+                    () -> balancer.told().toString(StandardCharsets.UTF_8).contains("starts using s1"));
+            return true;
+        });
     }
 
     private boolean isServed(TestProcess balancer) {

@@ -20,6 +20,7 @@ import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.Events;
 import dev.drydock.live.process.ProcessContext;
 import dev.drydock.live.process.Watchdog;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -37,14 +38,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Controls a load generator through its control port, with a real group, all in this process. */
 class GroupLoadTest {
     private static final String TOKEN = "a-token-of-enough-characters";
-    private static final long PATIENCE = 60 * SECOND;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -62,7 +61,7 @@ class GroupLoadTest {
             StoreLoadPart part = Runs.part(
                     Runs.open(300, 5 * MILLI),
                     2 * SECOND,
-                    new Patience(5 * SECOND, 30 * SECOND, 30 * SECOND),
+                    new Patience(5 * SECOND, HangGuard.NANOS, HangGuard.NANOS),
                     clients.get(1),
                     clients.get(2),
                     clients.get(3));
@@ -71,14 +70,7 @@ class GroupLoadTest {
 
             assertThat(ask(control, "/control/begin", "{\"at\":" + (System.nanoTime() + 100 * MILLI) + "}"))
                     .isEqualTo("{}");
-            long deadline = System.nanoTime() + PATIENCE;
-            while (!Plans.json()
-                    .readTree(ask(control, "/control/progress", ""))
-                    .path("over")
-                    .asBoolean()) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
-                LockSupport.parkNanos(20 * MILLI);
-            }
+            HangGuard.await("the end of the load", () -> isOver(control));
             assertThat(Plans.json().readTree(ask(control, "/control/final-reads", "{}")))
                     .isEqualTo(Plans.json().readTree("{\"keys\":5,\"answered\":5}"));
             LoadResults results = LoadResults.parse(
@@ -94,6 +86,17 @@ class GroupLoadTest {
                 each.close();
             }
             http.close();
+        }
+    }
+
+    private boolean isOver(Address control) {
+        try {
+            return Plans.json()
+                    .readTree(ask(control, "/control/progress", ""))
+                    .path("over")
+                    .asBoolean();
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
         }
     }
 
@@ -129,8 +132,8 @@ class GroupLoadTest {
     private static AutoCloseable process(String name, Address at, ProcessPart part, Starter starter)
             throws IOException {
         Events events = new Events(name, new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
-        ControlPort control = new ControlPort(at, TOKEN, new Watchdog(PATIENCE, () -> {}), events);
-        ProcessPlan plan = new ProcessPlan("test", name, TOKEN, at, PATIENCE, part);
+        ControlPort control = new ControlPort(at, TOKEN, new Watchdog(HangGuard.NANOS, () -> {}), events);
+        ProcessPlan plan = new ProcessPlan("test", name, TOKEN, at, HangGuard.NANOS, part);
         // Converted to JSON and back, like a plan on its way to a process.
         ProcessPart read =
                 Plans.json().readValue(Plans.write(plan), ProcessPlan.class).part();
@@ -153,7 +156,7 @@ class GroupLoadTest {
         return response.body();
     }
 
-    /** Returns unused ports. */
+    /** Reserves ports. */
     private static SortedMap<Integer, Address> ports(int count) throws IOException {
         SortedMap<Integer, Address> ports = new TreeMap<>();
         for (int i = 1; i <= count; i++) {

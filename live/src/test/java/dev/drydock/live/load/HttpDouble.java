@@ -19,6 +19,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -108,6 +109,14 @@ public final class HttpDouble implements AutoCloseable {
                         context.executor().schedule(() -> say(context, said), said.afterNanos(), TimeUnit.NANOSECONDS);
             } else {
                 say(context, said);
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            // A client that gives up resets its connection.
+            if (!(cause instanceof IOException)) {
+                context.fireExceptionCaught(cause);
             }
         }
 

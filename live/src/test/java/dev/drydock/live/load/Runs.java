@@ -1,7 +1,5 @@
 package dev.drydock.live.load;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Longs;
@@ -12,11 +10,11 @@ import dev.drydock.live.plan.StoreLoadPart.Patience;
 import dev.drydock.live.plan.StoreLoadPart.Site;
 import dev.drydock.live.plan.StoreScript;
 import dev.drydock.live.plan.StoreScript.Kind;
+import dev.drydock.live.service.HangGuard;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -25,8 +23,7 @@ import java.util.stream.LongStream;
 final class Runs {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
-    static final Patience PATIENT = new Patience(5 * SECOND, 20 * SECOND, 20 * SECOND);
-    private static final long DEADLINE = 60 * SECOND;
+    static final Patience PATIENT = new Patience(HangGuard.NANOS, HangGuard.NANOS, HangGuard.NANOS);
 
     private Runs() {}
 
@@ -87,7 +84,7 @@ final class Runs {
     /** Executes a load to its end. */
     static LoadResults play(StoreLoadPart part) {
         try (StoreLoad load = new StoreLoad(part)) {
-            load.begin(System.nanoTime() + 200 * MILLI);
+            load.begin(System.nanoTime());
             awaitOver(load);
             return LoadResults.of(load);
         }
@@ -99,10 +96,6 @@ final class Runs {
 
     /** Waits until a load has reached this progress. */
     static void await(Generator load, Predicate<Generator.Progress> far) {
-        long deadline = System.nanoTime() + DEADLINE;
-        while (!far.test(load.progress())) {
-            assertThat(System.nanoTime()).as("the load goes on").isLessThan(deadline);
-            LockSupport.parkNanos(5 * MILLI);
-        }
+        HangGuard.await("progress of the load", () -> far.test(load.progress()));
     }
 }

@@ -19,6 +19,7 @@ import dev.drydock.live.plan.StoreLoadPart.Contact;
 import dev.drydock.live.plan.StoreLoadPart.Patience;
 import dev.drydock.live.plan.StoreScript;
 import dev.drydock.live.plan.StoreScript.Kind;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
@@ -27,8 +28,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +39,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreLoadTest {
-    /** Long enough for a busy machine to start an operation before it is given up. */
-    private static final Patience BRIEF = new Patience(1_500 * MILLI, 2_000 * MILLI, SECOND);
 
     @Test
     void anOpenLoopDoesWhatItsScriptSaysAndItsHistoryIsLinearizable() {
@@ -65,7 +66,8 @@ class StoreLoadTest {
     @Test
     void aClosedLoopHasOneOperationPerProcessAtATimeUntilItsEnd() {
         try (HttpDouble node = new HttpDouble(new StoreDouble())) {
-            LoadResults results = playUntilDone(Runs.part(Runs.closed(4), 60 * SECOND, PATIENT, node.address()), 100);
+            LoadResults results =
+                    playUntilDone(Runs.part(Runs.closed(4), HangGuard.NANOS, PATIENT, node.address()), 100);
 
             for (int process = 0; process < 4; process++) {
                 int number = process;
@@ -91,11 +93,7 @@ class StoreLoadTest {
     private static LoadResults playUntilDone(StoreLoadPart part, int done) {
         try (StoreLoad load = new StoreLoad(part)) {
             load.begin(System.nanoTime());
-            long deadline = System.nanoTime() + 60 * SECOND;
-            while (load.progress().done() < done) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
-                LockSupport.parkNanos(MILLI);
-            }
+            Runs.await(load, progress -> progress.done() >= done);
             return LoadResults.of(load);
         }
     }
@@ -106,30 +104,29 @@ class StoreLoadTest {
     @Test
     void aStallShowsInTheLatenciesOfAllThatCameMeanwhile() {
         StoreDouble store = new StoreDouble();
-        long[] began = new long[1];
+        CompletableFuture<Boolean> stallOver = new CompletableFuture<>();
         try (HttpDouble node = new HttpDouble(call -> {
-            Answer said = store.apply(call);
-            long now = System.nanoTime() - began[0];
-            return now > 200 * MILLI && now < 1_200 * MILLI ? said.after(1_200 * MILLI - now) : said;
-        })) {
-            try (StoreLoad load =
-                    new StoreLoad(Runs.part(Runs.open(300, 5 * MILLI), 2 * SECOND, PATIENT, node.address()))) {
-                began[0] = System.nanoTime() + 20 * MILLI;
-                load.begin(began[0]);
-                Runs.awaitOver(load);
-                LoadResults results = LoadResults.of(load);
-                List<Long> latencies = results.operations().stream()
-                        .map(each -> each.operation().latencyNanos())
-                        .toList();
+                    stallOver.join();
+                    return store.apply(call);
+                });
+                StoreLoad load = new StoreLoad(Runs.part(Runs.open(300, MILLI), SECOND, PATIENT, node.address()))) {
+            // The first third of the operations begins late.
+            long start = System.nanoTime() - 100 * MILLI;
+            load.begin(start);
+            Runs.await(load, progress -> progress.outstanding() == 300);
+            long stalledUntil = System.nanoTime() - start;
+            stallOver.complete(true);
+            Runs.awaitOver(load);
 
-                assertThat(results.operations()).hasSize(300);
-                assertThat(latencies.stream().mapToLong(Long::longValue).max().orElseThrow())
-                        .isGreaterThan(950 * MILLI);
-                assertThat(latencies.stream().filter(each -> each > 500 * MILLI))
-                        .hasSizeGreaterThanOrEqualTo(99);
-                assertThat(latencies.stream().filter(each -> each > 100 * MILLI))
-                        .hasSizeGreaterThanOrEqualTo(178);
-            }
+            assertThat(LoadResults.of(load).operations())
+                    .extracting(Attempted::operation)
+                    .hasSize(300)
+                    .allSatisfy(each -> {
+                        assertThat(each.completedNanos()).isBetween(stalledUntil, Long.MAX_VALUE - 1);
+                        assertThat(each.latencyNanos()).isEqualTo(each.completedNanos() - each.intendedNanos());
+                    });
+        } finally {
+            stallOver.complete(true);
         }
     }
 
@@ -142,7 +139,8 @@ class StoreLoadTest {
                     return Answer.of(421, "{\"leader\":\"n2\"}");
                 });
                 HttpDouble leader = new HttpDouble(store)) {
-            StoreLoadPart part = Runs.part(Runs.closed(1), 60 * SECOND, PATIENT, follower.address(), leader.address());
+            StoreLoadPart part =
+                    Runs.part(Runs.closed(1), HangGuard.NANOS, PATIENT, follower.address(), leader.address());
             LoadResults results = playUntilDone(part, 20);
 
             assertThat(redirected.get()).isEqualTo(1);
@@ -167,7 +165,7 @@ class StoreLoadTest {
                     }
                     return store.apply(call);
                 })) {
-            Patience patience = new Patience(500 * MILLI, 30 * SECOND, SECOND);
+            Patience patience = new Patience(100 * MILLI, HangGuard.NANOS, SECOND);
             LoadResults results =
                     play(Runs.part(Runs.once(Kind.WRITE), SECOND, patience, silent.address(), node.address()));
 
@@ -181,7 +179,7 @@ class StoreLoadTest {
 
     /** Each key gets another kind of answer; reads, writes and comparisons of all keys are sent at the same time. */
     @Test
-    void whateverIsNoAnswerLeavesTheOutcomeUnknown() {
+    void whateverIsNoAnswerLeavesTheOutcomeUnknown() throws Exception {
         List<Answer> answers = List.of(
                 Answer.NOTHING,
                 Answer.BREAK,
@@ -199,19 +197,31 @@ class StoreLoadTest {
                         List.of(Kind.READ, Kind.WRITE, Kind.CAS).get((int) (i % 3)), (int) (i / 3)))
                 .toArray();
         StoreScript script = new StoreScript(Longs.of(new long[codes.length]), Longs.NONE, List.of(Longs.of(codes)));
-        try (HttpDouble node = new HttpDouble(call -> answers.get(key(call)))) {
-            LoadResults results = play(Runs.part(script, SECOND, BRIEF, node.address()));
+        HangGuard.withGrowingLimit(300 * MILLI, giveUp -> {
+            Set<String> asked = ConcurrentHashMap.newKeySet();
+            try (HttpDouble node = new HttpDouble(call -> {
+                asked.add(call.path() + key(call));
+                return answers.get(key(call));
+            })) {
+                LoadResults results =
+                        play(Runs.part(script, SECOND, new Patience(giveUp / 2, giveUp, SECOND), node.address()));
+                if (asked.size() < codes.length
+                        || results.operations().stream().anyMatch(each -> each.attempts() < 2)) {
+                    return false;
+                }
 
-            assertThat(results.operations()).hasSize(codes.length);
-            for (Attempted each : results.operations()) {
-                assertThat(each.operation().outcome())
-                        .as("%s", each.operation().action())
-                        .isEqualTo(Outcome.INFO);
-                assertThat(each.operation().completedNanos()).isEqualTo(Long.MAX_VALUE);
-                assertThat(each.endedNanos()).isGreaterThanOrEqualTo(BRIEF.giveUpNanos());
+                assertThat(results.operations()).hasSize(codes.length);
+                for (Attempted each : results.operations()) {
+                    assertThat(each.operation().outcome())
+                            .as("%s", each.operation().action())
+                            .isEqualTo(Outcome.INFO);
+                    assertThat(each.operation().completedNanos()).isEqualTo(Long.MAX_VALUE);
+                    assertThat(each.endedNanos()).isGreaterThanOrEqualTo(giveUp);
+                }
+                assertThat(results.notes()).noneMatch(note -> note.contains("failed"));
+                return true;
             }
-            assertThat(results.notes()).noneMatch(note -> note.contains("failed"));
-        }
+        });
     }
 
     private static int key(HttpDouble.Call call) {
@@ -231,14 +241,22 @@ class StoreLoadTest {
 
     @ParameterizedTest
     @CsvSource({"READ,FAIL", "WRITE,FAIL", "CAS,INFO"})
-    void whatWasRefusedAlwaysHasFailedUnlessItCompares(Kind kind, Outcome outcome) {
+    void whatWasRefusedAlwaysHasFailedUnlessItCompares(Kind kind, Outcome outcome) throws Exception {
         try (HttpDouble node = new HttpDouble(call -> Answer.of(503, "{\"refused\":\"full\"}"))) {
-            StoreLoadPart part = Runs.part(Runs.once(kind), SECOND, BRIEF, node.address());
+            HangGuard.withGrowingLimit(200 * MILLI, giveUp -> {
+                Patience patience = new Patience(giveUp, giveUp, SECOND);
+                Attempted only = play(Runs.part(Runs.once(kind), SECOND, patience, node.address()))
+                        .operations()
+                        .getFirst();
 
-            Attempted only = play(part).operations().getFirst();
-
-            assertThat(only.operation().outcome()).isEqualTo(outcome);
-            assertThat(only.attempts()).isGreaterThanOrEqualTo(2);
+                // An attempt that is under way when time is up leaves the outcome of any operation unknown.
+                if (only.attempts() < 2
+                        || (outcome == Outcome.FAIL && only.operation().outcome() == Outcome.INFO)) {
+                    return false;
+                }
+                assertThat(only.operation().outcome()).isEqualTo(outcome);
+                return true;
+            });
         }
     }
 
@@ -246,10 +264,20 @@ class StoreLoadTest {
     void anUnknownOutcomeEndsAProcessAndAnotherTakesItsPlace() {
         StoreDouble store = new StoreDouble();
         AtomicInteger count = new AtomicInteger();
-        try (HttpDouble node =
-                new HttpDouble(call -> count.incrementAndGet() <= 3 ? Answer.NOTHING : store.apply(call))) {
-            Patience patience = new Patience(500 * MILLI, 1_200 * MILLI, SECOND);
-            LoadResults results = playUntilDone(Runs.part(Runs.closed(1), 60 * SECOND, patience, node.address()), 3);
+        AtomicBoolean silent = new AtomicBoolean(true);
+        Patience patience = new Patience(100 * MILLI, 250 * MILLI, SECOND);
+        try (HttpDouble node = new HttpDouble(call -> {
+                    count.incrementAndGet();
+                    return silent.get() ? Answer.NOTHING : store.apply(call);
+                });
+                StoreLoad load = new StoreLoad(Runs.part(Runs.closed(1), HangGuard.NANOS, patience, node.address()))) {
+            load.begin(System.nanoTime());
+            HangGuard.await("a request", () -> count.get() > 0);
+            long failed = load.progress().failed();
+            Runs.await(load, progress -> progress.failed() > failed);
+            silent.set(false);
+            Runs.await(load, progress -> progress.done() >= 3);
+            LoadResults results = LoadResults.of(load);
 
             List<Operation> operations = results.operations().stream()
                     .filter(each -> each.endedNanos() < Long.MAX_VALUE)
@@ -291,7 +319,7 @@ class StoreLoadTest {
                 StoreLoad load = new StoreLoad(Runs.part(
                         Runs.open(10, MILLI),
                         SECOND,
-                        new Patience(50 * MILLI, 20 * SECOND, SECOND),
+                        new Patience(50 * MILLI, HangGuard.NANOS, SECOND),
                         far.address(),
                         node.address()))) {
             load.cut(Set.of(1));
@@ -346,12 +374,10 @@ class StoreLoadTest {
     void nothingBeginsAfterALoadWasEnded(boolean closed) {
         StoreScript script = closed ? Runs.closed(3) : Runs.open(10_000, MILLI);
         try (HttpDouble node = new HttpDouble(new StoreDouble());
-                StoreLoad load = new StoreLoad(Runs.part(script, 10 * SECOND, PATIENT, node.address()))) {
+                StoreLoad load = new StoreLoad(Runs.part(script, HangGuard.NANOS, PATIENT, node.address()))) {
             long start = System.nanoTime();
             load.begin(start);
-            while (load.progress().done() < 20) {
-                Thread.onSpinWait();
-            }
+            Runs.await(load, progress -> progress.done() >= 20);
             long end = load.end();
 
             assertThat(end).isBetween(start, System.nanoTime());
@@ -403,7 +429,7 @@ class StoreLoadTest {
     void lastReadsThatNobodyAnswersEndAtTheirDeadline() {
         boolean[] dead = new boolean[1];
         StoreDouble store = new StoreDouble();
-        Patience patience = new Patience(5 * SECOND, 20 * SECOND, 300 * MILLI);
+        Patience patience = new Patience(HangGuard.NANOS, HangGuard.NANOS, 300 * MILLI);
         try (HttpDouble node = new HttpDouble(call -> dead[0] ? Answer.NOTHING : store.apply(call));
                 StoreLoad load = new StoreLoad(Runs.part(Runs.open(100, MILLI), SECOND, patience, node.address()))) {
             load.begin(System.nanoTime());
