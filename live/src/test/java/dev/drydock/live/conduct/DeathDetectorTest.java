@@ -1,9 +1,10 @@
 package dev.drydock.live.conduct;
 
-import dev.drydock.live.fleet.local.TestPorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.service.HangGuard;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -17,6 +18,7 @@ class DeathDetectorTest {
             Socket accepted = process.accept();
             long before = System.nanoTime();
             accepted.close();
+            HangGuard.await("the death", () -> line.died().isPresent());
             long died = line.died().orElseThrow();
 
             assertThat(died).isBetween(before, System.nanoTime());
@@ -25,7 +27,7 @@ class DeathDetectorTest {
 
     @Test
     void aProcessThatDoesNotListenTellsNothing() throws Exception {
-        
+
         try (DeathDetector line = DeathDetector.to(TestPorts.next())) {
             assertThat(line.died()).isEmpty();
         }

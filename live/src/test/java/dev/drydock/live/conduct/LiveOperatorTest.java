@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.sim.fault.NodeSelector;
@@ -24,12 +25,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** An operator of two nodes, the second of which leads. */
 class LiveOperatorTest {
     private static final long SECOND = 1_000_000_000L;
+
+    /** How long an operator pauses after a refusal. */
+    private static final long PAUSE = SECOND / 10;
 
     private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
     private final List<String> noted = new ArrayList<>();
@@ -78,13 +83,25 @@ class LiveOperatorTest {
         }
     }
 
+    /** Passes answers to the operator until a condition holds, without firing any timer. */
+    private static void awaitAnswers(RunWorld world, BooleanSupplier condition) {
+        HangGuard.await("an answer", () -> {
+            try {
+                world.runUntil(0);
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
+            return condition.getAsBoolean();
+        });
+    }
+
     @Test
     void itFollowsARedirectionAndAsksAgainAfterARefusal() throws Exception {
         Address first = node("n1", "421 {\"leader\":\"n2\"}");
         Address second = node("n2", "503 {\"refused\":\"busy\"}", "200 {\"done\":true}");
         Task remove = new Task.Remove(new NodeSelector.Named(List.of("n3")));
         Agenda agenda = new Agenda(
-                List.of(new OperatorSpec.Once(Distribution.constant(0), remove, 5 * SECOND)),
+                List.of(new OperatorSpec.Once(Distribution.constant(0), remove, HangGuard.NANOS)),
                 SECOND,
                 new RandomStreams(1)::stream);
         LiveNodes group = nodes.start();
@@ -93,9 +110,11 @@ class LiveOperatorTest {
                 new LiveOperator(world, agenda, group, new Notes(), List.of(first, second), nodes.ports.control);
 
         operator.start();
-        for (long until = SECOND / 5; noted.size() < 2 && until < 20 * SECOND; until += SECOND / 5) {
-            world.runUntil(until);
-        }
+        // The world runs only as far as the next step needs, so no attempt times out, however late its answer is.
+        world.runUntil(world.now() + 1);
+        awaitAnswers(world, () -> !operator.delay().isEmpty());
+        world.runUntil(world.now() + PAUSE + 1);
+        awaitAnswers(world, () -> noted.size() == 2);
 
         String request = " {\"remove\":\"n3\",\"sequence\":1,\"session\":4611686018427387903}";
         assertThat(asked).containsExactly("n1" + request, "n2" + request, "n2" + request);

@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.live.service.HangGuard;
 import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -32,11 +33,8 @@ class RestartTest {
         ports.close();
     }
 
-    private void awaitTold(String what) throws InterruptedException {
-        long until = System.nanoTime() + 10 * SECOND;
-        while (ports.lastBody("n1", "/control/cut") == null && System.nanoTime() < until) {
-            Thread.sleep(5);
-        }
+    private void awaitTold(String what) {
+        HangGuard.await("a command", () -> ports.lastBody("n1", "/control/cut") != null);
         assertThat(ports.lastBody("n1", "/control/cut").asString()).isEqualTo(what);
     }
 

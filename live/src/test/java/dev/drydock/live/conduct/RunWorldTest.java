@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.live.http.Draws;
+import dev.drydock.live.service.HangGuard;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,8 +13,17 @@ import org.junit.jupiter.api.Test;
 class RunWorldTest {
     private static final long MILLI = 1_000_000;
 
-    private final RunWorld world = new RunWorld(System.nanoTime(), name -> new Draws(1));
+    private RunWorld world;
     private final List<String> done = new ArrayList<>();
+
+    /** Sets timers in a new world whose clock still shows 0, so that their times are exact. */
+    private void beforeTheStart(Runnable setTimers) throws Exception {
+        HangGuard.withGrowingLimit(10 * MILLI, lead -> {
+            world = new RunWorld(System.nanoTime() + lead, name -> new Draws(1));
+            setTimers.run();
+            return world.now() == 0;
+        });
+    }
 
     private Timer after(long millis, String what) {
         Timer timer = world.timer(() -> done.add(what));
@@ -22,10 +32,12 @@ class RunWorldTest {
     }
 
     @Test
-    void timersFireInTheOrderOfTheirTimes() throws InterruptedException {
-        after(20, "second");
-        after(10, "first");
-        after(3_600_000, "too late");
+    void timersFireInTheOrderOfTheirTimes() throws Exception {
+        beforeTheStart(() -> {
+            after(20, "second");
+            after(10, "first");
+            after(3_600_000, "too late");
+        });
 
         world.runUntil(100 * MILLI);
 
@@ -34,19 +46,23 @@ class RunWorldTest {
     }
 
     @Test
-    void aTimerThatIsSetAgainFiresOnceAndOneThatIsCancelledNever() throws InterruptedException {
-        Timer again = after(10, "again");
-        Timer cancelled = after(10, "cancelled");
-        world.timer(() -> {}).cancel();
-        again.arm(20 * MILLI);
-        cancelled.cancel();
-        assertThat(again.isArmed()).isTrue();
-        assertThat(cancelled.isArmed()).isFalse();
+    void aTimerThatIsSetAgainFiresOnceAndOneThatIsCancelledNever() throws Exception {
+        List<Timer> timers = new ArrayList<>();
+        beforeTheStart(() -> {
+            Timer again = after(10, "again");
+            Timer cancelled = after(10, "cancelled");
+            world.timer(() -> {}).cancel();
+            again.arm(20 * MILLI);
+            cancelled.cancel();
+            assertThat(again.isArmed()).isTrue();
+            assertThat(cancelled.isArmed()).isFalse();
+            timers.add(again);
+        });
 
         world.runUntil(100 * MILLI);
 
         assertThat(done).containsExactly("again");
-        assertThat(again.isArmed()).isFalse();
+        assertThat(timers.getLast().isArmed()).isFalse();
     }
 
     @Test
@@ -56,15 +72,17 @@ class RunWorldTest {
         List<Long> fired = new ArrayList<>();
         later.timer(() -> fired.add(System.nanoTime())).arm(0);
 
-        later.runUntil(1);
+        later.runUntil(later.now() + 1);
 
         assertThat(fired).singleElement().satisfies(at -> assertThat(at - start).isNotNegative());
     }
 
     @Test
-    void anActionThatIsInterruptedEndsTheRun() {
-        world.timer(() -> Thread.currentThread().interrupt()).arm(0);
-        after(1, "afterwards");
+    void anActionThatIsInterruptedEndsTheRun() throws Exception {
+        beforeTheStart(() -> {
+            world.timer(() -> Thread.currentThread().interrupt()).arm(0);
+            after(1, "afterwards");
+        });
 
         assertThatThrownBy(() -> world.runUntil(100 * MILLI)).isInstanceOf(InterruptedException.class);
         assertThat(done).isEmpty();

@@ -5,6 +5,7 @@ import dev.drydock.live.plan.NodePart;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ProcessPlan;
 import dev.drydock.live.plan.Security;
+import dev.drydock.live.service.HangGuard;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -15,14 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Common helpers for tests of fleets: specifications for {@link Echo} processes, and requests to them. */
 public final class EchoProcesses {
     private static final String TOKEN = "sixteen characters";
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration CONNECT = Duration.ofSeconds(10);
+    private static final Duration SILENCE = Duration.ofMillis(500);
 
     private EchoProcesses() {}
 
@@ -46,13 +46,22 @@ public final class EchoProcesses {
         return new FleetProcessSpec(index, plan, 0, 256L << 20, 64L << 20);
     }
 
-    /** Returns true if a process answers. */
+    /** Returns true if a process answers; false if it refuses or breaks the connection. */
     public static boolean answers(ProcessFleet fleet, int index, String path) {
-        try (HttpClient http = HttpClient.newHttpClient()) {
+        return answers(fleet, index, path, HangGuard.DURATION);
+    }
+
+    /** Returns true if a process does not answer for a moment. */
+    public static boolean isSilent(ProcessFleet fleet, int index) {
+        return !answers(fleet, index, "/control/heartbeat", SILENCE);
+    }
+
+    private static boolean answers(ProcessFleet fleet, int index, String path, Duration patience) {
+        try (HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT).build()) {
             HttpRequest request = HttpRequest.newBuilder(
                             URI.create("http://" + fleet.address(index, Port.CONTROL) + path))
                     .header("Authorization", "Bearer " + TOKEN)
-                    .timeout(PATIENCE)
+                    .timeout(patience)
                     .build();
             return http.send(request, BodyHandlers.ofString()).statusCode() == 200;
         } catch (IOException e) {
@@ -74,13 +83,6 @@ public final class EchoProcesses {
 
     /** Waits until a condition holds; returns false if that takes too long. */
     public static boolean eventually(BooleanSupplier so) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
-        while (!so.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
-        return true;
+        return HangGuard.eventually(so);
     }
 }

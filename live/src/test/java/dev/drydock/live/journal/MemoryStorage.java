@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,6 +24,7 @@ final class MemoryStorage implements Storage {
     private long operations;
     private long failsAt = Long.MAX_VALUE;
     private boolean failsSyncsOnly;
+    private volatile long syncNanos;
 
     /** A change of names; {@code to} is null for a removal, {@code from} for a creation. */
     private record Renaming(String from, String to, MemoryFile file) {}
@@ -36,6 +38,11 @@ final class MemoryStorage implements Storage {
     synchronized void failSyncs() {
         failsAt = operations;
         failsSyncsOnly = true;
+    }
+
+    /** Makes every sync of a file take at least this long. */
+    void syncTakes(long nanos) {
+        syncNanos = nanos;
     }
 
     /** Ends all failures. */
@@ -191,6 +198,10 @@ final class MemoryStorage implements Storage {
 
         @Override
         public void sync() throws IOException {
+            long end = System.nanoTime() + syncNanos;
+            while (end - System.nanoTime() > 0) {
+                LockSupport.parkNanos(end - System.nanoTime());
+            }
             synchronized (MemoryStorage.this) {
                 operate(true);
                 durable = Arrays.copyOf(content, length);

@@ -1,7 +1,7 @@
 package dev.drydock.live.journal;
 
 import dev.drydock.live.journal.NodeJournal.Listener;
-import java.time.Duration;
+import dev.drydock.live.service.HangGuard;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +34,7 @@ final class Recorded implements Listener {
 
     /** Waits until a write is durable. */
     synchronized void awaitDurable(long number) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        long end = System.nanoTime() + HangGuard.NANOS;
         while (durable < number) {
             require(end, "write " + number + " is not durable, but " + durable + "; failures: " + failures);
             wait(100);
@@ -43,7 +43,7 @@ final class Recorded implements Listener {
 
     /** Waits until something has failed. */
     synchronized void awaitFailure() throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        long end = System.nanoTime() + HangGuard.NANOS;
         while (failures.isEmpty()) {
             require(end, "nothing failed");
             wait(100);

@@ -238,16 +238,18 @@ class SegmentedJournalTest {
 
     @Test
     void aSlowDiskIsSlowAndMeasured() throws Exception {
-        try (SegmentedJournal journal = open()) {
+        long sync = 1_000_000;
+        MemoryStorage storage = new MemoryStorage();
+        storage.syncTakes(sync);
+        try (SegmentedJournal journal = new SegmentedJournal(storage, "memory", recorded, SMALL)) {
             for (int i = 0; i < 50; i++) {
                 recorded.awaitDurable(append(journal, "r" + i));
             }
-            long fast = journal.measures().syncNanos().getMinValue();
-            assertThat(fast).isPositive();
-            journal.slow(200);
+            assertThat(journal.measures().syncNanos().getMinValue()).isGreaterThan(sync * 99 / 100);
+            journal.slow(30);
             long start = System.nanoTime();
             recorded.awaitDurable(append(journal, "slow"));
-            assertThat(System.nanoTime() - start).isGreaterThan(20 * fast);
+            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(30 * sync);
             journal.slow(1);
             JournalMeasures measures = journal.measures();
             assertThat(measures.writes()).isEqualTo(51);

@@ -7,6 +7,7 @@ import dev.drydock.live.node.NodeProcessGroup.Settings;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.process.LiveEvent;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +45,7 @@ class GroupTest {
             for (int i = 1; i <= 10; i++) {
                 group.put(7, i, "k" + i, "v" + i);
             }
+            NodeProcessGroup.await("a record of n1", () -> disks.get(1).records() > 0);
             for (int node = 1; node <= 3; node++) {
                 group.kill(node);
                 disks.get(node).crash();
@@ -54,8 +56,7 @@ class GroupTest {
             for (int i = 1; i <= 10; i++) {
                 assertThat(group.get("k" + i)).isEqualTo("v" + i);
             }
-            assertThat(group.events(1))
-                    .filteredOn(event -> event.what() == LiveEvent.What.STARTED)
+            assertThat(group.awaitEvents(1, LiveEvent.What.STARTED, 2))
                     .hasSize(2)
                     .last()
                     .satisfies(event ->
@@ -104,10 +105,17 @@ class GroupTest {
                 HttpAnswer heard = group.eventually("/kv/cas", Plans.json().readTree(swap));
                 assertThat(heard.json().path("swapped").asBoolean()).isTrue();
             }
-            HttpAnswer old = group.ask(
-                    group.leader(), "/kv/put", "{\"session\":5,\"sequence\":1,\"key\":\"k\",\"value\":\"a\"}");
-            assertThat(old.status()).isEqualTo(410);
-            assertThat(old.json().path("expired").asBoolean()).isTrue();
+            String old = "{\"session\":5,\"sequence\":1,\"key\":\"k\",\"value\":\"a\"}";
+            NodeProcessGroup.await("an answer of the leader", () -> {
+                HttpAnswer heard = group.ask(group.leader(), "/kv/put", old);
+                // The leader may have changed meanwhile.
+                if (List.of(421, 503, 504).contains(heard.status())) {
+                    return false;
+                }
+                assertThat(heard.status()).isEqualTo(410);
+                assertThat(heard.json().path("expired").asBoolean()).isTrue();
+                return true;
+            });
             assertThat(group.get("k")).isEqualTo("b");
         }
     }
@@ -116,12 +124,14 @@ class GroupTest {
     void noAnswerLeavesBeforeItsWriteIsDurable() throws Exception {
         try (NodeProcessGroup group = new NodeProcessGroup(settings("raft")).begun()) {
             group.put(1, 1, "k", "old");
-            int leader = group.leader();
             disks.values().forEach(MemoryDisk::gate);
             Thread asks = Thread.ofVirtual().start(() -> group.put(1, 2, "k", "new"));
-            int follower = leader % 3 + 1;
             NodeProcessGroup.await(
-                    "a follower writes", () -> disks.get(follower).pending() > 0);
+                    "writes of two nodes",
+                    () -> disks.values().stream()
+                                    .filter(disk -> disk.pending() > 0)
+                                    .count()
+                            >= 2);
             assertThat(asks.isAlive()).isTrue();
             disks.values().forEach(MemoryDisk::open);
             asks.join();
@@ -137,14 +147,21 @@ class GroupTest {
             assertThat(group.control(leader, "/control/full-disk", "{\"amount\":1}")
                             .status())
                     .isEqualTo(200);
-            assertThat(group.ask(leader, "/kv/put", "{\"key\":\"k\",\"value\":\"w\"}")
-                            .status())
-                    .isIn(503, 504);
+            NodeProcessGroup.await("a failed write", () -> {
+                int status = group.ask(leader, "/kv/put", "{\"key\":\"k\",\"value\":\"w\"}")
+                        .status();
+                if (status == 421) {
+                    // It has lost the lead meanwhile, and writes as a follower.
+                    group.put(2, 1, "other", "v");
+                    return false;
+                }
+                assertThat(status).isIn(503, 504);
+                return true;
+            });
             NodeProcessGroup.await(
                     "it says so", () -> group.status(leader).path("halted").isString());
             assertThat(group.ask(leader, "/kv/get", "{\"key\":\"k\"}").status()).isEqualTo(503);
-            assertThat(group.events(leader))
-                    .anySatisfy(event -> assertThat(event.what()).isEqualTo(LiveEvent.What.HALTED));
+            group.awaitEvents(leader, LiveEvent.What.HALTED, 1);
             group.put(1, 2, "k", "after");
             assertThat(group.get("k")).isEqualTo("after");
         }
@@ -187,8 +204,7 @@ class GroupTest {
             }
             group.put(1, 1, "k", "v");
             for (int node = 1; node <= 3; node++) {
-                assertThat(group.events(node))
-                        .filteredOn(event -> event.what() == LiveEvent.What.STARTED)
+                assertThat(group.awaitEvents(node, LiveEvent.What.STARTED, 1))
                         .singleElement()
                         .satisfies(event -> {
                             assertThat(event.nanos()).isGreaterThanOrEqualTo(at);

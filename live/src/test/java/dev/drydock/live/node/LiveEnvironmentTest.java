@@ -73,7 +73,7 @@ class LiveEnvironmentTest {
             for (int i = 1; i <= 5; i++) {
                 group.put(1, i, "k", "v" + i);
             }
-            int leader = group.leader();
+            int leader = group.lastAnswered();
             JsonNode measured = group.control(leader, "/control/measured", "").json();
             List<String> kinds = new ArrayList<>();
             measured.path("sampled")
@@ -99,19 +99,20 @@ class LiveEnvironmentTest {
         try (NodeProcessGroup group = group("raft")) {
             group.put(1, 1, "k", "v");
             int node = group.leader() % 3 + 1;
+            group.awaitEvents(node, LiveEvent.What.STARTED, 1);
             assertThat(group.control(node, "/control/tear", "").status()).isEqualTo(200);
             group.kill(node);
             group.start(node);
-            NodeProcessGroup.await("it starts", () -> started(group, node) == 2);
-            assertThat(condition(group, node)).startsWith("TORN, ");
+
+            assertThat(condition(group, node, 2)).startsWith("TORN, ");
             group.put(1, 2, "k", "w");
             NodeProcessGroup.await(
                     "there is something to corrupt",
                     () -> group.control(node, "/control/corrupt-journal", "").status() == 200);
             group.kill(node);
             group.start(node);
-            NodeProcessGroup.await("it starts again", () -> started(group, node) == 3);
-            assertThat(condition(group, node)).startsWith("CORRUPT, ");
+
+            assertThat(condition(group, node, 3)).startsWith("CORRUPT, ");
             group.put(1, 3, "k", "x");
             assertThat(group.get("k")).isEqualTo("x");
         }
@@ -144,17 +145,10 @@ class LiveEnvironmentTest {
         }
     }
 
-    private static long started(NodeProcessGroup group, int node) {
-        return group.events(node).stream()
-                .filter(event -> event.what() == LiveEvent.What.STARTED)
-                .count();
-    }
-
-    private static String condition(NodeProcessGroup group, int node) {
-        return group.events(node).stream()
-                .filter(event -> event.what() == LiveEvent.What.STARTED)
-                .reduce((first, second) -> second)
-                .orElseThrow()
+    /** Returns the condition in which a node found its journal in one of its lives, counted from 1. */
+    private static String condition(NodeProcessGroup group, int node, int life) {
+        return group.awaitEvents(node, LiveEvent.What.STARTED, life)
+                .get(life - 1)
                 .detail();
     }
 }

@@ -14,6 +14,7 @@ import dev.drydock.live.process.Events;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.process.ProcessContext;
 import dev.drydock.live.process.Watchdog;
+import dev.drydock.live.service.HangGuard;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
@@ -31,8 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -42,10 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** A group of nodes inside one process, each with its ports on loopback, and a client for it. */
 final class NodeProcessGroup implements AutoCloseable {
     static final String TOKEN = "a-token-of-enough-characters";
-    /** Time-out of one attempt: a leader that was replaced may never answer. */
+    /** Time-out of the first attempt: a leader that was replaced may never answer. It doubles after each time-out. */
     private static final Duration ATTEMPT = Duration.ofSeconds(1);
-
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     final SortedMap<Integer, Address> clients = new TreeMap<>();
     final SortedMap<Integer, Address> peers = new TreeMap<>();
@@ -134,8 +131,8 @@ final class NodeProcessGroup implements AutoCloseable {
     void start(int self) throws IOException {
         Events events = new Events("n" + self, new PrintStream(voices.get(self), true, StandardCharsets.UTF_8));
         ControlPort control =
-                new ControlPort(controls.get(self), TOKEN, new Watchdog(PATIENCE_NANOS, () -> {}), events);
-        ProcessPlan plan = new ProcessPlan("test", "n" + self, TOKEN, controls.get(self), PATIENCE_NANOS, part(self));
+                new ControlPort(controls.get(self), TOKEN, new Watchdog(HangGuard.NANOS, () -> {}), events);
+        ProcessPlan plan = new ProcessPlan("test", "n" + self, TOKEN, controls.get(self), HangGuard.NANOS, part(self));
         PrometheusRegistry metrics = new PrometheusRegistry();
         ProcessContext context = new ProcessContext(plan, events, control, metrics, (status, why) -> {});
         running.put(
@@ -164,13 +161,21 @@ final class NodeProcessGroup implements AutoCloseable {
                 .toList();
     }
 
+    /** Waits until a node has emitted at least this number of events of one kind, and returns them all. */
+    List<LiveEvent> awaitEvents(int self, LiveEvent.What what, int least) {
+        await(
+                least + " events " + what + " of n" + self,
+                () -> events(self, what).size() >= least);
+        return events(self, what);
+    }
+
+    private List<LiveEvent> events(int self, LiveEvent.What what) {
+        return events(self).stream().filter(event -> event.what() == what).toList();
+    }
+
     /** Waits until a condition holds. */
     static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() < deadline).as("waiting for %s", what).isTrue();
-            LockSupport.parkNanos(1_000_000);
-        }
+        HangGuard.await(what, condition);
     }
 
     /** Waits until a node reports to be the leader, and returns it. */
@@ -184,6 +189,11 @@ final class NodeProcessGroup implements AutoCloseable {
             return found[0] != 0;
         });
         return found[0];
+    }
+
+    /** Returns the node that accepted the last request of {@link #eventually}. */
+    int lastAnswered() {
+        return hint;
     }
 
     JsonNode status(int node) {
@@ -214,12 +224,16 @@ final class NodeProcessGroup implements AutoCloseable {
     /** Sends a request to one node after the other until one accepts it. */
     HttpAnswer eventually(String path, JsonNode body) {
         HttpAnswer[] last = new HttpAnswer[1];
+        Duration[] patience = {ATTEMPT};
         await("an answer to " + path, () -> {
             if (!running.containsKey(hint)) {
                 hint = hint % settings.count() + 1;
                 return false;
             }
-            last[0] = ask(hint, path, body.toString(), ATTEMPT);
+            last[0] = ask(hint, path, body.toString(), patience[0]);
+            if (last[0].status() == 0) {
+                patience[0] = patience[0].multipliedBy(2);
+            }
             if (last[0].status() == 421 && last[0].json().path("leader").isString()) {
                 hint = Integer.parseInt(last[0].json().path("leader").asString().substring(1));
             } else if (last[0].status() != 200) {
@@ -232,7 +246,7 @@ final class NodeProcessGroup implements AutoCloseable {
 
     /** Sends a request to one node, and waits for its answer. */
     HttpAnswer ask(int node, String path, String body) {
-        return ask(node, path, body, Duration.ofSeconds(40));
+        return ask(node, path, body, HangGuard.DURATION);
     }
 
     private HttpAnswer ask(int node, String path, String body, Duration patience) {
@@ -268,7 +282,7 @@ final class NodeProcessGroup implements AutoCloseable {
     }
 
     private static HttpRequest.Builder request(Address at, String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + at + path)).timeout(Duration.ofSeconds(40));
+        return HttpRequest.newBuilder(URI.create("http://" + at + path)).timeout(HangGuard.DURATION);
     }
 
     private HttpAnswer send(HttpRequest.Builder request) {

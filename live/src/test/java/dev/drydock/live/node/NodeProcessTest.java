@@ -11,6 +11,7 @@ import dev.drydock.live.plan.ProcessPlan;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.program.Main;
+import dev.drydock.live.service.HangGuard;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +21,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ class NodeProcessTest {
                 0,
                 ClockPlan.TRUE,
                 false);
-        return new ProcessPlan("test", "n1", TOKEN, control, TimeUnit.SECONDS.toNanos(60), part);
+        return new ProcessPlan("test", "n1", TOKEN, control, HangGuard.NANOS, part);
     }
 
     private static Process start(Path plan) throws IOException {
@@ -89,7 +89,7 @@ class NodeProcessTest {
         try {
             return http.send(
                             HttpRequest.newBuilder(URI.create("http://" + at + path))
-                                    .timeout(Duration.ofSeconds(30))
+                                    .timeout(HangGuard.DURATION)
                                     .header("Authorization", "Bearer " + TOKEN)
                                     .POST(HttpRequest.BodyPublishers.ofString(body))
                                     .build(),
@@ -128,7 +128,7 @@ class NodeProcessTest {
                     "it still knows",
                     () -> post(clients, "/kv/get", "{\"key\":\"k\"}").equals("{\"value\":\"v\"}"));
             post(plan.control(), "/control/stop", "");
-            assertThat(second.waitFor(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(second.waitFor(HangGuard.MILLIS, TimeUnit.MILLISECONDS)).isTrue();
             assertThat(second.exitValue()).isZero();
         } finally {
             second.destroyForcibly().waitFor();

@@ -3,6 +3,7 @@ package dev.drydock.live.fleet.docker;
 import static dev.drydock.live.fleet.EchoProcesses.answers;
 import static dev.drydock.live.fleet.EchoProcesses.connects;
 import static dev.drydock.live.fleet.EchoProcesses.eventually;
+import static dev.drydock.live.fleet.EchoProcesses.isSilent;
 import static dev.drydock.live.fleet.EchoProcesses.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,18 +14,17 @@ import dev.drydock.live.fleet.Capabilities.Kind;
 import dev.drydock.live.fleet.Echo;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
+import dev.drydock.live.service.HangGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DockerFleetTest {
-    private static final long A_MINUTE = TimeUnit.MINUTES.toNanos(1);
 
     private final String run = "fleet-test-" + UUID.randomUUID().toString().substring(0, 8);
 
@@ -48,7 +48,7 @@ class DockerFleetTest {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (DockerFleet fleet = fleet()) {
             fleet.open(run);
-            FleetProcess container = fleet.create(spec(fleet, run, 0, A_MINUTE));
+            FleetProcess container = fleet.create(spec(fleet, run, 0, HangGuard.NANOS));
             container.follow(lines::add);
             assertThat(container.isRunning()).isFalse();
             assertThat(container.exitCode()).isEmpty();
@@ -68,7 +68,7 @@ class DockerFleetTest {
             assertThat(eventually(() -> count(lines, "life 2") == 1)).isTrue();
             assertThat(container.sample().processorNanos()).isGreaterThan(before);
 
-            container.stop(TimeUnit.SECONDS.toNanos(5));
+            container.stop(HangGuard.NANOS);
             assertThat(container.exitCode()).hasValue(143);
             container.awaitLines();
             assertThat(count(lines, "READY")).isEqualTo(2);
@@ -81,14 +81,14 @@ class DockerFleetTest {
     void aContainerIsFrozenAndTakenOffItsNetwork() {
         try (DockerFleet fleet = fleet()) {
             fleet.open(run);
-            FleetProcess container = fleet.create(spec(fleet, run, 0, A_MINUTE));
+            FleetProcess container = fleet.create(spec(fleet, run, 0, HangGuard.NANOS));
             container.start();
             assertThat(eventually(() -> answers(fleet, 0, "/control/heartbeat")))
                     .isTrue();
 
             container.pause();
             assertThat(container.isRunning()).isTrue();
-            assertThat(answers(fleet, 0, "/control/heartbeat")).isFalse();
+            assertThat(isSilent(fleet, 0)).isTrue();
             container.unpause();
             assertThat(eventually(() -> answers(fleet, 0, "/control/heartbeat")))
                     .isTrue();
@@ -111,7 +111,7 @@ class DockerFleetTest {
     void whoeverUsesTooMuchMemoryIsKilledAndSaysSo() {
         try (DockerFleet fleet = fleet()) {
             fleet.open(run);
-            FleetProcess container = fleet.create(spec(fleet, run, 0, A_MINUTE));
+            FleetProcess container = fleet.create(spec(fleet, run, 0, HangGuard.NANOS));
             container.start();
             assertThat(eventually(() -> answers(fleet, 0, "/control/heartbeat")))
                     .isTrue();
@@ -129,7 +129,7 @@ class DockerFleetTest {
         try (DockerFleet fleet = fleet();
                 DockerEngine engine = DockerEngine.connect()) {
             fleet.open(run);
-            fleet.create(spec(fleet, run, 0, A_MINUTE));
+            fleet.create(spec(fleet, run, 0, HangGuard.NANOS));
             var inspected = engine.client()
                     .inspectContainerCmd("drydock-" + run + "-n1")
                     .exec();

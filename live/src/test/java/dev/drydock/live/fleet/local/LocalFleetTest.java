@@ -1,10 +1,8 @@
 package dev.drydock.live.fleet.local;
 
-import java.io.IOException;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import static dev.drydock.live.fleet.EchoProcesses.answers;
 import static dev.drydock.live.fleet.EchoProcesses.eventually;
+import static dev.drydock.live.fleet.EchoProcesses.isSilent;
 import static dev.drydock.live.fleet.EchoProcesses.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,15 +12,18 @@ import dev.drydock.live.fleet.Echo;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.ProcessFleet.Port;
+import dev.drydock.live.service.HangGuard;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class LocalFleetTest {
-    private static final long A_MINUTE = TimeUnit.MINUTES.toNanos(1);
+
     private static final String RUN = "local-test";
 
     private static LocalFleet fleet() {
@@ -38,7 +39,7 @@ class LocalFleetTest {
         try (LocalFleet fleet = fleet()) {
             fleet.open(RUN);
             folder = Path.of(fleet.folder(0));
-            FleetProcess process = fleet.create(spec(fleet, RUN, 0, A_MINUTE));
+            FleetProcess process = fleet.create(spec(fleet, RUN, 0, HangGuard.NANOS));
             process.follow(lines::add);
             assertThat(process.isRunning()).isFalse();
 
@@ -56,12 +57,13 @@ class LocalFleetTest {
             assertThat(process.sample().processorNanos()).isGreaterThan(before);
 
             process.pause();
-            assertThat(answers(fleet, 0, "/control/heartbeat")).isFalse();
+            // The signal takes effect when the process is next scheduled.
+            assertThat(eventually(() -> isSilent(fleet, 0))).isTrue();
             process.unpause();
             assertThat(eventually(() -> answers(fleet, 0, "/control/heartbeat")))
                     .isTrue();
 
-            process.stop(TimeUnit.SECONDS.toNanos(10));
+            process.stop(HangGuard.NANOS);
             assertThat(process.exitCode()).hasValue(143);
             process.awaitLines();
             assertThat(lines.stream().filter(line -> line.contains("READY"))).hasSize(2);
@@ -71,25 +73,26 @@ class LocalFleetTest {
     }
 
     @Test
-@EnabledOnOs(OS.LINUX)
-void thePortsOfAProcessAreReservedWhileItIsDown() throws IOException {
-List<String> lines = new CopyOnWriteArrayList<>();
-try (LocalFleet fleet = fleet()) {
-fleet.open(RUN);
-FleetProcess process = fleet.create(spec(fleet, RUN, 0, A_MINUTE));
-process.follow(lines::add);
-ReservedPortsTest.assertHeldAndRefusing(fleet.address(0, Port.CONTROL));
+    @EnabledOnOs(OS.LINUX)
+    void thePortsOfAProcessAreReservedWhileItIsDown() throws IOException {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        try (LocalFleet fleet = fleet()) {
+            fleet.open(RUN);
+            FleetProcess process = fleet.create(spec(fleet, RUN, 0, HangGuard.NANOS));
+            process.follow(lines::add);
+            ReservedPortsTest.assertHeldAndRefusing(fleet.address(0, Port.CONTROL));
 
-process.start();
-assertThat(eventually(() -> lines.stream().anyMatch(line -> line.contains("life 1")))).isTrue();
-process.kill();
+            process.start();
+            assertThat(eventually(() -> lines.stream().anyMatch(line -> line.contains("life 1"))))
+                    .isTrue();
+            process.kill();
 
-ReservedPortsTest.assertHeldAndRefusing(fleet.address(0, Port.CONTROL));
-}
-}
+            ReservedPortsTest.assertHeldAndRefusing(fleet.address(0, Port.CONTROL));
+        }
+    }
 
-@Test
-void everyPortIsItsOwnAndStays() {
+    @Test
+    void everyPortIsItsOwnAndStays() {
         try (LocalFleet fleet = fleet()) {
             fleet.open(RUN);
             assertThat(fleet.address(3, Port.PEER)).isEqualTo(fleet.address(3, Port.PEER));
@@ -108,7 +111,7 @@ void everyPortIsItsOwnAndStays() {
             assertThat(fleet.capabilities().can(Kind.PROCESSOR_LIMIT)).isFalse();
             assertThat(fleet.capabilities().can(Kind.DISCONNECT)).isFalse();
             fleet.open(RUN);
-            FleetProcess process = fleet.create(spec(fleet, RUN, 0, A_MINUTE));
+            FleetProcess process = fleet.create(spec(fleet, RUN, 0, HangGuard.NANOS));
             assertThatThrownBy(() -> process.limitProcessors(1)).isInstanceOf(FleetException.class);
             assertThatThrownBy(process::disconnect).isInstanceOf(FleetException.class);
             assertThatThrownBy(process::pause)
