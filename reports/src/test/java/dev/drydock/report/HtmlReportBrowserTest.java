@@ -131,10 +131,7 @@ class HtmlReportBrowserTest {
         for (int x = 150; x < 1_000; x += 50) {
             browser.call("Input.dispatchMouseEvent", Map.of("type", "mouseMoved", "x", x, "y", 200));
         }
-        browser.evaluate("new Promise(done => setTimeout(done, 200))");
-        assertThat(browser.evaluate("document.querySelector('.tip').textContent")
-                        .asString())
-                .contains("<img src=x onerror=alert(2)>");
+        browser.await("document.querySelector('.tip')?.textContent.includes('<img src=x onerror=alert(2)>')");
         assertThat(browser.evaluate("document.querySelectorAll('img').length").intValue())
                 .isZero();
         assertThat(browser.problems()).isEmpty();

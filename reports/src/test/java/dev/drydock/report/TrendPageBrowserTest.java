@@ -78,14 +78,7 @@ class TrendPageBrowserTest {
     }
 
     private static void awaitCharts() throws Exception {
-        for (int i = 0; i < 600; i++) {
-            if (browser.evaluate("document.querySelectorAll('#chart-0 svg').length")
-                            .asInt()
-                    == 1) {
-                return;
-            }
-            Thread.sleep(100);
-        }
+        browser.await("document.querySelectorAll('#chart-0 svg').length === 1");
     }
 
     private static Trends trends(String name, String build, int benchmarks, int points) {

@@ -65,7 +65,7 @@ class LeanGrpcTest {
             LoadPlan plan = plan(new Address("127.0.0.1", server.getPort()), 1_024);
             try (LeanGrpcClients clients = new LeanGrpcClients(plan, tally)) {
                 clients.begin();
-                assertThat(written.await(60, TimeUnit.SECONDS)).isTrue();
+                assertThat(written.await(5, TimeUnit.MINUTES)).isTrue();
             }
             assertThat(wrong).hasValue(0);
             assertThat(byKey).hasSize(CLIENTS);

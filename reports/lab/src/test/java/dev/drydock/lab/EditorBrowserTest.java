@@ -106,6 +106,8 @@ class EditorBrowserTest {
 
     @Test
     void tabIndentsAndLeavesAfterEscape() throws Exception {
+        // Escape frees the Tab key for two seconds, so the page's clock is stopped.
+        browser.evaluate("{ const now = Date.now(); Date.now = () => now; }");
         type("1");
         press("Escape", 27, 0);
         press("a", 65, 0);

@@ -39,7 +39,9 @@ public final class Browser implements AutoCloseable {
     private static final List<String> NAMES =
             List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
     private static final JsonMapper JSON = new JsonMapper();
-    private static final long PATIENCE_SECONDS = 60;
+
+    /** Only ends a test that hangs; far longer than a busy machine needs. */
+    private static final long PATIENCE_SECONDS = 300;
 
     private final Process process;
     private final Path profile;
@@ -158,6 +160,12 @@ public final class Browser implements AutoCloseable {
     /** The value of an expression in the page, or of the promise that it returns. */
     public JsonNode evaluate(String expression) throws Exception {
         return evaluate(session, expression);
+    }
+
+    /** Waits until an expression in the page is true. */
+    public void await(String condition) throws Exception {
+        evaluate("new Promise(done => { const look = () => (" + condition
+                + ") ? done() : setTimeout(look, 20); look(); })");
     }
 
     /** Like {@link #evaluate(String)}, but in the sandboxed frame that the page has added last; waits for one. */

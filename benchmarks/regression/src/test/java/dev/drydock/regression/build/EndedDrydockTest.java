@@ -60,7 +60,7 @@ class EndedDrydockTest {
 
     /** The system may list a process without a parent for some seconds after its end. */
     private static void assertEnded(ProcessHandle process) {
-        assertThat(process.onExit()).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(5));
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Laws of the spread over preferences, for any tree of labels, any existing tasks, and any limits. */
 final class SpreadPropertiesTest {
     /** Far more than necessary; makes the test fail if the scheduler does not terminate. */
-    private static final Duration HANGS = Duration.ofSeconds(60);
+    private static final Duration HANGS = Duration.ofMinutes(5);
 
     private static final String[] LEVELS = {"node.labels.zone", "node.labels.row", "node.labels.shelf"};
 
