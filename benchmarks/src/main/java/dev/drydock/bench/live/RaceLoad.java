@@ -1,5 +1,6 @@
 package dev.drydock.bench.live;
 
+import java.io.PrintStream;
 import java.time.Duration;
 
 /** The load process of an {@link EtcdRace}; prints its result. */
@@ -12,6 +13,9 @@ public final class RaceLoad {
      * @param arguments a {@link LoadPlan}
      */
     public static void main(String... arguments) throws InterruptedException {
+        // The loggers of the peers write to standard output, which is for the results.
+        PrintStream results = System.out;
+        System.setOut(System.err);
         LoadPlan plan = LoadPlan.of(arguments);
         long from = System.nanoTime() + plan.warmUpSeconds() * 1_000_000_000L;
         long to = from + plan.seconds() * 1_000_000_000L;
@@ -22,13 +26,13 @@ public final class RaceLoad {
             case ETCD -> new GrpcClients(plan, tally).begin();
         }
         sleepUntil(from);
-        System.out.println("counting");
+        results.println("counting");
         long used = processorNanos();
         sleepUntil(to);
         used = processorNanos() - used;
         LoadResult seen = tally.result();
         double micros = used / 1e3 / Math.max(1, tally.stored());
-        System.out.println(
+        results.println(
                 new LoadResult(seen.perSecond(), seen.p50Micros(), seen.p99Micros(), seen.failures(), micros, 0)
                         .line());
         System.exit(0);

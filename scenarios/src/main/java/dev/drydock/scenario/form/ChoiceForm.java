@@ -83,11 +83,16 @@ public record ChoiceForm<T>(String what, String example, List<Alternative<? exte
         return none(value, names);
     }
 
+    private static List<String> namesOf(Form<?> form) {
+        return switch (form) {
+            case RecordForm<?> record -> List.copyOf(record.names());
+            case Mapped<?, ?> mapped -> namesOf(mapped.form());
+            default -> List.of();
+        };
+    }
+
     private Optional<T> none(YamlValue value, List<String> names) {
-        List<String> known = alternatives.stream()
-                .filter(a -> a.form() instanceof RecordForm<?>)
-                .flatMap(a -> ((RecordForm<?>) a.form()).names().stream())
-                .toList();
+        List<String> known = alternatives.stream().flatMap(a -> namesOf(a.form()).stream()).toList();
         for (String name : names) {
             Optional<String> near = known.contains(name) ? Optional.empty() : Nearest.to(name, keys());
             if (near.isPresent()) {
