@@ -3,8 +3,8 @@
   Called by pom.xml, which brings the packages.
 -->
 <project name="editor" default="script">
-  <property name="work" location="${project.build.directory}/editor"/>
-  <property name="script" location="${project.build.directory}/page/editor.js"/>
+  <property name="work" location="${basedir}/target/editor"/>
+  <property name="script" location="${basedir}/target/page/editor.js"/>
 
   <target name="check">
     <checksum totalproperty="inputs" todir="${work}/checksums" forceoverwrite="true">

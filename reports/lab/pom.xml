@@ -63,7 +63,7 @@
             </goals>
             <configuration>
               <skip>${skip.products}</skip>
-              <outputDirectory>${project.build.directory}/editor/packages</outputDirectory>
+              <outputDirectory>${project.basedir}/target/editor/packages</outputDirectory>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
               <artifactItems>

@@ -89,6 +89,7 @@
               <arguments>
                 <!-- Times in a zip file are local. -->
                 <argument>-Duser.timezone=UTC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.drydock.packages.Packages</argument>

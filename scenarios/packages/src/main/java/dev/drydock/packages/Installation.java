@@ -65,10 +65,17 @@ record Installation(Path folder, String version, Instant date) {
         }
         copy(sources.resolve("src/main/sh/start.sh"), library().resolve("start.sh"));
         copy(checkout.resolve(".mvn/jdk.sh"), library().resolve("jdk.sh"));
-        for (String jar : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+        List<String> classPath = List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+        Path application = classPath.stream()
+                .map(Path::of)
+                .filter(jar -> jar.getFileName().toString().startsWith("drydock-scenarios-"))
+                .findFirst()
+                .orElseThrow()
+                .resolveSibling("application");
+        for (String jar : classPath) {
             if (jar.endsWith(".jar")) {
                 Path name = Path.of(jar).getFileName();
-                Path prepared = sources.resolve("target/application").resolve(name);
+                Path prepared = application.resolve(name);
                 copy(Files.exists(prepared) ? prepared : Path.of(jar), library().resolve(name));
             }
         }

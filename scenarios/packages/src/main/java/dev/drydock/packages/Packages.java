@@ -1,5 +1,10 @@
 package dev.drydock.packages;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ExecutionException;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +28,7 @@ public final class Packages {
      * @param arguments the checkout, a folder for temporary files, the version, the date of the files if neither
      *     {@code SOURCE_DATE_EPOCH} nor Git knows one, and a folder with fonts
      */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         Path checkout = Path.of(arguments[0]).toAbsolutePath().normalize();
         Path work = Path.of(arguments[1]);
         String version = arguments[2];
@@ -36,22 +41,45 @@ public final class Packages {
         emptied(work);
 
         Installation installation = new Installation(work.resolve(name), version, date);
-        installation.write(checkout);
-        Archives.tarGz(installation.folder(), date, dist.resolve(name + ".tar.gz"));
-        Archives.zip(installation.folder(), date, dist.resolve(name + ".zip"));
-
         Path linked = work.resolve("runtime");
-        PackagedJava.write(linked, Path.of(arguments[4]));
+        inParallel(List.of(() -> PackagedJava.write(linked, Path.of(arguments[4])), () -> {
+            installation.write(checkout);
+            Archives.tarGz(installation.folder(), date, dist.resolve(name + ".tar.gz"));
+            Archives.zip(installation.folder(), date, dist.resolve(name + ".zip"));
+        }));
+
         Path java = Files.move(linked, installation.folder().resolve("runtime"));
         Path classes = new LoadedClasses(java, installation).write(work);
-        Archives.tarGz(installation.folder(), date, dist.resolve(name + "-" + platform() + ".tar.gz"));
+        List<Step> withJava = new ArrayList<>();
+        withJava.add(() -> Archives.tarGz(installation.folder(), date, dist.resolve(name + "-" + platform() + ".tar.gz")));
         if (platform().startsWith("linux")) {
             DebianPackage debian = new DebianPackage(installation, work);
-            debian.write(dist.resolve(debian.fileName()));
-            new ContainerImage(installation, classes, work).write(dist.resolve(name + "-docker.tar.gz"));
+            withJava.add(() -> debian.write(dist.resolve(debian.fileName())));
+            withJava.add(() -> new ContainerImage(installation, classes, work).write(dist.resolve(name + "-docker.tar.gz")));
         }
+        inParallel(withJava);
         for (Path file : packages(dist)) {
             System.out.printf(Locale.ROOT, "%6.1f MB  dist/%s%n", Files.size(file) / 1e6, file.getFileName());
+        }
+    }
+
+    /** Writes files that no other step reads or writes meanwhile. */
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private static void inParallel(List<Step> steps) throws InterruptedException, ExecutionException {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            List<Future<?>> running = new ArrayList<>();
+            for (Step step : steps) {
+                running.add(threads.submit(() -> {
+                    step.run();
+                    return null;
+                }));
+            }
+            for (Future<?> each : running) {
+                each.get();
+            }
         }
     }
 

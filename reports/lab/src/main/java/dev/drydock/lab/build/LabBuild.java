@@ -31,7 +31,7 @@ public final class LabBuild {
         ResourceList.write(own, target.resolve("classes"));
         Path module = new WebAssembly(classPath, target.resolve("wasm")).compile();
         Page page = new Page(
-                List.of(checkout.resolve("reports/lab/src/main/page"), target.resolve("page")),
+                List.of(checkout.resolve("reports/lab/src/main/page"), checkout.resolve("reports/lab/target/page")),
                 checkout.resolve("scenarios/library"),
                 module);
         Path dist = checkout.resolve("dist");
