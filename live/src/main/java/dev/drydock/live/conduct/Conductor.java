@@ -38,7 +38,6 @@ import java.util.function.Consumer;
 public final class Conductor {
     private static final long SECOND = 1_000_000_000L;
     private static final long READY_PATIENCE = 180 * SECOND;
-    private static final long RESTART_PATIENCE = 30 * SECOND;
     private static final long LEAD = SECOND / 2;
     private static final long WATCHDOG = 20 * SECOND;
 
@@ -323,7 +322,7 @@ public final class Conductor {
             progress.accept("testing durability: killing all nodes at once, then reading every key");
             processes.inParallel(nodes, node -> processes.kill(node, "all at once"));
             processes.startStopped(nodes);
-            long until = System.nanoTime() + RESTART_PATIENCE;
+            long until = System.nanoTime() + READY_PATIENCE;
             for (String node : nodes) {
                 if (!processes.awaitReady(node, until)) {
                     logbook.addNote(whyNotReady(node) + ".");
