@@ -43,14 +43,14 @@ import java.util.stream.Stream;
 /** Holds the arrows of docs/architecture.md. */
 @AnalyzeClasses(
         packages = "dev.drydock",
-        importOptions = {DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
+        importOptions = ArchitectureTest.NoTests.class)
 class ArchitectureTest {
 
-    /** Leaves out the tests of other modules, which come as jars. */
-    static final class NoTestJars implements ImportOption {
+    /** Leaves out this module's tests, those of other modules, and what all tests share. */
+    static final class NoTests implements ImportOption {
         @Override
         public boolean includes(Location location) {
-            return !location.contains("-tests.jar");
+            return !location.contains("/test-classes/") && !location.contains("-tests.jar") && !location.contains("/dev/drydock/testing/");
         }
     }
 

@@ -20,7 +20,7 @@ class FixedSeedsTest {
 
     @AfterProperty
     void compare() {
-        List<Long> usual = List.of(0L);
+        List<Long> usual = List.of(-77_888L, -239_218L, -716_261L);
         if (System.getProperty(FixedSeeds.PROPERTY, "1").equals("1")) {
             assertThat(drawn).isEqualTo(usual);
         } else {

@@ -1,5 +1,6 @@
 package dev.drydock.paxos;
 
+import org.junit.jupiter.api.Tag;
 import dev.drydock.check.schedule.contract.ProtocolContract;
 import dev.drydock.paxos.epaxos.EPaxosProvider;
 import dev.drydock.paxos.fast.FastProvider;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
+@Tag("simulation")
 class PaxosContractTest {
 
     @TestFactory

@@ -1,5 +1,6 @@
 package dev.drydock.raft;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.Group;
@@ -8,6 +9,7 @@ import dev.drydock.raft.role.Leader;
 import org.junit.jupiter.api.Test;
 
 /** A follower that is down or unreachable does not make the leader's memory grow. */
+@Tag("simulation")
 class BoundedMemoryTest {
     private static final int WRITES = 3_000;
     private static final RaftOptions OPTIONS =

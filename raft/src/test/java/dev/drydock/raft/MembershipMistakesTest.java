@@ -1,5 +1,6 @@
 package dev.drydock.raft;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the laws reveal mistakes in the rules about members, leadership transfer and corrupt journals. Method: as in
  * {@link SeededMistakesTest}, with an operator, spares and occasional corruption.
  */
+@Tag("simulation")
 class MembershipMistakesTest {
     private static final int SCHEDULES = 2_000;
     private static final RaftOptions OPTIONS =

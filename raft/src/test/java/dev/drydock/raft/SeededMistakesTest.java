@@ -1,5 +1,6 @@
 package dev.drydock.raft;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the laws and the schedules of {@link RaftSimulationTest} reveal mistakes in Raft. Method: random schedules with
  * one mistake at a time, until the expected law is broken.
  */
+@Tag("simulation")
 class SeededMistakesTest {
     private static final int SCHEDULES = 3_000;
     private static final RaftOptions OPTIONS =

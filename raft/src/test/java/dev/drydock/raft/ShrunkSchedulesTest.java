@@ -1,5 +1,6 @@
 package dev.drydock.raft;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.Counterexample;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * Goal: a schedule that breaks a law is shortened until it is readable. Method: Raft with one mistake at a time; the
  * shortened schedule, pasted into a script, breaks the same law.
  */
+@Tag("simulation")
 class ShrunkSchedulesTest {
 
     @Test

@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.RunRecord;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The drawing at the top of a failed run's page in a real browser. Skipped where no Chromium is on the path. */
+@Tag("browser")
 class FailurePageBrowserTest {
     private static final String PICTURE = "document.getElementById('chart').toDataURL()";
     private static final String TEXT = "document.getElementById('failure').innerText";

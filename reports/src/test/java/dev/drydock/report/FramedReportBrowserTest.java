@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.report.browser.Browser;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A report in a sandboxed frame of another page, where much is forbidden. Skipped where no Chromium is on the path. */
+@Tag("browser")
 class FramedReportBrowserTest {
     private static final String FILL = "frame.srcdoc = text";
 

@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Operation;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a checked history in a real browser. Skipped where no Chromium is on the path. */
+@Tag("browser")
 class HistoryPageBrowserTest {
     private static final String HOSTILE = "<img src=x onerror=alert(1)></script><script>alert(2)</script>";
     private static final String HISTORY = """

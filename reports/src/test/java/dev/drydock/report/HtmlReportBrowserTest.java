@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.RunRecord;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The page in a real browser: no error, no request, charts that are drawn and can be used. Skipped where no Chromium is
  * on the path.
  */
+@Tag("browser")
 class HtmlReportBrowserTest {
     private static final String COURSE = "document.querySelector('#course svg').outerHTML";
 

@@ -100,7 +100,8 @@ class LiveReportTest {
                 comparison(Status.UNDECIDED, Verdict.Status.HELD),
                 new TextStyle(false, true, width));
 
-        assertThat(text.lines())
+        // A command is never wrapped, so that it can be copied.
+        assertThat(text.lines().filter(line -> !line.contains("--trials")))
                 .allSatisfy(line -> assertThat(line.length()).as(line).isLessThanOrEqualTo(width));
         assertThat(text).contains("Write latency, p99", "10.0 ms", "18.0 ms", "undecided");
     }

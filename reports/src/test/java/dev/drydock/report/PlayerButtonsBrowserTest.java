@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.RunRecord;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ways from a report to the player. Skipped where no Chromium is on the path. */
+@Tag("browser")
 class PlayerButtonsBrowserTest {
     private static Browser browser;
 

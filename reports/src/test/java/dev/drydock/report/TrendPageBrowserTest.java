@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.report.browser.Browser;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of benchmarks over time in a real browser. Skipped where no Chromium is on the path. */
+@Tag("browser")
 class TrendPageBrowserTest {
     private static final String HOSTILE = "{a}<img src=x onerror=alert(1)></script><script>alert(2)</script>";
 

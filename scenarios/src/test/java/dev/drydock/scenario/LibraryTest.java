@@ -1,5 +1,6 @@
 package dev.drydock.scenario;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.networknt.schema.Schema;
@@ -108,6 +109,7 @@ class LibraryTest {
 
     @ParameterizedTest
     @MethodSource("filesThatPass")
+    @Tag("simulation")
     void doesWhatItExpects(Path file) throws Mistakes {
         ScenarioLoader.Loaded loaded = LOADER.load(ScenarioText.read(file), List.of(Setting.parse("measure.trials=3")));
         Runner runner = new Runner(loaded.variants(), PROTOCOLS, 3, Trials::run, RunProgress.SILENT);
@@ -127,6 +129,7 @@ class LibraryTest {
 
     /** Lease reads are linearizable up to the bound and not far beyond it; reads by ReadIndex always are. */
     @Test
+    @Tag("simulation")
     void leasesFailOnlyBeyondTheBound() throws Mistakes {
         ScenarioLoader.Loaded loaded = LOADER.load(ScenarioText.read(LEASE_DRIFT), List.of());
         Runner runner = new Runner(loaded.variants(), PROTOCOLS, 10, Trials::run, RunProgress.SILENT);

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * gets 4,000, with three seconds without a leader. Limits are in steps, so that the result does not depend on the speed
  * of the machine.
  */
+@Tag("simulation")
 class LinearizabilityLoadTest {
     private static final long STEPS = 200_000;
 

@@ -1,5 +1,6 @@
 package dev.drydock.check;
 
+import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Action;
@@ -21,6 +22,7 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 
 /** Compares the checker with the definition of linearizability, on many small histories. */
+@Tag("simulation")
 class LinearizabilityPropertyTest {
     private static final int PROCESSES = 4;
 

@@ -1,5 +1,6 @@
 package dev.drydock.check;
 
+import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Operation;
@@ -11,6 +12,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** A stretch without an order implies that the whole history has none. */
+@Tag("simulation")
 class StretchesTest {
 
     @Property(tries = 1_000)

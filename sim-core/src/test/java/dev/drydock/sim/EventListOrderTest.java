@@ -1,5 +1,6 @@
 package dev.drydock.sim;
 
+import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.sim.random.RandomStream;
@@ -13,6 +14,7 @@ import net.jqwik.api.constraints.IntRange;
  * Compares the event list with a {@code PriorityQueue} over (time, sequence): for any order of operations, both return
  * the same entries.
  */
+@Tag("simulation")
 class EventListOrderTest {
     private record Entry(long time, long sequence) {
         static final Comparator<Entry> ORDER =

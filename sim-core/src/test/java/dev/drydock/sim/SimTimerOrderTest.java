@@ -1,5 +1,6 @@
 package dev.drydock.sim;
 
+import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.sim.random.RandomStream;
@@ -15,6 +16,7 @@ import net.jqwik.api.constraints.IntRange;
  * Compares the timers and events of a simulation with a {@code PriorityQueue} from which a timer's old entry is removed
  * whenever it is set or cancelled: both run the same events at the same times in the same order.
  */
+@Tag("simulation")
 class SimTimerOrderTest {
     /** The actions after an event, or after a timer has fired; drawn from the same stream on both sides. */
     private abstract static class World {

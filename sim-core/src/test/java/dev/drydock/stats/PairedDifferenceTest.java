@@ -1,5 +1,6 @@
 package dev.drydock.stats;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Compares the tests with Student's own example, tables of sample sizes and Commons Math, and checks their error rates.
  */
+@Tag("simulation")
 class PairedDifferenceTest {
     /** Additional hours of sleep under two drugs: Student, "The Probable Error of a Mean" (Biometrika 6, 1908). */
     private static final double[] FIRST = {0.7, -1.6, -0.2, -1.2, -0.1, 3.4, 3.7, 0.8, 0, 2};

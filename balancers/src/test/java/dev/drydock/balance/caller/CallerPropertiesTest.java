@@ -1,5 +1,6 @@
 package dev.drydock.balance.caller;
 
+import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -19,6 +20,7 @@ import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 
 /** Laws of every caller, whatever its options and its servers' behaviour. {@link CallerWorld} rejects violations. */
+@Tag("simulation")
 class CallerPropertiesTest {
     private static final long MS = 1_000_000;
     private static final int REQUESTS = 400;

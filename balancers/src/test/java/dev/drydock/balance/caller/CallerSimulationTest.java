@@ -1,5 +1,6 @@
 package dev.drydock.balance.caller;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -38,6 +39,8 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 /** Callers and admission rules with simulated servers. Service takes 10 ms on average. */
+@Tag("simulation")
+@net.jqwik.api.Tag("simulation")
 class CallerSimulationTest {
     private static final long MS = 1_000_000;
     private static final long SECOND = 1_000 * MS;

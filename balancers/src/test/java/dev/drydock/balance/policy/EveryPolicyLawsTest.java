@@ -1,5 +1,6 @@
 package dev.drydock.balance.policy;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Laws of every policy that scenario files can name, including those of plugins. */
+@Tag("simulation")
 class EveryPolicyLawsTest {
     private static final long MILLISECOND = 1_000_000;
 

@@ -1,5 +1,6 @@
 package dev.drydock.bench.live;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** A server of the library for gRPC understands what the lean clients send, and they understand what it answers. */
+@Tag("process")
 class LeanGrpcTest {
     private static final int WRITES = 5_000;
     private static final int CLIENTS = 20;

@@ -1,5 +1,6 @@
 package dev.drydock.live.comparison;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -105,6 +106,7 @@ class LiveComparerTest {
     }
 
     @Test
+    @Tag("simulation")
     void intervalsHoldTheTruthAsOftenAsTheySay() {
         for (int trials : new int[] {1, 6}) {
             int covered = 0;
@@ -125,6 +127,7 @@ class LiveComparerTest {
     }
 
     @Test
+    @Tag("simulation")
     void theSameThingTwiceRarelyAlarms() {
         int alarms = 0;
         int runs = 400;

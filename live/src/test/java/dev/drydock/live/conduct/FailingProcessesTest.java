@@ -1,5 +1,7 @@
 package dev.drydock.live.conduct;
 
+import dev.drydock.live.fleet.local.TestPorts;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,9 +62,8 @@ class FailingProcessesTest {
         }
     }
 
-    FailingProcessesTest() {
-        // Nothing can listen on port 0.
-        processes.add(process, new Address("127.0.0.1", 0), 0);
+    FailingProcessesTest() throws IOException {
+        processes.add(process, TestPorts.next(), 0);
         processes.start("s1");
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process with SIGKILL while it writes; every record that it reported as durable must exist. */
+@Tag("process")
 class KillTest {
     private static final JournalOptions OPTIONS = JournalOptions.DEFAULT;
 

@@ -1,5 +1,6 @@
 package dev.drydock.live.node;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.node.NodeProcessGroup.HttpAnswer;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three real nodes with a network and disks in memory. */
+@Tag("process")
 class GroupTest {
     private final MemoryNetwork network = new MemoryNetwork();
     private final Map<Integer, MemoryDisk> disks = new TreeMap<>();

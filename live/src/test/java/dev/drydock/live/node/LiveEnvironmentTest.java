@@ -1,5 +1,6 @@
 package dev.drydock.live.node;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.node.NodeProcessGroup.Settings;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Three nodes with real connections and real journals. */
+@Tag("process")
 class LiveEnvironmentTest {
 
     @TempDir

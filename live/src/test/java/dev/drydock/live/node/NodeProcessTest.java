@@ -1,5 +1,6 @@
 package dev.drydock.live.node;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.fleet.local.TestPorts;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node as a separate process, killed with SIGKILL. */
+@Tag("process")
 class NodeProcessTest {
     private static final String TOKEN = "a-token-of-enough-characters";
 

@@ -1,5 +1,6 @@
 package dev.drydock.paxos.epaxos;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * with one mistake at a time, until the expected law is broken, within a number of schedules. For laws of the test kit,
  * which are about what clients see, the protocol's own laws are turned off.
  */
+@Tag("simulation")
 class SeededMistakesTest {
     private static final int SCHEDULES = 2_000;
     private static final int EVENTS = 800;

@@ -1,5 +1,6 @@
 package dev.drydock.paxos.fast;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.FaultyProtocol;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the laws and the schedules of {@link FastScheduleTest} reveal mistakes. Method: random schedules with one
  * mistake at a time, until the expected law is broken.
  */
+@Tag("simulation")
 class FastMistakesTest {
     private static final FastPaxos FAST = new FastPaxos(FastOptions.DEFAULTS);
 

@@ -1,5 +1,6 @@
 package dev.drydock.paxos.multi;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.Group;
@@ -7,6 +8,7 @@ import dev.drydock.paxos.multi.role.Leader;
 import org.junit.jupiter.api.Test;
 
 /** A leader's memory is bounded, with acceptors that are down or slow and with any number of client requests. */
+@Tag("simulation")
 class BoundedMemoryTest {
     private static final MultiPaxosOptions OPTIONS =
             MultiPaxosOptions.DEFAULTS.withWindow(8).withSnapshotEvery(20);

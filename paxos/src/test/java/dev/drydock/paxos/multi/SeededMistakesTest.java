@@ -1,5 +1,6 @@
 package dev.drydock.paxos.multi;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * schedules with one mistake at a time, until a law is broken. The numbers are the maximum number of schedules for each
  * mistake; most are found in the first.
  */
+@Tag("simulation")
 class SeededMistakesTest {
     private static final MultiPaxosOptions OPTIONS = MultiPaxosOptions.DEFAULTS
             .withWindow(4)

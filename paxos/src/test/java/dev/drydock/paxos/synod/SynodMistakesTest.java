@@ -1,5 +1,6 @@
 package dev.drydock.paxos.synod;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.FaultyProtocol;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the laws and the schedules of {@link SynodScheduleTest} reveal mistakes. Method: random schedules with one
  * mistake at a time, until the expected law is broken.
  */
+@Tag("simulation")
 class SynodMistakesTest {
     private static final Synod SYNOD = new Synod(SynodOptions.DEFAULTS);
 

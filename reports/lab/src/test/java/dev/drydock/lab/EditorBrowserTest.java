@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.report.browser.Browser;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The editor in a real browser, with keys that are really pressed. Skipped where no Chromium is on the path. */
+@Tag("browser")
 class EditorBrowserTest {
     private static final Path SCRIPT = Path.of("target", "page", "editor.js");
     private static final String PAGE = """

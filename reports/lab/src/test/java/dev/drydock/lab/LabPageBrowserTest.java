@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.report.browser.Browser;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Uses the built page as people do: no error, and no request to anywhere. */
+@Tag("browser")
 class LabPageBrowserTest {
     private static final Path PAGE = LabTab.PAGE.toAbsolutePath().normalize();
 

@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** The player's diagram in a real browser, with a made-up run. Skipped where no Chromium is on the path. */
+@Tag("browser")
 class LanesBrowserTest {
     private static final Path SOURCES = Path.of("src", "main", "page");
 

@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.report.browser.Browser;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Steps through stories, trials and plays of one's own in the built page, as people do. */
+@Tag("browser")
 class PlayerBrowserTest {
     private static final Path PAGE = LabTab.PAGE.toAbsolutePath().normalize();
 

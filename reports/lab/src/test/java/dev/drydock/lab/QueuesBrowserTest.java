@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.player.services.ServiceTape;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The queues of services in a real browser, with the answers for a simulated trial. Skipped without a Chromium. */
+@Tag("browser")
 class QueuesBrowserTest {
     private static final Path SOURCES = Path.of("src", "main", "page");
     private static final String SCENARIO = """

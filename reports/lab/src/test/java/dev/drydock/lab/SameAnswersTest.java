@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.lab.containers.Containers;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compose files and manifests get the same answers in a browser and on the JVM. */
+@Tag("browser")
 class SameAnswersTest {
     private static final String COMPOSE = """
             services:

@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.lab.LabTab.Sample;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the first trials of every ready-made scenario in a browser and on the JVM: hashes, measures and reports are equal. */
+@Tag("browser")
 class SameResultsTest {
     private static final Path LIBRARY = Path.of("../../scenarios/library");
     private static final int TRIALS = 2;

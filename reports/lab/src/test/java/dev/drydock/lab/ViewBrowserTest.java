@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Drydock;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code drydock view} with the built page in a browser. */
+@Tag("browser")
 class ViewBrowserTest {
     private static final String SCENARIO = """
             scenario: A leader is killed

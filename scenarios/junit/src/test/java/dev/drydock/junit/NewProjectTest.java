@@ -1,5 +1,6 @@
 package dev.drydock.junit;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -24,6 +25,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** The projects that {@code drydock new} makes compile, and their tests pass. */
+@Tag("process")
 class NewProjectTest {
 
     @ParameterizedTest

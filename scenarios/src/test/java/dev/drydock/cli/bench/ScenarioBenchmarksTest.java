@@ -1,5 +1,6 @@
 package dev.drydock.cli.bench;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("process")
 class ScenarioBenchmarksTest {
     private static final List<Path> THIS_DRYDOCK = Arrays.stream(
                     System.getProperty("java.class.path").split(File.pathSeparator))

@@ -1,5 +1,6 @@
 package dev.drydock.cli.terminal;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real signals, sent to this very process. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("process")
 class InterruptionTest {
     private final StringWriter err = new StringWriter();
 

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.live;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.Timer;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Compares the faults of a simulated trial with those of a live run of the same scenario and seed. */
+@Tag("simulation")
 class FaultsInBothWorldsTest {
     private static final long SEED = 3;
     private static final long SECOND = 1_000_000_000L;

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.live;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,6 +91,7 @@ class LiveTrialPlanTest {
     /** Every ready-made scenario either has plans that processes can read, or is rejected with a sentence. */
     @ParameterizedTest
     @MethodSource("library")
+    @Tag("simulation")
     void everyReadyMadeScenarioGoesToSeaOrIsRefused(Path file) throws Mistakes {
         Protocols protocols = Protocols.builtIn();
         TrialSpec spec = new ScenarioLoader(protocols)

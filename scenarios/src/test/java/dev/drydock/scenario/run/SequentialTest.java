@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Runs that determine their warm-up and number of trials. */
+@Tag("simulation")
 class SequentialTest {
     private static final Protocols PROTOCOLS = Protocols.builtIn();
 

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.theory;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * were computed independently. A mean over trials may differ by 4.5 of its standard errors, plus a thousandth for
  * rounding in the simulator.
  */
+@Tag("simulation")
 class TheorySimulationTest {
     private static final long UNIT = 1_000_000;
     private static final int TRIALS = 16;

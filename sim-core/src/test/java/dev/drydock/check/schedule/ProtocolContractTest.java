@@ -1,5 +1,6 @@
 package dev.drydock.check.schedule;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Goal: the contract accepts a correct protocol, and each of its checks finds a mistake. Method: a toy, one mistake at a time. */
+@Tag("simulation")
 class ProtocolContractTest {
     private static final CopiesProvider RIGHT = new CopiesProvider();
 

@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static dev.drydock.sim.cluster.Clusters.MILLI;
 import static dev.drydock.sim.cluster.Clusters.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("simulation")
 class WorkloadTest {
 
     @Test

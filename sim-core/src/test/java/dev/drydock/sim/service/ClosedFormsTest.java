@@ -1,5 +1,6 @@
 package dev.drydock.sim.service;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * Mean times of the disciplines against what queueing theory says, in units of the mean work. At a load of 0.7 the mean of
  * 400,000 times at M/M/1 is known to 2 % (95 %); those of the others vary less or not much more.
  */
+@Tag("simulation")
 class ClosedFormsTest {
     private static final int JOBS = 400_000;
     private static final double LOAD = 0.7;

@@ -1,5 +1,6 @@
 package dev.drydock.regression.build;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Drydock that is ended while it builds. */
+@Tag("process")
 class EndedDrydockTest {
     @TempDir
     Path place;

@@ -1,11 +1,13 @@
 package dev.drydock.regression.decision;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.regression.BuildVerdict;
 import org.junit.jupiter.api.Test;
 
 /** How often the rule is right. {@link SimulatedComparisons#main} prints the rates with more comparisons. */
+@Tag("simulation")
 class DecisionRuleRatesTest {
     private static final int COMPARISONS = 500;
 

@@ -1,5 +1,6 @@
 package dev.drydock.regression.turns;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real JMH with tiny iterations. What is measured is not looked at, only what it is. */
 @Timeout(600)
+@Tag("process")
 class JmhRaceTest {
     /** Both builds have these; the old one has {@code gone} too, and the new one allocates more. */
     private static final String BODY = """

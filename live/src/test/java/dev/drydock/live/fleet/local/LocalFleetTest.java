@@ -1,5 +1,6 @@
 package dev.drydock.live.fleet.local;
 
+import org.junit.jupiter.api.Tag;
 import static dev.drydock.live.fleet.EchoProcesses.answers;
 import static dev.drydock.live.fleet.EchoProcesses.eventually;
 import static dev.drydock.live.fleet.EchoProcesses.isSilent;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
+@Tag("process")
 class LocalFleetTest {
 
     private static final String RUN = "local-test";
