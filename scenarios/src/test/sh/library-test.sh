@@ -8,6 +8,8 @@ top=$PWD
 . .mvn/jdk.sh
 drydock_find_jdk
 export JAVA_HOME
+# Each build here is over in seconds.
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}"
 
 work=$(mktemp -d "${TMPDIR:-/tmp}/drydock library.XXXXXX")
 trap 'rm -rf "$work"' EXIT
@@ -69,9 +71,9 @@ blocks() {
 }
 
 # As ./drydock builds, so that what it has compiled is used again.
-maven -T1C install -Dmaven.test.skip=true -Dspotless.check.skip=true -Dforbiddenapis.skip=true -Dwarnings=-Xdiags:compact \
-  -Danalysis=-Xdiags:compact -pl '!benchmarks'
-passed "installed the artifacts"
+maven install -Dmaven.test.skip -Dskip.products=true -Pjavadoc -pl '!benchmarks,!reports/lab'
+[ -n "$(find "$work/repository" -name 'drydock-sim-core-*-javadoc.jar')" ]
+passed "installed the artifacts, with their Javadoc"
 
 cd "$work"
 "$top/drydock" new protocol chain-replication >/dev/null

@@ -3,11 +3,11 @@
 # locale, without a home folder and a network, from an installation that cannot be written. What needs root, Debian or a Docker
 # engine is left out where that is missing, and what was installed is removed.
 #
-#   ./mvnw package -Ppackages -DskipTests
+#   ./mvnw package -Ppackages -Dmaven.test.skip
 #   scenarios/src/test/sh/packages-test.sh
 set -euo pipefail
 dist=$(cd "$(dirname "$0")/../../../.." && pwd -P)/dist
-[ -d "$dist" ] || { echo "build first: ./mvnw package -Ppackages -DskipTests" >&2; exit 3; }
+[ -d "$dist" ] || { echo "build first: ./mvnw package -Ppackages -Dmaven.test.skip" >&2; exit 3; }
 work=$(mktemp -d)
 installed=
 images=()
@@ -117,9 +117,10 @@ if command -v dpkg-deb >/dev/null; then
   fi
   if docker version >/dev/null 2>&1; then
     # Checks of a busy machine may fail, but not this.
-    (cd "$place" && "$drydock" live raft-leader-kill --no-compare --out live) >"$work/out" 2>&1 || [ $? = 1 ] ||
+    (cd "$place" && "$drydock" live raft-leader-kill --no-compare --no-report --set duration=8s --set nodes.group.count=3 \
+      --set 'faults=[{at: 4s, crash: n1}]' --out live) >"$work/out" 2>&1 || [ $? = 1 ] ||
       fail "drydock live: $(cat "$work/out")"
-    grep -q '✓ linearizable' "$work/out" || fail "drydock live checks what clients saw: $(cat "$work/out")"
+    grep -qE '✓ linearizable +[0-9,]{3,} operations' "$work/out" || fail "drydock live checks what clients saw: $(cat "$work/out")"
   fi
   if [ -n "$installed" ]; then
     dpkg --purge drydock >"$work/out" 2>&1 || fail "dpkg --purge: $(cat "$work/out")"

@@ -1,0 +1,126 @@
+#!/usr/bin/env bash
+# Makes every kind of live run from the built package, outside the checkout, and checks its answer. The machine may be busy, so that
+# what is asserted is what happened, never how long it took; status 1 may mean no more than that.
+#
+#   ./mvnw package -Ppackages -Dmaven.test.skip
+#   scenarios/src/test/sh/live-test.sh docker    # or local
+fleet=${1-}
+[ "$fleet" = docker ] || [ "$fleet" = local ] || { echo "usage: live-test.sh docker|local" >&2; exit 2; }
+# shellcheck source=scenarios/src/test/sh/shipped.sh
+. "$(dirname "$0")/shipped.sh"
+
+# Every variant had a leader and answered operations; its history, with the reads after all nodes were killed, is linearizable.
+group_worked() {
+  holds 'all(.variants[];
+    .measures.firstLeader.censored == 0 and .measures.throughput.min > 0
+    and ([.verdicts[] | select(.name == "linearizable" or .name == "durable") | .status] == ["held", "held"]))'
+}
+
+service_worked() {
+  holds 'all(.variants[]; .measures.goodput.min > 0 and .measures.errors.max == 0)'
+}
+
+# The run ended with an internal error in this process, and printed no result.
+failed_in() {
+  [ ! -s "$work/out" ] || fail "a run with an internal error must print no results"
+  complains "^drydock: internal error in $1, a process of this run: $2"
+}
+
+shortened=(--fleet "$fleet" --simulated-trials 2 --set duration=8s --set measure.warmup=1s)
+
+protocol=$([ "$fleet" = docker ] && echo raft || echo multi-paxos)
+ends 0,1 drydock live "$protocol-leader-kill" "${shortened[@]}" --set nodes.group.count=3 \
+  --set 'faults=[{at: 4s, crash: leader}]' --out group --json
+group_worked
+grep -q 'Simulated and measured' group/report.html || fail "the report must have the comparison"
+ends 0,1 drydock compare-live group
+prints '^Throughput +[0-9.]+/s +[0-9.]+/s'
+ends 0 drydock calibrate group --out model.yaml
+grep -qE '[0-9]+ journal syncs' model.yaml || fail "the model must have the disk"
+
+policies=(policies-on-eight-servers "${shortened[@]}" --set 'services.api.balancer.policy=[random, least-outstanding]')
+# Processes without the image's archive of classes take long to start.
+[ "$fleet" = docker ] || policies+=(--set 'services.api.servers.groups=[{count: 1, speed: 2}, {count: 1, speed: 0.5}]')
+ends 0,1 drydock live "${policies[@]}" --set services.api.traffic.load=30% --out policies --no-report
+prints '^Sojourn time, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
+ends 0,1 drydock report policies --json
+service_worked
+
+plugins
+cat >plugged.yaml <<'YAML'
+scenario: A protocol and a policy of my own
+duration: 6s
+nodes: { group: { protocol: mine, count: 2 } }
+workload: { arrivals: { poisson: 20/s } }
+services:
+  api:
+    traffic: { arrivals: { poisson: 20/s } }
+    work: 10ms
+    servers: { count: 1 }
+    balancer: { policy: my-choice }
+YAML
+plugged=(--fleet "$fleet" --plugin target/mine.jar --no-compare --no-report)
+ends 0,1 drydock live plugged.yaml "${plugged[@]}" --out plugged --json
+group_worked
+service_worked
+
+if [ "$fleet" = docker ]; then
+  sed '/^nodes\|^workload/d; s/my-choice/broken-choice/; s/6s/5m/' plugged.yaml >broken.yaml
+  ends 70 drydock live broken.yaml "${plugged[@]}" --out broken
+  failed_in 'api-b[a-z0-9]*' 'java.lang.ArithmeticException: / by zero at .*BrokenChoice.pick'
+else
+  sed '/^services/,$d; s/mine, count: 2/broken-node, count: 1/; s/6s/5m/' plugged.yaml >broken.yaml
+  ends 70 drydock live broken.yaml "${plugged[@]}" --out broken
+  failed_in n1 'java.lang.IllegalStateException: planted at .*BrokenNode.step'
+fi
+[ ! -e broken/run.json ] || fail "a run with an internal error must leave no record"
+
+cat >placed.yaml <<'YAML'
+scenario: A database starts before its client
+duration: 1m
+machines: { count: 1, cpu: 4, memory: 16GiB }
+nodes:
+  orchestrator: compose
+  containers:
+    web: { ready: 0s, stop: 0s, dependsOn: [ { on: db, condition: started } ] }
+    db: { ready: 0s, stop: 0s }
+YAML
+
+if [ "$fleet" = local ]; then
+  ends 2 drydock live placed.yaml --fleet local
+  complains 'run once, in Docker'
+
+  cat >overloaded.yaml <<YAML
+scenario: More work than this machine can do
+duration: 4s
+services:
+  api:
+    traffic: { arrivals: { poisson: 1/s }, load: 90% }
+    work: 100ms
+    servers: { count: 1, cores: $((4 * $(nproc))) }
+    balancer: { policy: random }
+measure: { warmup: 1s }
+YAML
+  ends 0,1 drydock live overloaded.yaml --fleet local --spin --no-compare --no-report --out overloaded
+  head -n 1 "$work/out" | grep -q '^The machine was too busy' || fail "the first line must say that the machine was too busy"
+else
+  ends 0,1 drydock live placed.yaml --simulated-trials 2 --json
+  holds '[.measured[0].events[] | select(.what == "STARTED") | .workload] == ["db", "web"]'
+
+  cat >stack.yaml <<'YAML'
+services:
+  web:
+    image: nginx:1.27
+    deploy:
+      replicas: 1
+      update_config: { monitor: 1s }
+YAML
+  ends 0,1 drydock rollout stack.yaml --update web --live --trials 2 --now 'ready: 0s' --now 'stop: 0s' --json
+  holds '(.parts[-1].services[0] | .measured == .foretold and .total.measuredNanos > 0)
+    and ([.measured[].events[] | select(.what == "READY") | .revision] | unique | length == 2)'
+
+  ends 0 drydock live clean
+  prints '[Nn]othing to remove|[Nn]o leftovers'
+fi
+
+echo "live runs ($fleet): all is well"
