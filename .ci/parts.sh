@@ -1,0 +1,68 @@
+# shellcheck shell=bash
+# Sourced by .ci/run: runs timed parts in lanes, which run beside each other. A lane ends at its first part that fails.
+
+# Short, because Docker's sockets are in it.
+work=$(mktemp -d /tmp/drydock-ci.XXXXXX)
+chmod 755 "$work"
+: >"$work/times"
+lanes=()
+
+# part NAME COMMAND...: prints the command's output in one piece when it has ended.
+part() {
+  local name=$1 began=$SECONDS log status word=passed
+  shift
+  log=$(mktemp "$work/part.XXXXXX")
+  echo "--- begins after $began s: $name"
+  # Not as a condition, in which bash would ignore the failures of all but the last command of a function.
+  set +e
+  (
+    set -e
+    "$@"
+  ) </dev/null >"$log" 2>&1
+  status=$?
+  set -e
+  [ "$status" = 0 ] || word=FAILED
+  printf '%5d s  %s  %s\n' $((SECONDS - began)) "$word" "$name" >>"$work/times"
+  {
+    flock 9
+    printf '\n=== %s: %s in %d s\n' "$name" "$word" $((SECONDS - began))
+    cat "$log"
+  } 9>"$work/printing"
+  return "$status"
+}
+
+# lane COMMAND...: starts it in a process group of its own, so that it can be ended with all that it started.
+lane() {
+  set -m
+  "$@" &
+  lanes+=($!)
+  set +m
+}
+
+await_lanes() {
+  local each status=0
+  for each in "${lanes[@]}"; do
+    wait "$each" || status=$?
+  done
+  lanes=()
+  return "$status"
+}
+
+stop_lanes() {
+  local each
+  for each in "${lanes[@]}"; do
+    kill -- "-$each" 2>/dev/null || true
+  done
+  await_lanes || true
+}
+
+# summary STATUS
+summary() {
+  printf '\n=== Times; two parts run at once\n'
+  cat "$work/times"
+  if [ "$1" = 0 ]; then
+    printf '\nPassed, in %d min %d s\n' $((SECONDS / 60)) $((SECONDS % 60))
+  else
+    printf '\nFAILED: %s (status %d, after %d min)\n' "$(sed -n 's/.* FAILED  //p' "$work/times" | paste -sd ';')" "$1" $((SECONDS / 60)) >&2
+  fi
+}
