@@ -10,6 +10,7 @@ import dev.drydock.paxos.multi.MultiPaxosRecord.TakenSnapshot;
 import dev.drydock.paxos.multi.log.Log;
 import dev.drydock.paxos.multi.log.Proposal;
 import dev.drydock.paxos.multi.log.Value;
+import dev.drydock.paxos.multi.role.Candidate;
 import dev.drydock.paxos.multi.role.Leader;
 import dev.drydock.paxos.multi.snapshot.Incoming;
 import dev.drydock.paxos.multi.snapshot.Snapshot;
@@ -99,6 +100,10 @@ final class Snapshotting {
                 .map(Incoming::state)
                 .orElse(Bytes.EMPTY);
         if (before.size() != chunk.offset()) {
+            if (chunk.offset() == 0 && asksOnlyByPrepare(state)) {
+                effects.explain(() -> MultiPaxosReasons.receives(state, state, chunk));
+                effects.send(from, request(state));
+            }
             return state;
         }
         Bytes more = before.plus(chunk.part());
@@ -108,6 +113,15 @@ final class Snapshotting {
         effects.explain(() -> MultiPaxosReasons.receives(state, received, chunk));
         effects.send(from, request(received));
         return received;
+    }
+
+    /**
+     * Whether this node is a candidate to which no promise has shown that it lags, so that it repeats no request but
+     * Prepare. If it has been removed, each Prepare is answered with the first part of a snapshot, whatever it has
+     * received already. After one lost part it would remain a candidate for ever, unless it asked for the rest.
+     */
+    private static boolean asksOnlyByPrepare(MultiPaxosState state) {
+        return state.role() instanceof Candidate candidate && candidate.phase1().decided() <= state.decided();
     }
 
     private MultiPaxosState install(MultiPaxosState before, Snapshot snapshot, Effects<MultiPaxosMessage> effects) {
