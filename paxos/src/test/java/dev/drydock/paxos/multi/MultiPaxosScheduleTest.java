@@ -64,6 +64,15 @@ class MultiPaxosScheduleTest {
     }
 
     /**
+     * The only member must fetch two snapshots before it knows that it may lead, while the timers of three removed
+     * nodes fire.
+     */
+    @Example
+    void aMemberThatLearnsLateOfItsMembershipServes() {
+        play(23366846282704L, 2, options(true, true), MultiPaxosWords.ODDS.withAdministration(20));
+    }
+
+    /**
      * Returns options for a schedule.
      *
      * @param small whether windows, messages and queues are so small that their limits are reached

@@ -19,10 +19,16 @@ import java.util.Optional;
  */
 public final class RandomSchedule {
     private static final long SECOND = 1_000_000_000;
-    private static final int HEALING_ROUNDS = 60;
+    private static final int HEALING_ROUNDS = 30;
 
     /** Timers that repeat messages need this long; many short rounds can be over before. */
     private static final long HEALING_NANOS = 2_000_000_000;
+
+    /**
+     * Clients keep trying for this long. A round ends with any node's timer, so a few nodes with short timers can use
+     * up all rounds before the timeouts that lead to a leader have elapsed.
+     */
+    private static final long PATIENCE_NANOS = 10 * SECOND;
 
     private final Group<?, ?> group;
     private final Odds odds;
@@ -53,21 +59,30 @@ public final class RandomSchedule {
 
     /**
      * Ends all faults and lets the group work for some time: all nodes are up, no messages are lost, timers fire in the
-     * order in which they are due, and clients write to the leader, or to each node in turn if there is none. If the
-     * protocol can make progress at all, writes are acknowledged, and in the end all members have applied the same
-     * commands.
+     * order in which they are due, and clients write to the leader, or to each node in turn if there is none. They go
+     * on until a write is acknowledged, for up to ten seconds of the group's time. If the protocol can make progress in
+     * that time, writes are acknowledged, and in the end all members have applied the same commands.
      */
     public void heal() {
+        int before = group.acknowledged();
         group.mend();
         group.startAll();
-        long end = group.nowNanos() + HEALING_NANOS;
+        long givesUp = group.nowNanos() + PATIENCE_NANOS;
+        long end;
         boolean waits = true;
+        int writes = 0;
+        do {
+            end = group.nowNanos() + HEALING_NANOS;
+            for (int round = 0; round < HEALING_ROUNDS; round++) {
+                group.settleAll();
+                group.request(group.leader().orElse(1 + writes % group.size()), fresh(false));
+                writes++;
+                group.settleAll();
+                waits = group.fireNext();
+            }
+        } while (group.acknowledged() == before && waits && group.nowNanos() < givesUp);
         for (int round = 0; round < HEALING_ROUNDS || (waits && group.nowNanos() < end); round++) {
             group.settleAll();
-            if (round < HEALING_ROUNDS / 2) {
-                group.request(group.leader().orElse(1 + round % group.size()), fresh(false));
-                group.settleAll();
-            }
             waits = group.fireNext();
         }
         group.settleAll();

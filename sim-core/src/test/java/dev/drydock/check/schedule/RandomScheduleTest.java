@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drydock.check.schedule.Copies.CopiesMessage;
 import dev.drydock.check.schedule.Copies.Mistake;
 import dev.drydock.check.schedule.Copies.State;
+import dev.drydock.protocol.Effects;
+import dev.drydock.protocol.Input;
+import dev.drydock.protocol.Protocol;
+import dev.drydock.protocol.Start;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +35,43 @@ class RandomScheduleTest {
                         .isEqualTo(group.node(1).writes("word"));
             }
         }
+    }
+
+    @Test
+    void healingWaitsForAGroupThatServesLate() {
+        Group<State, CopiesMessage> group = servingAfter(200);
+        new RandomSchedule(group, CopiesWords.ODDS, 1).heal();
+        assertThat(group.acknowledged()).isPositive();
+        assertThat(group.node(3).writes("word")).isEqualTo(group.node(1).writes("word"));
+    }
+
+    @Test
+    void healingEndsThoughAGroupNeverServes() {
+        Group<State, CopiesMessage> group = servingAfter(Integer.MAX_VALUE);
+        new RandomSchedule(group, CopiesWords.ODDS, 1).heal();
+        assertThat(group.acknowledged()).isZero();
+    }
+
+    /** Opens a group that ignores requests until this number of timers have fired. */
+    private static Group<State, CopiesMessage> servingAfter(int timeouts) {
+        Copies right = new Copies(Mistake.NONE);
+        Protocol<State, CopiesMessage> late = new Protocol<>() {
+            private int fired;
+
+            @Override
+            public State start(Start start, Effects<CopiesMessage> effects) {
+                return right.start(start, effects);
+            }
+
+            @Override
+            public State step(State state, Input<CopiesMessage> input, Effects<CopiesMessage> effects) {
+                if (input instanceof Input.Timeout) {
+                    fired++;
+                }
+                return input instanceof Input.Request && fired < timeouts ? state : right.step(state, input, effects);
+            }
+        };
+        return new Group<>(3, late, List.of(), new CopiesWords());
     }
 
     @ParameterizedTest
