@@ -20,7 +20,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -41,16 +40,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Holds the arrows of docs/architecture.md. */
-@AnalyzeClasses(
-        packages = "dev.drydock",
-        importOptions = ArchitectureTest.NoTests.class)
+@AnalyzeClasses(packages = "dev.drydock", importOptions = ArchitectureTest.NoTests.class)
 class ArchitectureTest {
 
     /** Leaves out this module's tests, those of other modules, and what all tests share. */
     static final class NoTests implements ImportOption {
         @Override
         public boolean includes(Location location) {
-            return !location.contains("/test-classes/") && !location.contains("-tests.jar") && !location.contains("/dev/drydock/testing/");
+            return !location.contains("/test-classes/")
+                    && !location.contains("-tests.jar")
+                    && !location.contains("/dev/drydock/testing/");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.drydock.paxos;
 
-import org.junit.jupiter.api.Tag;
 import dev.drydock.check.schedule.contract.ProtocolContract;
 import dev.drydock.paxos.epaxos.EPaxosProvider;
 import dev.drydock.paxos.fast.FastProvider;
@@ -10,6 +9,7 @@ import dev.drydock.protocol.ProtocolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 @Tag("simulation")

@@ -1,11 +1,11 @@
 package dev.drydock.raft;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.Group;
 import dev.drydock.raft.replication.Progress;
 import dev.drydock.raft.role.Leader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A follower that is down or unreachable does not make the leader's memory grow. */

@@ -1,9 +1,9 @@
 package dev.drydock.raft;
 
-import org.junit.jupiter.api.Tag;
 import dev.drydock.check.schedule.contract.ProtocolContract;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 @Tag("simulation")

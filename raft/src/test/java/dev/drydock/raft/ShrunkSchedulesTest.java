@@ -1,6 +1,5 @@
 package dev.drydock.raft;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.Counterexample;
@@ -9,6 +8,7 @@ import dev.drydock.check.schedule.Script;
 import dev.drydock.protocol.Protocol;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -1,6 +1,5 @@
 package dev.drydock.check;
 
-import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Operation;
@@ -10,6 +9,7 @@ import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** A stretch without an order implies that the whole history has none. */
 @Tag("simulation")

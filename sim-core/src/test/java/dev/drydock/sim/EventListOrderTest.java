@@ -1,6 +1,5 @@
 package dev.drydock.sim;
 
-import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.sim.random.RandomStream;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /**

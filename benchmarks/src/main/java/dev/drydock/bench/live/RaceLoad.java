@@ -32,9 +32,8 @@ public final class RaceLoad {
         used = processorNanos() - used;
         LoadResult seen = tally.result();
         double micros = used / 1e3 / Math.max(1, tally.stored());
-        results.println(
-                new LoadResult(seen.perSecond(), seen.p50Micros(), seen.p99Micros(), seen.failures(), micros, 0)
-                        .line());
+        results.println(new LoadResult(seen.perSecond(), seen.p50Micros(), seen.p99Micros(), seen.failures(), micros, 0)
+                .line());
         System.exit(0);
     }
 

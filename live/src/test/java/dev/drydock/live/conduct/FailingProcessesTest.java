@@ -1,14 +1,13 @@
 package dev.drydock.live.conduct;
 
-import dev.drydock.live.fleet.local.TestPorts;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.live.fleet.FleetException;
-import dev.drydock.live.plan.Address;
+import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.process.LiveEvent;
+import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;

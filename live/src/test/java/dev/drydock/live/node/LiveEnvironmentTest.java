@@ -1,6 +1,5 @@
 package dev.drydock.live.node;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.node.NodeProcessGroup.Settings;
@@ -8,6 +7,7 @@ import dev.drydock.live.process.LiveEvent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,6 +1,5 @@
 package dev.drydock.paxos.epaxos;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -10,6 +9,7 @@ import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Protocol;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -1,6 +1,5 @@
 package dev.drydock.paxos.fast;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.FaultyProtocol;
@@ -28,6 +27,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

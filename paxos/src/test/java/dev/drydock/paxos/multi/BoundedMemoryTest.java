@@ -1,10 +1,10 @@
 package dev.drydock.paxos.multi;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.Group;
 import dev.drydock.paxos.multi.role.Leader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader's memory is bounded, with acceptors that are down or slow and with any number of client requests. */

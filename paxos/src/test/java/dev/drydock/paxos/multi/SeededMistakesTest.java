@@ -1,6 +1,5 @@
 package dev.drydock.paxos.multi;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -9,6 +8,7 @@ import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.RandomSchedule;
 import dev.drydock.protocol.Protocol;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -1,6 +1,5 @@
 package dev.drydock.paxos.synod;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.FaultyProtocol;
@@ -21,6 +20,7 @@ import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Protocol;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

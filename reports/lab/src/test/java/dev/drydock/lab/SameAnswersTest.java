@@ -1,6 +1,5 @@
 package dev.drydock.lab;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.lab.containers.Containers;
@@ -8,6 +7,7 @@ import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.scenario.Protocols;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,17 +1,17 @@
 package dev.drydock.packages;
 
-import java.util.concurrent.Future;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ExecutionException;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
@@ -51,11 +51,13 @@ public final class Packages {
         Path java = Files.move(linked, installation.folder().resolve("runtime"));
         Path classes = new LoadedClasses(java, installation).write(work);
         List<Step> withJava = new ArrayList<>();
-        withJava.add(() -> Archives.tarGz(installation.folder(), date, dist.resolve(name + "-" + platform() + ".tar.gz")));
+        withJava.add(
+                () -> Archives.tarGz(installation.folder(), date, dist.resolve(name + "-" + platform() + ".tar.gz")));
         if (platform().startsWith("linux")) {
             DebianPackage debian = new DebianPackage(installation, work);
             withJava.add(() -> debian.write(dist.resolve(debian.fileName())));
-            withJava.add(() -> new ContainerImage(installation, classes, work).write(dist.resolve(name + "-docker.tar.gz")));
+            withJava.add(
+                    () -> new ContainerImage(installation, classes, work).write(dist.resolve(name + "-docker.tar.gz")));
         }
         inParallel(withJava);
         for (Path file : packages(dist)) {

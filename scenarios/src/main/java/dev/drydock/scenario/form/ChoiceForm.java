@@ -92,7 +92,8 @@ public record ChoiceForm<T>(String what, String example, List<Alternative<? exte
     }
 
     private Optional<T> none(YamlValue value, List<String> names) {
-        List<String> known = alternatives.stream().flatMap(a -> namesOf(a.form()).stream()).toList();
+        List<String> known =
+                alternatives.stream().flatMap(a -> namesOf(a.form()).stream()).toList();
         for (String name : names) {
             Optional<String> near = known.contains(name) ? Optional.empty() : Nearest.to(name, keys());
             if (near.isPresent()) {

@@ -1,6 +1,5 @@
 package dev.drydock.scenario.live;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.Timer;
@@ -19,6 +18,7 @@ import dev.drydock.sim.random.RandomStreams;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the faults of a simulated trial with those of a live run of the same scenario and seed. */

@@ -1,6 +1,5 @@
 package dev.drydock.sim.cluster;
 
-import org.junit.jupiter.api.Tag;
 import static dev.drydock.sim.cluster.Clusters.MILLI;
 import static dev.drydock.sim.cluster.Clusters.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

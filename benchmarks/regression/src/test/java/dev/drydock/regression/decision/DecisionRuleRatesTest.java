@@ -1,9 +1,9 @@
 package dev.drydock.regression.decision;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.regression.BuildVerdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How often the rule is right. {@link SimulatedComparisons#main} prints the rates with more comparisons. */

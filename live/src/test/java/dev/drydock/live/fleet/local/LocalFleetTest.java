@@ -1,6 +1,5 @@
 package dev.drydock.live.fleet.local;
 
-import org.junit.jupiter.api.Tag;
 import static dev.drydock.live.fleet.EchoProcesses.answers;
 import static dev.drydock.live.fleet.EchoProcesses.eventually;
 import static dev.drydock.live.fleet.EchoProcesses.isSilent;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
