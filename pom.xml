@@ -101,7 +101,11 @@
 
     <!-- Warnings are errors, and Error Prone looks for more; the profile "quick" does without both. -->
     <warnings>-Werror</warnings>
-    <analysis>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:ConstantOverflow:OFF</analysis>
+    <analysis.excluded>-XepExcludedPaths:.*/generated-sources/.*</analysis.excluded>
+    <!-- Hashing and random numbers overflow on purpose. -->
+    <analysis.off>-Xep:ConstantOverflow:OFF</analysis.off>
+    <analysis>-Xplugin:ErrorProne ${analysis.excluded} ${analysis.off}</analysis>
+    <analysis.more>-Xdiags:compact</analysis.more>
 
     <!-- Quick tests are over before Java's second compiler pays for itself. -->
     <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm.args>
@@ -368,8 +372,8 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <!-- Error Prone: hashing and random numbers overflow on purpose. -->
               <arg>${analysis}</arg>
+              <arg>${analysis.more}</arg>
               <!-- For a compiler of another JDK than Maven's. Otherwise it runs inside Maven, with .mvn/jvm.config. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
@@ -564,6 +568,51 @@
 
   <profiles>
     <profile>
+      <!-- What runs inside Maven's own JVM, which must know the language level; ./mvnw sees to that. Before "quick", which overrides it. -->
+      <id>checks-inside-maven</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
+        <analysis>${analysis.excluded}</analysis>
+        <analysis.more>${analysis.off}</analysis.more>
+      </properties>
+      <build>
+        <plugins>
+          <!-- Error Prone is loaded once and stays warm for all modules, which halves its time. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <version>2.15.0</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${error-prone.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- A module with tests gets what all tests share. -->
       <id>with-tests</id>
       <activation>
@@ -591,7 +640,9 @@
       </activation>
       <properties>
         <warnings>-Xdiags:compact</warnings>
+        <maven.compiler.compilerId>javac</maven.compiler.compilerId>
         <analysis>-Xdiags:compact</analysis>
+        <analysis.more>-Xdiags:compact</analysis.more>
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <skip.products>false</skip.products>
@@ -649,30 +700,6 @@
               <execution>
                 <goals>
                   <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Only in verify: a first build with ./drydock should not fail for a blank. The formatter parses with the compiler of Maven's
-           own JVM, which must know the language level. -->
-      <id>format-check</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
                 </goals>
               </execution>
             </executions>

@@ -17,8 +17,6 @@
     <!-- People get the page; the jar is only a step on the way. -->
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- So that the program below runs with the JDK that compiles. -->
-    <toolchain.jdk.mode>Never</toolchain.jdk.mode>
   </properties>
 
   <dependencies>
@@ -50,6 +48,24 @@
 
   <build>
     <plugins>
+      <!-- So that the program below runs with the JDK that compiles, not with the java on the PATH. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jdk-for-the-program</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>select-jdk-toolchain</goal>
+            </goals>
+            <configuration>
+              <version>[21,)</version>
+              <useJdk>Never</useJdk>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- CodeMirror for the editor. All its packages are named, because they name each other with ranges of versions. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -169,7 +185,7 @@
           <execution>
             <id>page</id>
             <!-- Before the tests, which open the page. -->
-            <phase>process-classes</phase>
+            <phase>process-test-classes</phase>
             <goals>
               <goal>exec</goal>
             </goals>

@@ -19,8 +19,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- So that the program below runs with the JDK that compiles, whose runtime it packages. -->
-    <toolchain.jdk.mode>Never</toolchain.jdk.mode>
   </properties>
 
   <dependencies>
@@ -45,6 +43,24 @@
 
   <build>
     <plugins>
+      <!-- So that the program below runs with the JDK that compiles, whose runtime it packages. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jdk-for-the-program</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>select-jdk-toolchain</goal>
+            </goals>
+            <configuration>
+              <version>[21,)</version>
+              <useJdk>Never</useJdk>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- For figures on machines without fonts. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
