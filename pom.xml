@@ -109,7 +109,8 @@
 
     <!-- Quick tests are over before Java's second compiler pays for itself. -->
     <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm.args>
-    <test.forks>2</test.forks>
+    <!-- More in the modules beside which no other is built. -->
+    <test.forks>1</test.forks>
     <!-- Tests with these tags need -Pall: CONTRIBUTING.md. -->
     <slow.test.groups>simulation | process | browser | docker</slow.test.groups>
     <excluded.test.groups>long | ${slow.test.groups}</excluded.test.groups>
@@ -713,7 +714,6 @@
       <properties>
         <excluded.test.groups>long</excluded.test.groups>
         <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC</surefire.jvm.args>
-        <test.forks>1</test.forks>
         <skip.products>false</skip.products>
       </properties>
     </profile>
@@ -723,7 +723,6 @@
       <properties>
         <excluded.test.groups/>
         <surefire.jvm.args>-Xmx1g</surefire.jvm.args>
-        <test.forks>1</test.forks>
         <skip.products>false</skip.products>
         <drydock.seed>fresh</drydock.seed>
       </properties>

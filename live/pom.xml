@@ -12,6 +12,10 @@
   <name>Drydock: live</name>
   <description>The same protocols and policies as real processes in real containers.</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.drydock</groupId>

@@ -12,6 +12,10 @@
   <name>Drydock: scenarios</name>
   <description>Scenario files, the runner and the command line.</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.drydock</groupId>

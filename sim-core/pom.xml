@@ -12,6 +12,10 @@
   <name>Drydock: sim-core</name>
   <description>The contract of protocols, the record of a run, the simulator, the checks, the statistics.</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.hdrhistogram</groupId>

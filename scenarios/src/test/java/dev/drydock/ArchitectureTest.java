@@ -210,16 +210,21 @@ class ArchitectureTest {
             "lab.Bench -> cli.run.ComparisonSetup",
             "lab.LabRun -> cli.run.RunRecords");
 
-    /** The hosts, {@code junit} and {@code lab}, are built after this module, so their sources are read. */
-    private static final List<Use> HOSTS = Stream.of(
-                    SourceUses.of(Path.of("junit/src/main/java"), "dev.drydock.junit"),
-                    SourceUses.of(Path.of("../reports/lab/src/main/java"), "dev.drydock.lab"))
-            .flatMap(List::stream)
-            .toList();
+    /**
+     * The hosts, {@code junit} and {@code lab}, are built after this module, so their sources are read. Not before a
+     * test needs them: Maven looks for tests from another folder.
+     */
+    private static final class Hosts {
+        static final List<Use> USES = Stream.of(
+                        SourceUses.of(Path.of("junit/src/main/java"), "dev.drydock.junit"),
+                        SourceUses.of(Path.of("../reports/lab/src/main/java"), "dev.drydock.lab"))
+                .flatMap(List::stream)
+                .toList();
+    }
 
     @ArchTest
     static void hostsUseNeitherTheCommandLineNorEachOther(JavaClasses unused) {
-        List<String> found = HOSTS.stream()
+        List<String> found = Hosts.USES.stream()
                 .filter(use -> use.isOf("dev.drydock.cli")
                         || (use.isOf("dev.drydock.junit") && !use.isIn("dev.drydock.junit"))
                         || (use.isOf("dev.drydock.lab") && use.isIn("dev.drydock.junit")))
@@ -236,8 +241,8 @@ class ArchitectureTest {
 
     @ArchTest
     static void noPackagesOfHostsGoInCircles(JavaClasses unused) {
-        Set<String> packages = HOSTS.stream().map(Use::userPackage).collect(Collectors.toSet());
-        Set<Edge<String>> edges = HOSTS.stream()
+        Set<String> packages = Hosts.USES.stream().map(Use::userPackage).collect(Collectors.toSet());
+        Set<Edge<String>> edges = Hosts.USES.stream()
                 .filter(use -> packages.contains(use.usedPackage())
                         && !use.usedPackage().equals(use.userPackage()))
                 .map(use -> List.of(use.userPackage(), use.usedPackage()))
@@ -271,7 +276,7 @@ class ArchitectureTest {
 
     @ArchTest
     static void logarithmsOfHostsAreTheSameEverywhere(JavaClasses unused) {
-        assertThat(HOSTS)
+        assertThat(Hosts.USES)
                 .as("the last bit must be the same everywhere: use Commons Math's FastMath")
                 .filteredOn(use -> (use.name().replaceFirst("^(java.lang.)?", "java.lang.") + "(").matches(INEXACT))
                 .isEmpty();

@@ -18,6 +18,7 @@ import net.jqwik.api.constraints.IntRange;
  * Goal: occasional corruption of journals, in part or as a whole, breaks no law. As long as only a minority is affected
  * at a time, the group recovers, with all nodes as voters.
  */
+@Tag("simulation")
 class CorruptionSimulationTest {
     private static final int ROUNDS = 40;
 

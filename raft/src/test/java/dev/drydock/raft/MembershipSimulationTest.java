@@ -10,6 +10,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** Goal: changes of members and leaders break no law, and afterwards the group makes progress. */
+@Tag("simulation")
 class MembershipSimulationTest {
 
     @Property(tries = 400)

@@ -108,7 +108,7 @@ class LiveVerdictTest {
                 .containsOnlyOnce(BUSY);
         assertThat(TextReport.render(busy, TextStyle.PLAIN)).startsWith(BUSY);
         assertThat(JsonReport.of(busy, beside, null)).contains("\"answer\" : \"" + BUSY, "\"machineTooBusy\" : true");
-        assertThat(page(busy, single(CLOSE))).containsSubsequence("</h1>", BUSY, "</header>");
+        assertThat(page(busy, single(CLOSE))).contains("</h1><p class=\"banner undecided\">" + BUSY);
         assertThat(summary(busy, single(CLOSE)))
                 .endsWith("? This run does not judge the simulation, because the machine was too busy.\n");
         assertThat(JsonReport.of(RUN, beside, null)).doesNotContain("busy", "Busy");

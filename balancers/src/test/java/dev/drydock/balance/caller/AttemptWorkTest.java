@@ -33,9 +33,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The work of hedges and retries, with enough servers that no request waits. */
+@Tag("simulation")
 class AttemptWorkTest {
     private static final long MS = 1_000_000;
     private static final long SECOND = 1_000 * MS;

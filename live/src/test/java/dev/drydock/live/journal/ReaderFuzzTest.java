@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With any input the reader returns a prefix of what was written, or reports that nothing is left. */
+@Tag("simulation")
 class ReaderFuzzTest {
     private static final int DEFAULT_INPUTS = 100_000;
     private static final int LONG_INPUTS = 10_000_000;

@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Goal: with every driver of nodes, effects wait for their writes and for nothing else, and those waiting at a crash
  * are dropped.
  */
+@Tag("simulation")
 class HoldBackTest {
     private static final DiskSpec SLOW = new DiskSpec(
             Optional.of(Distribution.uniform(0, 100_000)),

@@ -10,6 +10,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** Goal: no schedule breaks a law, and the group makes progress after every one of them. */
+@Tag("simulation")
 class FastScheduleTest {
 
     @Property(tries = 150)

@@ -15,6 +15,7 @@ import net.jqwik.api.constraints.IntRange;
  * Goal: no schedule breaks a law, and the group makes progress after every one of them. Timers fire without regard to
  * clocks here, so leases are tested in the simulator.
  */
+@Tag("simulation")
 class MultiPaxosScheduleTest {
 
     @Property(tries = 200)

@@ -13,10 +13,12 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files as builds, and jars that a build has made. */
+@Tag("process")
 class BuildsTest {
     @TempDir
     Path place;

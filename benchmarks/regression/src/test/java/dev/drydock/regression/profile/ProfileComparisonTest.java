@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Profiles of made-up programs whose costs are known. */
+@Tag("simulation")
 class ProfileComparisonTest {
     private static final Attribution ATTRIBUTION = new Attribution(KnownCode.around("com.acme", Set.of()));
 
