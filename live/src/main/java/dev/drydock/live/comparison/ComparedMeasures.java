@@ -137,6 +137,7 @@ final class ComparedMeasures {
         if (ours.samples().size() >= ENOUGH_TRIALS) {
             return ComparedSide.mean(ours.samples());
         }
+        ComparedSide likeSimulated = ComparedSide.meanLike(ours.samples(), theirs.samples());
         String name = ours.measure().name();
         int dot = name.lastIndexOf('.');
         if (dot > 0) {
@@ -144,12 +145,14 @@ final class ComparedMeasures {
                     quantiles.computeIfAbsent(name.substring(0, dot), kind -> new BlockQuantile(ofKind(kind)));
             if (!quantile.isEmpty()) {
                 double percentile = BlockQuantile.percentile(name.substring(dot + 1));
+                // The parts of one trial do not show how much whole trials differ, as those of a loaded queue do.
                 return new ComparedSide(
-                        ours.mean().value(),
-                        quantile.resampler(percentile, ours.mean().value()));
+                                ours.mean().value(),
+                                quantile.resampler(percentile, ours.mean().value()))
+                        .orWider(likeSimulated);
             }
         }
-        return ComparedSide.meanLike(ours.samples(), theirs.samples());
+        return likeSimulated;
     }
 
     /** Returns the blocks of one kind of operation; for {@code all} those of all kinds together. */

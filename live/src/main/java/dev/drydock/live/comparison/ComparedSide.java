@@ -4,8 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * A number from one of the two runs with its sampling distribution.
@@ -14,6 +16,7 @@ import org.apache.commons.math3.distribution.TDistribution;
  * @param resampler draws from the sampling distribution; null if that is unknown
  */
 record ComparedSide(double value, Resampler resampler) {
+    private static final int DRAWS = 200;
 
     /** Draws from a sampling distribution. */
     @FunctionalInterface
@@ -42,6 +45,20 @@ record ComparedSide(double value, Resampler resampler) {
     /** Returns the median, with the assumption of {@link #meanLike}. */
     static ComparedSide medianLike(List<Double> times, List<Double> other) {
         return like(array(times), array(other), ComparedSide::middle);
+    }
+
+    /** Returns this or another estimate of the same number, whichever is less certain. */
+    ComparedSide orWider(ComparedSide other) {
+        return other.variance() > variance() ? other : this;
+    }
+
+    private double variance() {
+        SplittableRandom random = new SplittableRandom(DRAWS);
+        return resampler == null
+                ? 0
+                : StatUtils.variance(DoubleStream.generate(() -> resampler.draw(random))
+                        .limit(DRAWS)
+                        .toArray());
     }
 
     private static ComparedSide like(double[] few, double[] other, ToDoubleFunction<double[]> statistic) {

@@ -149,8 +149,8 @@ public final class LiveComparer {
                         ? "Intervals are bootstrap intervals: for the simulated run over its trials. The live run has"
                                 + " fewer than " + ComparedMeasures.ENOUGH_TRIALS
                                 + " trials, so its latencies are resampled by"
-                                + " trial and by twentieths of each, and all other measures are assumed to vary as in the"
-                                + " simulated run."
+                                + " trial and by twentieths of each, and every measure is assumed to vary at least as much"
+                                + " as in the simulated run."
                         : "Intervals are bootstrap intervals over the trials of both runs.");
         notes.add("A measure is inside its tolerance if its whole interval is, outside if none of the interval is, and"
                 + " otherwise undecided.");
