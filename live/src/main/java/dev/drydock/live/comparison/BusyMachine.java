@@ -23,15 +23,20 @@ import java.util.stream.Collectors;
  */
 public final class BusyMachine {
     /** Share of the machine's processors above which processes wait for each other. */
-    private static final double BUSY = 0.85;
+    private static final double BUSY = 0.9;
 
     private static final double THROTTLED = 0.02;
 
     /**
-     * In nanoseconds: a load generator with a processor of its own never starts one percent of its operations this
-     * late.
+     * In nanoseconds: one operation in ten that starts this late shows a delay of the machine, if it is also a notable
+     * share of the median latency. On an idle machine with two cores, one in a hundred starts 5 to 15 ms late.
      */
-    private static final double LATE = 5_000_000;
+    private static final double OFTEN_LATE = 2_000_000;
+
+    private static final double NOTABLE_SHARE = 0.25;
+
+    /** In nanoseconds: one operation in a hundred that starts this late shows that the machine stalled. */
+    private static final double STALLED = 100_000_000;
 
     private final int processors;
     private final Map<String, Double> throttled = new TreeMap<>();
@@ -44,9 +49,10 @@ public final class BusyMachine {
     /**
      * Judges one trial.
      *
+     * @param medianNanos the median latency that was measured; 0 if there is none
      * @param processors of the machine
      */
-    public BusyMachine(LiveRecord live, MachineUse use, Window window, int processors) {
+    public BusyMachine(LiveRecord live, MachineUse use, Window window, double medianNanos, int processors) {
         this.processors = processors;
         live.usage().stream()
                 .filter(usage -> usage.timeNanos() >= window.warmupNanos() && usage.timeNanos() <= window.endNanos())
@@ -57,11 +63,20 @@ public final class BusyMachine {
         throttled.keySet().removeAll(use.slowed());
         judgeProcessors(use.busyShare().orElse(0));
         throttled.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(worst -> signs.add(held(worst)));
-        PooledDurations.of(live.sampled(), Kind.LATE)
-                .map(late -> late.quantile(0.99))
-                .filter(late -> late > LATE)
-                .ifPresent(late -> signs.add(
-                        "the load generator started 1 % of the operations more than " + TimeText.text(late) + " late"));
+        PooledDurations.of(live.sampled(), Kind.LATE).ifPresent(late -> judgeLateness(late, medianNanos));
+    }
+
+    private void judgeLateness(PooledDurations late, double medianNanos) {
+        if (late.quantile(0.9) > Math.max(OFTEN_LATE, NOTABLE_SHARE * medianNanos)) {
+            signs.add(late(late, 10));
+        } else if (late.quantile(0.99) > STALLED) {
+            signs.add(late(late, 1));
+        }
+    }
+
+    private static String late(PooledDurations late, int percent) {
+        return "the load generator started " + percent + " % of the operations more than "
+                + TimeText.text(late.quantile(1 - percent / 100.0)) + " late";
     }
 
     /** Returns the note of a run with these trials, with observations and a remedy; empty if no trial was too busy. */
@@ -99,18 +114,12 @@ public final class BusyMachine {
         double own = used / processors;
         if (Math.max(own, busyShare) > BUSY) {
             byOthers = busyShare > 1.5 * own;
-            signs.add(
-                    byOthers
-                            ? String.format(
-                                    Locale.ROOT,
-                                    "its processors were %.0f %% busy, only %.0f %% with the run's processes",
-                                    100 * busyShare,
-                                    100 * own)
-                            : String.format(
-                                    Locale.ROOT,
-                                    "the run's processes used %.1f of the machine's %d processors",
-                                    used,
-                                    processors));
+            signs.add(String.format(
+                    Locale.ROOT,
+                    "its processors were %.0f %% busy, %s%.0f %% with the run's own processes",
+                    100 * Math.min(1, Math.max(own, busyShare)),
+                    byOthers ? "only " : "",
+                    100 * Math.min(1, own)));
         }
     }
 

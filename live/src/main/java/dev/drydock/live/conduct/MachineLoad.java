@@ -13,7 +13,6 @@ final class MachineLoad {
     /** Columns of the first line: user, nice, system, idle, iowait, irq, softirq, steal. */
     private static final int COLUMNS = 8;
 
-    private static final int NICE = 1;
     private static final int IDLE = 3;
     private static final int IO_WAIT = 4;
 
@@ -24,9 +23,7 @@ final class MachineLoad {
     private Optional<Ticks> first = Optional.empty();
     private Optional<Ticks> last = Optional.empty();
 
-    /**
-     * @param free idle, or used by programs of low priority, which give way
-     */
+    /** Time of programs with a low priority is not free: they do not give way to those in other control groups. */
     private record Ticks(long all, long free) {}
 
     MachineLoad() {
@@ -64,7 +61,7 @@ final class MachineLoad {
                     .toArray();
             return ticks.length < COLUMNS
                     ? Optional.empty()
-                    : Optional.of(new Ticks(Arrays.stream(ticks).sum(), ticks[NICE] + ticks[IDLE] + ticks[IO_WAIT]));
+                    : Optional.of(new Ticks(Arrays.stream(ticks).sum(), ticks[IDLE] + ticks[IO_WAIT]));
         } catch (IOException | NumberFormatException e) {
             return Optional.empty();
         }

@@ -38,7 +38,7 @@ class BusyMachineTest {
     void theRunsOwnProcessesCanBeTooMany() {
         assertThat(note(trial(List.of(used(5, 0, 0), used(15, 38, 0)), UNKNOWN)).orElseThrow())
                 .startsWith("The machine was too busy for this run")
-                .contains("the run's processes used 3.8 of the machine's 4 processors")
+                .contains("95 % busy, 95 % with the run's own processes")
                 .endsWith("run it again with less load, fewer nodes, a longer warm-up or more processors.");
     }
 
@@ -46,7 +46,7 @@ class BusyMachineTest {
     void otherProgramsAreNamedAsTheCause() {
         assertThat(note(trial(CALM, new MachineUse(OptionalDouble.of(0.99), Set.of())))
                         .orElseThrow())
-                .contains("its processors were 99 % busy, only 10 % with the run's processes")
+                .contains("its processors were 99 % busy, only 10 % with the run's own processes")
                 .endsWith("stop the other programs, and run it again.");
     }
 
@@ -60,12 +60,24 @@ class BusyMachineTest {
 
     @Test
     void oneBadTrialAmongManyIsNotAveragedAway() {
-        Sampled late = new Sampled(Kind.LATE, "load", 100, List.of(0L, 40_000_000L));
-        BusyMachine bad =
-                new BusyMachine(new LiveRecord("", List.of(), List.of(late), CALM, List.of()), UNKNOWN, WINDOW, 4);
+        BusyMachine bad = late(40_000_000, 50e6);
         assertThat(note(trial(CALM, UNKNOWN), bad, trial(CALM, UNKNOWN)).orElseThrow())
                 .startsWith("The machine was too busy for 1 of 3 trials")
-                .contains("the load generator started 1 % of the operations more than 39.6 ms late");
+                .contains("the load generator started 10 % of the operations more than 36.0 ms late");
+    }
+
+    @Test
+    void latenessCountsIfItIsLargeBesideTheLatencyOrAStall() {
+        assertThat(note(late(8_000_000, 50e6))).isEmpty();
+        assertThat(note(late(8_000_000, 10e6))).isPresent();
+        assertThat(note(late(1_000_000, 1e6))).isEmpty();
+        assertThat(note(late(200_000_000, 5e9)).orElseThrow()).contains("started 1 % of the operations");
+    }
+
+    /** A trial whose lateness is uniform up to a maximum. */
+    private static BusyMachine late(long maxNanos, double medianNanos) {
+        List<Sampled> late = List.of(new Sampled(Kind.LATE, "load", 100, List.of(0L, maxNanos)));
+        return new BusyMachine(new LiveRecord("", List.of(), late, CALM, List.of()), UNKNOWN, WINDOW, medianNanos, 4);
     }
 
     private static Optional<String> note(BusyMachine... trials) {
@@ -73,7 +85,7 @@ class BusyMachineTest {
     }
 
     private static BusyMachine trial(List<Usage> usage, MachineUse use) {
-        return new BusyMachine(new LiveRecord("", List.of(), List.of(), usage, List.of()), use, WINDOW, 4);
+        return new BusyMachine(new LiveRecord("", List.of(), List.of(), usage, List.of()), use, WINDOW, 50e6, 4);
     }
 
     /** All in seconds. */

@@ -16,8 +16,8 @@ class MachineLoadTest {
     private Path folder;
 
     @Test
-    void stolenTimeIsBusyAndProgramsThatGiveWayAreNot() throws IOException {
-        assertThat(share("cpu  400 300 200 250 150 100 100 300 0 0\n")).hasValue(0.6);
+    void onlyIdleTimeAndWaitingForDisksAreFree() throws IOException {
+        assertThat(share("cpu  400 300 200 250 150 100 100 300 0 0\n")).hasValue(0.8);
     }
 
     @Test

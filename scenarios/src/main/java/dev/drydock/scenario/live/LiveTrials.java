@@ -23,10 +23,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs trials live, one at a time, each in its own fleet of processes. */
 public final class LiveTrials implements TrialRunner {
@@ -128,19 +130,29 @@ public final class LiveTrials implements TrialRunner {
             if (options.trace()) {
                 seen.trace(material);
             }
+            TrialOutcome outcome = withFinalReads(LiveOutcome.of(material), plan.finalReads(collected));
             LiveRecord measurements = plan.measurements(collected);
             BusyMachine machine = new BusyMachine(
                     measurements,
                     collected.use(),
                     material.window(),
+                    medianLatency(outcome),
                     Runtime.getRuntime().availableProcessors());
             seen.add(measurements, machine, LatencyBlocks.of(seen.variant(spec), material));
-            TrialOutcome outcome = withFinalReads(LiveOutcome.of(material), plan.finalReads(collected));
             return isCut ? undecided(outcome) : outcome;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted during a trial", e);
         }
+    }
+
+    /** The lower median latency of the group and the service; 0 if nothing was answered. */
+    private static double medianLatency(TrialOutcome outcome) {
+        return Stream.of("all.p50", "sojourn.p50")
+                .map(outcome.record().measures()::get)
+                .filter(Objects::nonNull)
+                .min(Comparator.naturalOrder())
+                .orElse(0.0);
     }
 
     /** Checks that failed in a trial that was stopped might still have held, so they are undecided. */
