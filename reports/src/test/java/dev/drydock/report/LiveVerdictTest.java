@@ -52,8 +52,14 @@ class LiveVerdictTest {
 
         assertThat(text)
                 .contains("? The simulation is within tolerance for")
-                .contains("2 trials are too few to judge the mean leaderless time; 14 should be enough")
-                .endsWith("\n  drydock live 'my file.yaml' --seed 3 --trials 14 --simulated-trials 70\n");
+                .contains("2 trials are too few to judge the mean leaderless time; 25 should be enough")
+                .endsWith("\n  drydock live 'my file.yaml' --seed 3 --trials 25 --simulated-trials 125\n");
+    }
+
+    @Test
+    void aDifferenceAtTheEdgeOfItsToleranceIsNotPromisedAVerdict() {
+        assertThat(summary(RUN, single(compared("write.p99", 1.199, 0.05, Status.UNDECIDED))))
+                .contains("30 will decide more, though perhaps not all");
     }
 
     @Test

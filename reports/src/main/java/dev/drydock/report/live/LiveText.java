@@ -85,6 +85,11 @@ public final class LiveText {
             table("", shown.stream().map(each -> row(LiveWords.title(each), each)));
         } else if (!keys.isEmpty()) {
             order(keys.getFirst());
+            keys.stream().skip(1).filter(key -> key.status() == Status.OUTSIDE).forEach(this::order);
+            comparison.rankings().forEach(ranking -> line(paragraph(LiveWords.sentence(ranking))));
+            if (!comparison.rankings().isEmpty()) {
+                line("");
+            }
         }
         if (BusyNote.of(live).isEmpty()) {
             reasons(shown.stream().filter(each -> each.status() == Status.OUTSIDE));
@@ -104,10 +109,6 @@ public final class LiveText {
                         .sorted(Comparator.comparingDouble(
                                 i -> all.get(i).simulated().value()))
                         .map(i -> row(comparison.variants().get(i).settings(), all.get(i))));
-        comparison.rankings().forEach(ranking -> line(paragraph(LiveWords.sentence(ranking))));
-        if (!comparison.rankings().isEmpty()) {
-            line("");
-        }
     }
 
     private String withVerdict() {

@@ -53,7 +53,9 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
             MoreTrials more = MoreTrials.toDecide(keys, comparison);
             int trials = comparison.variants().getFirst().measuredTrials();
             sentences.add((trials == 1 ? "One trial is" : trials + " trials are") + " too few to judge " + list(open)
-                    + "; " + more.live() + " should be enough, in about " + more.minutes(live) + " min:");
+                    + "; " + more.live()
+                    + (more.enough() ? " should be enough" : " will decide more, though perhaps not all")
+                    + ", in about " + more.minutes(live) + " min:");
             command = Optional.of(more.command(live));
         }
         Verdict.Status status =

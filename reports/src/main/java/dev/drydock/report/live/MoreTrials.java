@@ -14,8 +14,9 @@ import java.util.List;
  *
  * @param live trials of each variant
  * @param simulated trials of each variant
+ * @param enough false if more would be needed than are worth proposing
  */
-record MoreTrials(int live, int simulated) {
+record MoreTrials(int live, int simulated, boolean enough) {
     /** With fewer, a run cannot check that the machine was steady. */
     private static final int FEWEST = 6;
 
@@ -25,8 +26,8 @@ record MoreTrials(int live, int simulated) {
     /** Simulated trials are cheap, so that they should add little to the width of an interval. */
     private static final int SIMULATED_PER_LIVE = 5;
 
-    /** Share of the tolerance that the interval may take on each side, so that a small real difference fits too. */
-    private static final double ROOM = 0.6;
+    /** Share of the tolerance that the interval may take on each side: the next estimate will be off by chance too. */
+    private static final double ROOM = 0.45;
 
     /** Estimates it from the intervals, whose squared width is proportional to 1/live + 1/simulated trials. */
     static MoreTrials toDecide(List<KeyMeasure> measures, LiveComparison comparison) {
@@ -41,7 +42,7 @@ record MoreTrials(int live, int simulated) {
         double needed = narrower * narrower * (1 + 1.0 / SIMULATED_PER_LIVE) / now;
         int fewest = Math.max(FEWEST, 2 * first.measuredTrials());
         int live = (int) Math.max(fewest, Math.min(MOST, Math.ceil(needed)));
-        return new MoreTrials(live, Math.max(first.simulatedTrials(), SIMULATED_PER_LIVE * live));
+        return new MoreTrials(live, Math.max(first.simulatedTrials(), SIMULATED_PER_LIVE * live), live >= needed);
     }
 
     /** Returns by which factor an interval must shrink. */
