@@ -37,6 +37,7 @@
     <module>scenarios/build</module>
     <module>scenarios</module>
     <module>scenarios/junit</module>
+    <module>reports/lab/editor</module>
     <module>reports/lab</module>
     <module>benchmarks</module>
     <module>scenarios/packages/bom</module>
@@ -684,6 +685,7 @@
       <id>packages</id>
       <modules>
         <module>scenarios/packages</module>
+        <module>scenarios/packages/archives.xml</module>
       </modules>
       <properties>
         <skip.products>false</skip.products>

@@ -20,6 +20,14 @@
   </properties>
 
   <dependencies>
+    <!-- Only so that its script is built before. -->
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-editor</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-scenarios</artifactId>
@@ -62,117 +70,6 @@
             <configuration>
               <version>[21,)</version>
               <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- CodeMirror for the editor. All its packages are named, because they name each other with ranges of versions. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>editor</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${skip.products}</skip>
-              <outputDirectory>${project.basedir}/target/editor/packages</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <overWriteReleases>true</overWriteReleases>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>codemirror__autocomplete</artifactId>
-                  <version>6.20.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>codemirror__commands</artifactId>
-                  <version>6.10.4</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>codemirror__language</artifactId>
-                  <version>6.12.4</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>codemirror__lint</artifactId>
-                  <version>6.9.7</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>codemirror__state</artifactId>
-                  <version>6.7.1</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>codemirror__view</artifactId>
-                  <version>6.43.7</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>lezer__common</artifactId>
-                  <version>1.5.2</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>lezer__highlight</artifactId>
-                  <version>1.2.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>crelt</artifactId>
-                  <version>1.0.7</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>marijn__find-cluster-break</artifactId>
-                  <version>1.0.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>style-mod</artifactId>
-                  <version>4.1.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>w3c-keyname</artifactId>
-                  <version>2.2.8</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
-        <dependencies>
-          <dependency>
-            <groupId>com.google.javascript</groupId>
-            <artifactId>closure-compiler</artifactId>
-            <version>v20240317</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>editor</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${skip.products}</skip>
-              <target>
-                <subant inheritall="true" inheritrefs="true">
-                  <fileset dir="${project.basedir}" includes="editor.xml"/>
-                </subant>
-              </target>
             </configuration>
           </execution>
         </executions>

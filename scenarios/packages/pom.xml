@@ -11,7 +11,7 @@
   </parent>
   <artifactId>drydock-packages</artifactId>
   <name>Drydock: packages</name>
-  <description>What people install, in dist/ at the top of the checkout.</description>
+  <description>Prepares what people install; archives.xml packs it into dist/ at the top of the checkout.</description>
 
   <properties>
     <!-- It only builds the packages: no other project uses it. -->
@@ -25,19 +25,6 @@
     <dependency>
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-scenarios</artifactId>
-    </dependency>
-    <!-- Only so that dist/lab.html is built before. -->
-    <dependency>
-      <groupId>dev.drydock</groupId>
-      <artifactId>drydock-lab</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
@@ -109,6 +96,7 @@
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.drydock.packages.Packages</argument>
+                <argument>prepare</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${project.build.directory}/packages</argument>
                 <argument>${project.version}</argument>

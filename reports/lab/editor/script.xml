@@ -1,15 +1,15 @@
 <!--
-  Makes the script of the editor, target/page/editor.js, of src/main/page/editor and CodeMirror, unless nothing has changed.
+  Makes the script of the editor, ../target/page/editor.js, of ../src/main/page/editor and CodeMirror, unless nothing has changed.
   Called by pom.xml, which brings the packages.
 -->
 <project name="editor" default="script">
-  <property name="work" location="${basedir}/target/editor"/>
-  <property name="script" location="${basedir}/target/page/editor.js"/>
+  <property name="work" location="${basedir}/target"/>
+  <property name="script" location="${basedir}/../target/page/editor.js"/>
 
   <target name="check">
     <checksum totalproperty="inputs" todir="${work}/checksums" forceoverwrite="true">
       <fileset dir="${work}/packages"/>
-      <fileset dir="${basedir}/src/main/page/editor"/>
+      <fileset dir="${basedir}/../src/main/page/editor"/>
       <fileset dir="${basedir}" includes="*.xml"/>
     </checksum>
     <condition property="made">
@@ -33,7 +33,7 @@
     <!-- Closure Compiler has a mark of its own for calls that can be left out if nothing needs their value. -->
     <replace dir="${work}/node_modules" includes="**/*.js" token="/*@__PURE__*/" value="/** @pureOrBreakMyCode */ "/>
     <sync todir="${work}/editor">
-      <fileset dir="${basedir}/src/main/page/editor"/>
+      <fileset dir="${basedir}/../src/main/page/editor"/>
     </sync>
     <java classname="com.google.javascript.jscomp.CommandLineRunner" classpathref="maven.plugin.classpath"
           fork="true" dir="${work}" failonerror="true">

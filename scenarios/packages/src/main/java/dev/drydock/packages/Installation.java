@@ -47,7 +47,7 @@ record Installation(Path folder, String version, Instant date) {
         }
     }
 
-    /** Writes all files. The jars are those of the class path, as the build of {@code scenarios} prepared them. */
+    /** Writes all files but the lab page. The jars are those of the class path, as the build of {@code scenarios} prepared them. */
     void write(Path checkout) throws IOException {
         Path sources = checkout.resolve("scenarios");
         copyTree(sources.resolve("packages/src/main/bin"), folder.resolve("bin"));
@@ -55,7 +55,6 @@ record Installation(Path folder, String version, Instant date) {
         write(
                 "bin/drydock.cmd",
                 Files.readString(folder.resolve("bin/drydock.cmd")).replace("\n", "\r\n"));
-        copy(checkout.resolve("dist/lab.html"), folder.resolve("lab.html"));
         copyTree(sources.resolve("library"), folder.resolve("scenarios/library"));
         try (Stream<Path> files = Files.list(sources)) {
             for (Path file :

@@ -3,6 +3,7 @@ package dev.drydock.packages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,46 +21,73 @@ import java.util.stream.Stream;
  * classes, which are in the packages with their own Java.
  */
 public final class Packages {
-    private Packages() {}
+    private final Path checkout;
+    private final Path work;
+    private final Path dist;
+    private final String name;
+    private final Installation plain;
+    private final Installation withJava;
+
+    private Packages(Path checkout, Path work, String version, Instant date) {
+        this.checkout = checkout;
+        this.work = work;
+        this.dist = checkout.resolve("dist");
+        this.name = "drydock-" + version;
+        this.plain = new Installation(work.resolve("plain").resolve(name), version, date);
+        this.withJava = new Installation(work.resolve(name), version, date);
+    }
 
     /**
-     * Writes the packages.
+     * Makes one of two steps. The first needs no lab page, so that the build makes it while the page is compiled.
      *
-     * @param arguments the checkout, a folder for temporary files, the version, the date of the files if neither
-     *     {@code SOURCE_DATE_EPOCH} nor Git knows one, and a folder with fonts
+     * @param arguments {@code prepare} or {@code pack}, the checkout, a folder for temporary files, the version, the
+     *     date of the files if neither {@code SOURCE_DATE_EPOCH} nor Git knows one, and for the first step a folder with
+     *     fonts
      */
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
-        Path checkout = Path.of(arguments[0]).toAbsolutePath().normalize();
-        Path work = Path.of(arguments[1]);
-        String version = arguments[2];
-        Instant date = BuildDate.of(checkout, Instant.parse(arguments[3]));
-        String name = "drydock-" + version;
-        Path dist = Files.createDirectories(checkout.resolve("dist"));
-        for (Path earlier : packages(dist)) {
+        Path checkout = Path.of(arguments[1]).toAbsolutePath().normalize();
+        Packages packages = new Packages(
+                checkout, Path.of(arguments[2]), arguments[3], BuildDate.of(checkout, Instant.parse(arguments[4])));
+        if (arguments[0].equals("prepare")) {
+            packages.prepare(Path.of(arguments[5]));
+        } else {
+            packages.pack();
+        }
+    }
+
+    /** Writes both installations, and the container image, which has no page. */
+    private void prepare(Path fonts) throws IOException {
+        for (Path earlier : packages(Files.createDirectories(dist))) {
             Files.delete(earlier);
         }
         emptied(work);
-
-        Installation installation = new Installation(work.resolve(name), version, date);
+        plain.write(checkout);
+        withJava.write(checkout);
         Path linked = work.resolve("runtime");
-        inParallel(List.of(() -> PackagedJava.write(linked, Path.of(arguments[4])), () -> {
-            installation.write(checkout);
-            Archives.tarGz(installation.folder(), date, dist.resolve(name + ".tar.gz"));
-            Archives.zip(installation.folder(), date, dist.resolve(name + ".zip"));
-        }));
-
-        Path java = Files.move(linked, installation.folder().resolve("runtime"));
-        Path classes = new LoadedClasses(java, installation).write(work);
-        List<Step> withJava = new ArrayList<>();
-        withJava.add(
-                () -> Archives.tarGz(installation.folder(), date, dist.resolve(name + "-" + platform() + ".tar.gz")));
+        PackagedJava.write(linked, fonts);
+        Path java = Files.move(linked, withJava.folder().resolve("runtime"));
+        Path classes = new LoadedClasses(java, withJava).write(work);
         if (platform().startsWith("linux")) {
-            DebianPackage debian = new DebianPackage(installation, work);
-            withJava.add(() -> debian.write(dist.resolve(debian.fileName())));
-            withJava.add(
-                    () -> new ContainerImage(installation, classes, work).write(dist.resolve(name + "-docker.tar.gz")));
+            new ContainerImage(withJava, classes, work).write(dist.resolve(name + "-docker.tar.gz"));
         }
-        inParallel(withJava);
+    }
+
+    /** Adds the page, and writes the other packages. */
+    private void pack() throws IOException, InterruptedException, ExecutionException {
+        for (Installation each : List.of(plain, withJava)) {
+            Files.copy(
+                    dist.resolve("lab.html"), each.folder().resolve("lab.html"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        List<Step> steps = new ArrayList<>();
+        steps.add(() -> Archives.tarGz(plain.folder(), plain.date(), dist.resolve(name + ".tar.gz")));
+        steps.add(() -> Archives.zip(plain.folder(), plain.date(), dist.resolve(name + ".zip")));
+        steps.add(() ->
+                Archives.tarGz(withJava.folder(), withJava.date(), dist.resolve(name + "-" + platform() + ".tar.gz")));
+        if (platform().startsWith("linux")) {
+            DebianPackage debian = new DebianPackage(withJava, work);
+            steps.add(() -> debian.write(dist.resolve(debian.fileName())));
+        }
+        inParallel(steps);
         for (Path file : packages(dist)) {
             System.out.printf(Locale.ROOT, "%6.1f MB  dist/%s%n", Files.size(file) / 1e6, file.getFileName());
         }
