@@ -120,7 +120,8 @@ YAML
     and ([.measured[].events[] | select(.what == "READY") | .revision] | unique | length == 2)'
 
   ends 0 drydock live clean
-  prints '[Nn]othing to remove|[Nn]o leftovers'
+  prints 'no leftovers|^skipped: run .* in use'
+  ! grep -q '^removed .* of run' "$work/out" || fail "the runs above must leave nothing behind"
 fi
 
 echo "live runs ($fleet): all is well"
