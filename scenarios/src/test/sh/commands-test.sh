@@ -81,7 +81,7 @@ holds '(.answer | startswith("my-choice has the lowest")) and all(.variants[]; .
 ends 0 drydock run mine/scenario.yaml --plugin target/mine.jar --trials 1 --out plugged --no-report --json
 holds 'all(.variants[]; .measures.throughput.min > 40)'
 
-ends 0 drydock play raft <<<$'timeout n1 election\nsettle\nshow'
+ends 0 drydock play raft <<<$'timeout n1 election\ndeliver\nshow'
 prints 'n1 +leader +1'
 
 command='drydock view group'
@@ -116,6 +116,6 @@ prints '^compose.yaml:3:5 latest-tag'
 ends 0 drydock place compose.yaml --policy swarm,best-fit
 prints '^  swarm +2 +0 +2 ' '^  best-fit +2 +0 +1 '
 ends 0 drydock rollout compose.yaml --update web --orchestrator swarm --trials 2
-prints '^update +[2-5][0-9]\.[0-9] s .* 50 % .* 0 of 2'
+prints '^update +6[0-9]\.[0-9] s .* 50 % .* 0 of 2'
 
 echo "commands: all is well"
