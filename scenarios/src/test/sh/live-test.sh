@@ -92,12 +92,12 @@ if [ "$fleet" = local ]; then
 
   cat >overloaded.yaml <<YAML
 scenario: More work than this machine can do
-duration: 4s
+duration: 3s
 services:
   api:
     traffic: { arrivals: { poisson: 1/s }, load: 90% }
     work: 100ms
-    servers: { count: 1, cores: $((4 * $(nproc))) }
+    servers: { count: 1, cores: $((2 * $(nproc))) }
     balancer: { policy: random }
 measure: { warmup: 1s }
 YAML
