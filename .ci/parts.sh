@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Sourced by .ci/run: runs timed parts in lanes, which run beside each other. A lane ends at its first part that fails.
+# Sourced by .ci/run: runs timed parts in lanes, which run beside each other. A part that fails does not end its lane, so that one run
+# shows every failure.
 
 # Short, because Docker's sockets are in it.
 work=$(mktemp -d /tmp/drydock-ci.XXXXXX)
@@ -28,7 +29,11 @@ part() {
     printf '\n=== %s: %s in %d s\n' "$name" "$word" $((SECONDS - began))
     cat "$log"
   } 9>"$work/printing"
-  return "$status"
+}
+
+# Ends the run if a part has failed so far.
+require_passed() {
+  ! grep -q ' FAILED  ' "$work/times" || exit 1
 }
 
 # lane COMMAND...: starts it in a process group of its own, so that it can be ended with all that it started.

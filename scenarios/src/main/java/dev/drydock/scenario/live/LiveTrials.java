@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -148,8 +149,9 @@ public final class LiveTrials implements TrialRunner {
 
     /** The lower median latency of the group and the service; 0 if nothing was answered. */
     private static double medianLatency(TrialOutcome outcome) {
+        Map<String, Double> measures = outcome.record().measures();
         return Stream.of("all.p50", "sojourn.p50")
-                .map(outcome.record().measures()::get)
+                .map(measures::get)
                 .filter(Objects::nonNull)
                 .min(Comparator.naturalOrder())
                 .orElse(0.0);
