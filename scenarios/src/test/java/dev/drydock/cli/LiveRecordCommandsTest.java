@@ -93,6 +93,13 @@ class LiveRecordCommandsTest {
     }
 
     @Test
+    void aLiveRunIsNotItsOwnSimulation() {
+        var done = drydock("compare-live", live, "--simulated", live);
+        assertThat(done.status()).isEqualTo(2);
+        assertThat(done.err()).contains("--simulated must be the folder of a simulated run");
+    }
+
+    @Test
     void aToleranceMustNameAMeasure() {
         Done done = drydock("compare-live", live, "--tolerance", "p9=50%");
         assertThat(done.status()).isEqualTo(Exit.WRONG_INPUT);

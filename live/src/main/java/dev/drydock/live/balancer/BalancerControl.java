@@ -39,6 +39,7 @@ final class BalancerControl {
                                     .list(listed(body, balancer.part().servers().size()));
                             return null;
                         }));
+        context.control().register("/control/alive", body -> loop.call(() -> true));
         show(context, loop, balancer);
     }
 

@@ -241,6 +241,8 @@ public final class Conductor {
             awaitLoad(world, window.durationNanos() + window.graceNanos());
             plan.serverFaults().values().forEach(FaultSchedule::heal);
             plan.group().ifPresent(group -> group.faults().heal());
+            missing.addAll(logbook.missing());
+            processes.inParallel(underLoad(), processes::checkAnswers);
         }
 
         private LiveOperator start(Group group, RunWorld world) {

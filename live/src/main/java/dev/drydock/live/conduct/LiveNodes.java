@@ -87,7 +87,7 @@ final class LiveNodes implements NodeMeans {
         processes.inParallel(names(nodes), node -> {
             if (torn) {
                 processes.unpause(node);
-                processes.command(node, "/control/tear", Map.of());
+                processes.inject(node, "/control/tear", Map.of());
             }
             processes.kill(node, torn ? "with a torn write" : "");
         });
@@ -135,7 +135,7 @@ final class LiveNodes implements NodeMeans {
         } else if (damage.lasts()) {
             processes.set(node, path, body);
         } else {
-            processes.command(node, path, body);
+            processes.inject(node, path, body);
         }
     }
 

@@ -331,16 +331,43 @@ final class Processes {
         }
     }
 
+    /** Sends a command that is part of a fault. If a running process does not accept it, the trial is incomplete. */
+    void inject(String name, String path, Object body) {
+        int life = lives(name);
+        if (isRunning(name)
+                && command(name, path, body) == null
+                && isRunning(name)
+                && lives(name) == life
+                && !Thread.currentThread().isInterrupted()) {
+            runLog.addMissing(name + " did not accept a fault (" + path + ")");
+        }
+    }
+
+    /** Fails the run if the thread that does the work of a running process is stuck. */
+    void checkAnswers(String name) {
+        try {
+            if (isRunning(name)) {
+                call(name, "/control/alive", null);
+            }
+        } catch (ControlException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                checkAlive(name);
+                failures.accept(new ProcessErrorException(
+                        name, "it hangs, and has not answered for half a minute\n" + e.getMessage()));
+            }
+        }
+    }
+
     /** Sends a setting to a process, and again after every restart or pause. */
     void set(String name, String path, Object body) {
         send(name, settings -> {
             settings.put(path, body);
-            command(name, path, body);
+            inject(name, path, body);
         });
     }
 
     private void resendSettings(String name) {
-        send(name, settings -> settings.forEach((path, body) -> command(name, path, body)));
+        send(name, settings -> settings.forEach((path, body) -> inject(name, path, body)));
     }
 
     private void send(String name, Consumer<Map<String, Object>> action) {

@@ -6,11 +6,14 @@ import dev.drydock.record.TraceEvent;
 import dev.drydock.sim.fault.FaultObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Actions of a run's controller, in order, and notes on its results. Thread-safe. */
 final class RunLog implements FaultObserver {
     private final List<ControllerAction> actions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final Set<String> missing = new TreeSet<>();
 
     void log(What what, String subject, String text) {
         log(System.nanoTime(), what, subject, text);
@@ -44,6 +47,15 @@ final class RunLog implements FaultObserver {
         if (!notes.contains(sentence)) {
             notes.add(sentence);
         }
+    }
+
+    /** Adds something planned that did not take place, in a few words. */
+    synchronized void addMissing(String what) {
+        missing.add(what);
+    }
+
+    synchronized List<String> missing() {
+        return List.copyOf(missing);
     }
 
     synchronized List<ControllerAction> actions() {

@@ -24,7 +24,7 @@ final class EventLoop implements AutoCloseable {
     /** Number of tasks between two checks for due work. */
     private static final int BETWEEN_LOOKS = 64;
 
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long PATIENCE_SECONDS = 30;
     private static final long CLOSE_LOOK_NANOS = 20_000;
     private static final long AWAKE = Long.MIN_VALUE;
 

@@ -43,6 +43,7 @@ final class ServerControl {
                         "/control/measured",
                         body -> loop.call(() -> server.measures()
                                 .toProcessMeasures(server.queue(), server.part().cores(), loop.now())));
+        context.control().register("/control/alive", body -> loop.call(() -> true));
         show(context, loop, server);
     }
 
@@ -60,9 +61,8 @@ final class ServerControl {
         ObjectNode whole = Plans.json().valueToTree(Condition.WELL);
         body.properties().forEach(each -> whole.set(each.getKey(), each.getValue()));
         Condition condition = Plans.json().treeToValue(whole, Condition.class);
-        if (condition.paused() || condition.down()) {
-            throw new IllegalArgumentException(
-                    "a server cannot pause or stop itself; pause or kill its container instead");
+        if (condition.down()) {
+            throw new IllegalArgumentException("a server cannot stop itself; kill its container instead");
         }
         return condition;
     }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** Control ports without processes, which store the last body received on each path. */
 final class ControlPorts implements AutoCloseable {
@@ -40,7 +41,7 @@ final class ControlPorts implements AutoCloseable {
         ports.put(name, port);
         for (String path : paths) {
             port.register(path, body -> {
-                lastBody.put(name + path, body);
+                lastBody.put(name + path, body == null ? NullNode.getInstance() : body);
                 return null;
             });
         }

@@ -80,6 +80,23 @@ class LiveServersTest {
     }
 
     @Test
+    void aFaultThatAServerRefusesIsMissingFromTheTrial() {
+        setTroubles(new Trouble.Slow(4));
+        assertThat(ports.logbook.missing()).isEmpty();
+        ports.processes.set("api-s2", "/control/unknown", List.of());
+        assertThat(ports.logbook.missing()).containsExactly("api-s2 did not accept a fault (/control/unknown)");
+    }
+
+    @Test
+    void aRunningProcessThatDoesNotAnswerFailsTheRun() throws Exception {
+        ports.add("api-s3", List.of("/control/alive"));
+        ports.processes.checkAnswers("api-s3");
+        assertThat(ports.failures).isEmpty();
+        ports.processes.checkAnswers("api-b1");
+        assertThat(ports.failures).singleElement().isInstanceOf(ProcessErrorException.class);
+    }
+
+    @Test
     void aServerThatIsDrainedIsListedNoMoreUntilThatIsOver() {
         setTroubles(new Trouble.Drain());
         assertThat(listed()).isEqualTo("[1]");

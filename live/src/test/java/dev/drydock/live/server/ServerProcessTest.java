@@ -257,11 +257,13 @@ class ServerProcessTest {
                     .isEqualTo(401);
         }
         assertThat(harbour.work(server.at(), MILLI).get().statusCode()).isEqualTo(200);
-        for (Trouble trouble : List.of(new Trouble.Pause(), new Trouble.Crash(false))) {
-            assertThat(harbour.controlled(server, "/control/server", condition(trouble), TestServers.TOKEN)
-                            .body())
-                    .contains("cannot pause or stop itself");
-        }
+        assertThat(harbour.controlled(server, "/control/server", condition(new Trouble.Crash(false)), TestServers.TOKEN)
+                        .body())
+                .contains("cannot stop itself");
+        // The controller stops the clocks of the requests before it freezes the process.
+        assertThat(harbour.controlled(server, "/control/server", condition(new Trouble.Pause()), TestServers.TOKEN)
+                        .statusCode())
+                .isEqualTo(200);
         assertThat(harbour.controlled(server, "/control/server", "{\"slow\":2}", TestServers.TOKEN)
                         .statusCode())
                 .isEqualTo(400);

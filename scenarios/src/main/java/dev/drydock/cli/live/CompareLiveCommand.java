@@ -96,6 +96,9 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         RunFolder model = simulated == null ? new LiveFiles(folder).simulated() : GivenRun.folder(simulated);
         RunRecord measured = folder.read();
         RunFolders.checkFree(folder);
+        if (simulated != null) {
+            checkModel(measured, model);
+        }
         LiveComparison comparison;
         try (PendingRun files = PendingRun.in(folder)) {
             LiveResults beside =
@@ -107,6 +110,22 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         }
         print(measured, comparison, folder);
         return comparison.holds() ? Exit.OK : Exit.FAILED;
+    }
+
+    private void checkModel(RunRecord measured, RunFolder model) {
+        if (Files.exists(model.file(LiveFiles.LIVE))) {
+            throw new InputException("--simulated must be the folder of a simulated run, but " + simulated
+                    + " is a live run; its simulation, if it has one, is in " + simulated.resolve(LiveFiles.SIMULATED));
+        }
+        RunRecord other = model.read();
+        if (!other.title().equals(measured.title())
+                || other.durationNanos() != measured.durationNanos()
+                || other.warmupNanos() != measured.warmupNanos()) {
+            Console.note(
+                    spec.commandLine(),
+                    "drydock: " + simulated + " seems to be a run of another scenario (its title, duration or warm-up"
+                            + " differs), so differences need not be errors of the simulation");
+        }
     }
 
     private Tolerances wanted(RunRecord measured) {
