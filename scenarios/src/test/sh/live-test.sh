@@ -56,11 +56,12 @@ services:
   api:
     traffic: { arrivals: { poisson: 20/s } }
     work: 10ms
-    servers: { count: 1 }
+    servers: { count: 1, faults: [ { at: 4s, pause: s1, for: 500ms } ] }
     balancer: { policy: my-choice }
 YAML
 plugged=(--fleet "$fleet" --plugin target/mine.jar --no-compare --no-report)
 ends 0,1 drydock live plugged.yaml "${plugged[@]}" --out plugged --json
+holds '.variants[0].verdicts | any(.name == "complete" and .status == "held")'
 group_worked
 service_worked
 

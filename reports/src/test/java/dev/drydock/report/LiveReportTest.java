@@ -53,7 +53,7 @@ class LiveReportTest {
         assertThat(LiveAnswer.of(SampleRuns.leaderCrash(), comparison))
                 .contains(
                         "The 99th percentile of the write latency was 18.0 ms live, 80.0 % more than the 10.0 ms of the"
-                                + " simulation (+60.0 – +100.0 %). Whether the variants rank the same is undecided.");
+                                + " simulation (95 % interval +60.0 to +100.0 %). Whether the variants rank the same is undecided.");
         assertThat(LiveAnswer.of(run, comparison)).as("nothing in common").isEmpty();
         assertThat(Answer.of(run, Optional.of(comparison))).isEqualTo(Answer.of(run));
     }

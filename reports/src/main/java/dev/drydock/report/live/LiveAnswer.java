@@ -89,11 +89,17 @@ public final class LiveAnswer {
         if (apart.low() == apart.high()) {
             return "";
         }
+        String level = " (" + Quantities.percent(apart.confidence()) + " interval ";
         if (isFar(compared)) {
-            return " (" + LiveWords.interval(compared) + ")";
+            return level + LiveWords.interval(compared) + ")";
         }
         int equal = compared.basis() == Basis.RATIO ? 1 : 0;
-        return String.format(Locale.ROOT, " (%+.1f – %+.1f", 100 * (apart.low() - equal), 100 * (apart.high() - equal))
+        return level
+                + String.format(
+                                Locale.ROOT,
+                                "%+.1f to %+.1f",
+                                100 * (apart.low() - equal),
+                                100 * (apart.high() - equal))
                         .replace('-', '−')
                 + (compared.basis() == Basis.RATIO ? " %)" : " points)");
     }

@@ -104,7 +104,7 @@ record LiveRun(
         results.print(record, kept.comparison(), kept.folder());
         kept.comparison()
                 .ifPresent(both -> results.print(
-                        LiveText.summary(record, both, kept.folder().path(), Console.style())));
+                        "\n" + LiveText.summary(record, both, kept.folder().path(), Console.style())));
         if (!kept.missing().isEmpty()) {
             throw Records.incomplete(kept.folder(), kept.missing());
         }
