@@ -41,6 +41,7 @@ echo built >>"$work/builds"
 mkdir -p scenarios/target/quick/application
 cp "$home"/scenarios/target/app/*.jar scenarios/target/quick/application/
 mv scenarios/target/quick/application/drydock-scenarios-*.jar scenarios/target/quick/
+[ ! -f "$work/no-archive" ] || : >"scenarios/target/quick/application/\$(cat "$work/no-archive")"
 STUB
 chmod +x "$tree/mvnw" "$tree/drydock"
 : >"$work/builds"
@@ -71,6 +72,13 @@ ln -s "$tree/drydock" "$work/bin/first"
 (cd "$tree" && sh drydock list scenarios) | grep -q leader-crash || fail "as an argument of sh"
 [ "$(builds)" = 1 ] || fail "none of these builds"
 
+# Making an archive of classes takes seconds. Builds whose test is not about it get an empty one, which means none.
+without_archive() {
+  echo "$archive" >"$work/no-archive"
+}
+archive=$(basename "$tree"/scenarios/target/app/classes-*.jsa)
+without_archive
+
 sleep 1
 touch "$tree/raft/src/main/Source.java"
 "$tree/drydock" list >/dev/null 2>"$work/err" || fail "after a change"
@@ -91,9 +99,10 @@ cmp -s "$work/one" "$work/two" || fail "two at once say the same"
 [ "$(builds)" = 4 ] || fail "two at once build once"
 rm "$work/slow"
 
-rm -rf "$tree/scenarios/target"
+rm -rf "$tree/scenarios/target" "$work/no-archive"
 "$tree/drydock" validate elections-lan --quiet >/dev/null 2>"$work/err" || :
 ! grep -q 'Building\|Preparing' "$work/err" || fail "--quiet into a file is silent, even about a build"
+without_archive
 
 rm -rf "$tree/scenarios/target/app"
 mkdir "$tree/scenarios/target/app.lock"
