@@ -11,6 +11,7 @@ import org.apache.commons.math3.util.FastMath;
  * NSDI 2024, section 4.1).
  */
 public final class LoadMeter {
+    /** A power of two. */
     private static final int SAMPLES = 64;
     /** Minimum number of samples for a median, if that many exist. */
     private static final int ENOUGH = 8;
@@ -113,11 +114,6 @@ public final class LoadMeter {
         }
     }
 
-    /** Returns true if the ring holds a valid sample at this index. */
-    private boolean counts(int place) {
-        return (next - 1 - place + 2 * SAMPLES) % SAMPLES < count;
-    }
-
     /**
      * Returns the median latency of the samples whose number of requests is closest to {@code about}; 0 if there are
      * none.
@@ -129,30 +125,21 @@ public final class LoadMeter {
         }
         int taken = 0;
         int wanted = Math.min(ENOUGH, count);
-        for (int apart = 0; taken < wanted; apart = nextApart(about, apart)) {
-            taken = 0;
-            for (int i = 0; i < SAMPLES; i++) {
-                if (counts(i) && Math.abs(held[i] - about) <= apart) {
+        int apart = 0;
+        while (taken < wanted) {
+            int nextApart = Integer.MAX_VALUE;
+            for (int age = 1; age <= count; age++) {
+                int i = (next - age) & (SAMPLES - 1);
+                int distance = Math.abs(held[i] - about);
+                if (distance == apart) {
                     chosen[taken++] = latency[i];
+                } else if (distance > apart) {
+                    nextApart = Math.min(nextApart, distance);
                 }
             }
+            apart = nextApart;
         }
         Arrays.sort(chosen, 0, taken);
         return chosen[(taken - 1) / 2];
-    }
-
-    /**
-     * Returns the smallest distance from {@code about} that is greater than {@code apart}; samples at that distance are
-     * added next.
-     */
-    private int nextApart(int about, int apart) {
-        int least = Integer.MAX_VALUE;
-        for (int i = 0; i < SAMPLES; i++) {
-            int distance = Math.abs(held[i] - about);
-            if (counts(i) && distance > apart) {
-                least = Math.min(least, distance);
-            }
-        }
-        return least;
     }
 }
