@@ -1,6 +1,7 @@
 package dev.drydock.live.balancer;
 
 import dev.drydock.live.http.Loop;
+import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.ProcessContext;
 import dev.drydock.protocol.balance.Ended;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -39,7 +40,7 @@ final class BalancerControl {
                                     .list(listed(body, balancer.part().servers().size()));
                             return null;
                         }));
-        context.control().register("/control/alive", body -> loop.call(() -> true));
+        context.control().register(ControlPort.ALIVE, body -> loop.call(() -> true));
         show(context, loop, balancer);
     }
 

@@ -108,7 +108,7 @@ public final class Conductor {
                     return new Execution(plan, processes, counting, watch, output, runLog, control).execute();
                 }
             } catch (FleetException e) {
-                processes.checkAllAlive();
+                processes.health().checkAllAlive();
                 end.requireNoFailure();
                 throw e;
             }
@@ -167,7 +167,6 @@ public final class Conductor {
 
         private List<ControllerAction> actions = List.of();
         private final MachineLoad load = new MachineLoad();
-        private final List<String> missing = new ArrayList<>();
         private OptionalLong stopped = OptionalLong.empty();
         private Map<String, List<String>> results = Map.of();
 
@@ -235,14 +234,13 @@ public final class Conductor {
             Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
             world.runUntil(window.durationNanos());
             load.end();
-            plan.group().ifPresent(group -> missing.addAll(group.faults().missing()));
-            operator.ifPresent(one -> missing.addAll(one.missing()));
+            plan.group().ifPresent(group -> group.faults().missing().forEach(logbook::addMissing));
+            operator.ifPresent(one -> one.missing().forEach(logbook::addMissing));
             counting.read();
             awaitLoad(world, window.durationNanos() + window.graceNanos());
             plan.serverFaults().values().forEach(FaultSchedule::heal);
             plan.group().ifPresent(group -> group.faults().heal());
-            missing.addAll(logbook.missing());
-            processes.inParallel(underLoad(), processes::checkAnswers);
+            processes.inParallel(underLoad(), processes.health()::checkAnswers);
         }
 
         private LiveOperator start(Group group, RunWorld world) {
@@ -337,7 +335,7 @@ public final class Conductor {
             progress.accept("collecting results");
             end.collect(() -> results = generators.results());
             watch.close();
-            end.collect(processes::checkAllAlive);
+            end.collect(processes.health()::checkAllAlive);
             output.otherLines().forEach(line -> logbook.addNote("A process printed: " + line));
             List<LiveRecord.Sampled> sampled = new ArrayList<>(starts);
             sampled.addAll(counting.sampled());
@@ -345,7 +343,8 @@ public final class Conductor {
             LiveRecord live = new LiveRecord(
                     capabilities.engine(), featureTexts(capabilities), sampled, usage(start), logbook.notes());
             MachineUse use = new MachineUse(load.busyShare(), processes.slowed());
-            return new RunResults(start, events, actions, results, counting.counted(), live, use, missing, stopped);
+            return new RunResults(
+                    start, events, actions, results, counting.counted(), live, use, logbook.missing(), stopped);
         }
 
         private static List<String> featureTexts(Capabilities capabilities) {

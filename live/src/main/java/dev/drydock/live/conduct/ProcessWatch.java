@@ -63,7 +63,7 @@ final class ProcessWatch implements AutoCloseable {
 
     private void checkAlive(String name) {
         try {
-            processes.checkAlive(name);
+            processes.health().checkAlive(name);
         } catch (FleetException e) {
             // The engine did not answer; the next beat asks again, and so does the end of the run.
         }

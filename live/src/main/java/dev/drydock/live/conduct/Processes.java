@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +30,7 @@ final class Processes {
     private final ProcessOutput output;
     private final Control control;
     private final RunLog runLog;
+    private final ProcessHealth health;
     private final Consumer<RuntimeException> failures;
     private volatile Runnable roleListener = () -> {};
 
@@ -69,6 +69,7 @@ final class Processes {
      */
     Processes(ProcessOutput output, Control control, RunLog runLog, Consumer<RuntimeException> failures) {
         this.failures = failures;
+        this.health = new ProcessHealth(this, failures);
         this.runLog = runLog;
         this.output = output;
         this.control = control;
@@ -193,31 +194,20 @@ final class Processes {
             }
             int status = process.container.exitCode().orElse(UnplannedEnd.FIRST_OF_SIGNALS);
             if (status < UnplannedEnd.FIRST_OF_SIGNALS) {
-                endedByItself(process, status);
+                health.endedByItself(name, status);
             }
         }
     }
 
-    /** Fails the run if a process that should be running has ended. */
-    void checkAlive(String name) {
+    /** Returns the checks for processes that have died or hang. */
+    ProcessHealth health() {
+        return health;
+    }
+
+    /** Returns true if this life of a process has been launched, and no fault has ended it. */
+    synchronized boolean isExpected(String name, int life) {
         ManagedProcess process = process(name);
-        int life = lives(name);
-        if (isExpected(process, life)) {
-            OptionalInt status = process.container.exitCode();
-            if (status.isPresent() && isExpected(process, life)) {
-                endedByItself(process, status.getAsInt());
-            }
-        }
-    }
-
-    private synchronized boolean isExpected(ManagedProcess process, int life) {
         return process.up && process.lives == life && process.launched == life;
-    }
-
-    private void endedByItself(ManagedProcess process, int status) {
-        // Its own report of an internal error says more, and so comes first.
-        process.container.awaitLines();
-        failures.accept(UnplannedEnd.of(process.container, status));
     }
 
     /** Kills a process that has no work left; it may have ended by itself. */
@@ -343,21 +333,6 @@ final class Processes {
         }
     }
 
-    /** Fails the run if the thread that does the work of a running process is stuck. */
-    void checkAnswers(String name) {
-        try {
-            if (isRunning(name)) {
-                call(name, "/control/alive", null);
-            }
-        } catch (ControlException e) {
-            if (!Thread.currentThread().isInterrupted()) {
-                checkAlive(name);
-                failures.accept(new ProcessErrorException(
-                        name, "it hangs, and has not answered for half a minute\n" + e.getMessage()));
-            }
-        }
-    }
-
     /** Sends a setting to a process, and again after every restart or pause. */
     void set(String name, String path, Object body) {
         send(name, settings -> {
@@ -401,20 +376,11 @@ final class Processes {
     Thread beside(Runnable task) {
         return Thread.ofVirtual()
                 .uncaughtExceptionHandler((thread, thrown) -> {
-                    checkAllAlive();
+                    health.checkAllAlive();
                     failures.accept(
                             thrown instanceof RuntimeException known ? known : new IllegalStateException(thrown));
                 })
                 .start(task);
-    }
-
-    /** Checks every process. After another failure this comes first, because a death is the better explanation. */
-    void checkAllAlive() {
-        try {
-            names().forEach(this::checkAlive);
-        } catch (FleetException e) {
-            failures.accept(e);
-        }
     }
 
     JsonNode call(String name, String path, Object body) throws ControlException {

@@ -5,15 +5,15 @@ import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.sim.fault.FaultObserver;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Actions of a run's controller, in order, and notes on its results. Thread-safe. */
 final class RunLog implements FaultObserver {
     private final List<ControllerAction> actions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final Set<String> missing = new TreeSet<>();
+    private final Set<String> missing = new LinkedHashSet<>();
 
     void log(What what, String subject, String text) {
         log(System.nanoTime(), what, subject, text);

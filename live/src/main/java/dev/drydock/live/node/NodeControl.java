@@ -49,7 +49,7 @@ final class NodeControl<M> {
                 return null;
             });
         }
-        control.register("/control/alive", body -> node.loop().call(() -> true));
+        control.register(ControlPort.ALIVE, body -> node.loop().call(() -> true));
         control.register("/control/measured", body -> measured());
         control.register("/control/forget", body -> {
             node.times().forget();

@@ -26,6 +26,9 @@ import tools.jackson.databind.JsonNode;
  * it are refused before their body is read. Each request has its own thread.
  */
 public final class ControlPort implements AutoCloseable {
+    /** Path that a process under load answers from the thread that does its work, to show that it does not hang. */
+    public static final String ALIVE = "/control/alive";
+
     private static final HttpLimits LIMITS = new HttpLimits(256, 256, 8_192, 16 << 20, 30_000_000_000L);
 
     private final Loop loop;

@@ -3,6 +3,7 @@ package dev.drydock.live.server;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.live.http.Loop;
 import dev.drydock.live.plan.Plans;
+import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.ProcessContext;
 import dev.drydock.protocol.balance.Ended;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -43,7 +44,7 @@ final class ServerControl {
                         "/control/measured",
                         body -> loop.call(() -> server.measures()
                                 .toProcessMeasures(server.queue(), server.part().cores(), loop.now())));
-        context.control().register("/control/alive", body -> loop.call(() -> true));
+        context.control().register(ControlPort.ALIVE, body -> loop.call(() -> true));
         show(context, loop, server);
     }
 

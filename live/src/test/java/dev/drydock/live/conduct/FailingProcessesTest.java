@@ -89,17 +89,17 @@ class FailingProcessesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1   | Caused by: java.lang.NoClassDefFoundError: X    | true  | NoClassDefFoundError: X
-            134 | A fatal error has been detected                 | true  | it ended with status 134
-            3   | Terminating due to java.lang.OutOfMemoryError   | false | --memory
-            3   | drydock: cannot listen on 127.0.0.1:7000        | false | cannot listen
-            137 | ''                                              | false | killed from outside
-            """)
+        1   | Caused by: java.lang.NoClassDefFoundError: X    | true  | NoClassDefFoundError: X
+        134 | A fatal error has been detected                 | true  | it ended with status 134
+        3   | Terminating due to java.lang.OutOfMemoryError   | false | --memory
+        3   | drydock: cannot listen on 127.0.0.1:7000        | false | cannot listen
+        137 | ''                                              | false | killed from outside
+        """)
     void aDeathThatNoFaultPlannedFailsTheRun(int status, String output, boolean internal, String message) {
         process.status = OptionalInt.of(status);
         process.errors = List.of(output);
 
-        processes.checkAllAlive();
+        processes.health().checkAllAlive();
 
         assertThat(failures.getFirst())
                 .isInstanceOf(internal ? ProcessErrorException.class : FleetException.class)
@@ -116,10 +116,10 @@ class FailingProcessesTest {
     @Test
     void aPlannedKillAndRestartIsNoFailure() {
         processes.kill("s1", "");
-        processes.checkAllAlive();
-        process.whileStarting = processes::checkAllAlive;
+        processes.health().checkAllAlive();
+        process.whileStarting = processes.health()::checkAllAlive;
         processes.start("s1");
-        processes.checkAllAlive();
+        processes.health().checkAllAlive();
         assertThat(failures).isEmpty();
     }
 

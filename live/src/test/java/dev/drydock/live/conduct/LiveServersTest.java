@@ -90,9 +90,9 @@ class LiveServersTest {
     @Test
     void aRunningProcessThatDoesNotAnswerFailsTheRun() throws Exception {
         ports.add("api-s3", List.of("/control/alive"));
-        ports.processes.checkAnswers("api-s3");
+        ports.processes.health().checkAnswers("api-s3");
         assertThat(ports.failures).isEmpty();
-        ports.processes.checkAnswers("api-b1");
+        ports.processes.health().checkAnswers("api-b1");
         assertThat(ports.failures).singleElement().isInstanceOf(ProcessErrorException.class);
     }
 
