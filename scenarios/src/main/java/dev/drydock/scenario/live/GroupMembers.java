@@ -28,6 +28,7 @@ import java.util.TreeMap;
 
 /** The nodes of a consensus group as processes. */
 final class GroupMembers {
+    private final Quantiles quantiles = new Quantiles();
     private static final long BITS = 8;
 
     private final ClusterSpec spec;
@@ -129,14 +130,11 @@ final class GroupMembers {
                 links.put(
                         peer.number(),
                         new LinkPlan(
-                                way.jitter().isPresent()
-                                        ? Quantiles.of(
-                                                way.oneWay(), way.jitter().get())
-                                        : Quantiles.of(way.oneWay()),
+                                quantiles.ofWay(way),
                                 way.loss(),
                                 network.duplicate(),
                                 network.reorder(),
-                                Quantiles.held(way.oneWay()),
+                                quantiles.held(way.oneWay()),
                                 way.bitsPerSecond() / BITS,
                                 network.ordered()));
             }

@@ -1,17 +1,31 @@
 package dev.drydock.scenario.live;
 
 import dev.drydock.live.plan.Delays;
+import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Converts distributions of the simulator to quantile tables, the form that processes read. */
 final class Quantiles {
     private static final int SAMPLES = 100_000;
     private static final int STEPS = 1_000;
 
-    private Quantiles() {}
+    /** Most links have the same distributions, and a table takes milliseconds. */
+    private final Map<List<Object>, Delays> ways = new HashMap<>();
+
+    private final Map<Distribution, Delays> held = new HashMap<>();
+
+    /** Delays of messages on one way: its latency plus its jitter. */
+    Delays ofWay(Endpoints.Way way) {
+        return ways.computeIfAbsent(
+                List.of(way.oneWay(), way.jitter()),
+                key -> table(samples(way.oneWay(), way.jitter().orElse(null))));
+    }
 
     /** The quantiles of a distribution, from enough samples to be accurate up to p99.9. */
     static Delays of(Distribution distribution) {
@@ -19,13 +33,12 @@ final class Quantiles {
         return table(samples);
     }
 
-    /** The quantiles of the sum of two independent times. */
-    static Delays of(Distribution distribution, Distribution more) {
-        return table(samples(distribution, more));
+    /** Delays of reordered messages: up to several further latencies, as in the simulated network. */
+    Delays held(Distribution latency) {
+        return held.computeIfAbsent(latency, Quantiles::drawHeld);
     }
 
-    /** Delays of reordered messages: up to several further latencies, as in the simulated network. */
-    static Delays held(Distribution latency) {
+    private static Delays drawHeld(Distribution latency) {
         RandomStream random = new RandomStream(SAMPLES);
         long[] samples = new long[SAMPLES];
         for (int i = 0; i < SAMPLES; i++) {

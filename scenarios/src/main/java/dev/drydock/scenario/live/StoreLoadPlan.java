@@ -5,7 +5,6 @@ import dev.drydock.live.conduct.RunResults;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.plan.Address;
-import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.StoreLoadPart;
@@ -33,6 +32,7 @@ final class StoreLoadPlan {
 
     private static final long PROOF_NANOS = 60_000_000_000L;
 
+    private final Quantiles quantiles = new Quantiles();
     private final ClusterSpec spec;
     private final WorkloadSpec workload;
     private final long seed;
@@ -94,17 +94,11 @@ final class StoreLoadPlan {
             for (int node = 0; node < nodes.size(); node++) {
                 Endpoints.Way there = endpoints.way(nodes.size() + site, node, spec.network());
                 Endpoints.Way back = endpoints.way(node, nodes.size() + site, spec.network());
-                links.put(node + 1, new ClientLink(delays(there), delays(back), there.loss()));
+                links.put(node + 1, new ClientLink(quantiles.ofWay(there), quantiles.ofWay(back), there.loss()));
             }
             sites.add(new StoreLoadPart.Site(links));
         }
         return sites;
-    }
-
-    private static Delays delays(Endpoints.Way way) {
-        return way.jitter()
-                .map(jitter -> Quantiles.of(way.oneWay(), jitter))
-                .orElseGet(() -> Quantiles.of(way.oneWay()));
     }
 
     private StoreLoadPart.Contact contact() {
