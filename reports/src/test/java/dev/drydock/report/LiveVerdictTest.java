@@ -71,6 +71,37 @@ class LiveVerdictTest {
     }
 
     @Test
+    void aMeasureWithoutARatioIsNotPassedOver() {
+        Compared none = new Compared(
+                Measures.THROUGHPUT,
+                Measures.named(Measures.THROUGHPUT).orElseThrow().unit(),
+                estimate(22, 1),
+                estimate(0, 0),
+                Basis.RATIO,
+                null,
+                0.2,
+                Status.UNDECIDED,
+                List.of());
+
+        assertThat(LiveAnswer.of(RUN, single(CLOSE, none)).orElseThrow())
+                .contains(" But the throughput was 0/s live and 22");
+    }
+
+    @Test
+    void moreLiveTrialsAreNotAdvisedForVariantsThatTheSimulationDoesNotOrder() {
+        LiveComparison alike = new LiveComparison(
+                0.95,
+                List.of(variant("a", CLOSE), variant("b", CLOSE)),
+                List.of(new Ranking("write.p99", Verdict.Status.UNDECIDED, List.of())),
+                List.of(),
+                List.of());
+
+        assertThat(summary(RUN, alike))
+                .contains("There is no ranking to confirm")
+                .doesNotContain("too few");
+    }
+
+    @Test
     void nothingComparedIsNoAgreement() {
         assertThat(summary(RUN, single()))
                 .contains("? This run does not judge the simulation")

@@ -42,10 +42,25 @@ public final class LiveAnswer {
     /** Agreement in one measure must not hide that another is far off: no errors, but no answers either. */
     private static String but(List<KeyMeasure> keys) {
         return keys.stream()
-                .filter(key -> key.status() == Status.OUTSIDE && hasIntervals(key))
+                .flatMap(key -> hasIntervals(key)
+                        ? Stream.of(key)
+                                .filter(each -> each.status() == Status.OUTSIDE)
+                                .map(LiveAnswer::sentence)
+                        : zeroInOne(key))
                 .findFirst()
-                .map(key -> " But the " + sentence(key))
+                .map(sentence -> " But the " + sentence)
                 .orElse("");
+    }
+
+    /** States the values of a measure that is 0 in just one of the runs, and so has no ratio. */
+    private static Stream<String> zeroInOne(KeyMeasure key) {
+        return key.variants().stream()
+                .filter(each ->
+                        (each.measured().value() == 0) != (each.simulated().value() == 0))
+                .map(each -> key.phrase() + " was "
+                        + Quantities.format(each.measured().value(), each.unit())
+                        + " live and " + Quantities.format(each.simulated().value(), each.unit())
+                        + " in the simulation" + (key.variants().size() > 1 ? ", for one variant." : "."));
     }
 
     private static String sentence(KeyMeasure key) {
@@ -111,7 +126,7 @@ public final class LiveAnswer {
     }
 
     private static String ranking(LiveComparison comparison) {
-        if (comparison.rankings().isEmpty()) {
+        if (!ModelVerdict.ordersAny(comparison)) {
             return "";
         }
         return switch (ModelVerdict.ranking(comparison)) {

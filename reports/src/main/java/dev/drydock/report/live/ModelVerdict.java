@@ -45,8 +45,10 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
             sentences.add("The ranking is confirmed.");
         }
         List<String> open = new ArrayList<>(named(keys, Status.UNDECIDED));
-        if (ranking == Verdict.Status.UNDECIDED) {
+        if (ranking == Verdict.Status.UNDECIDED && ordersAny(comparison)) {
             open.add("the ranking");
+        } else if (ranking == Verdict.Status.UNDECIDED) {
+            sentences.add("There is no ranking to confirm: the simulation tells no two variants apart.");
         }
         Optional<String> command = Optional.empty();
         if (!open.isEmpty()) {
@@ -67,13 +69,21 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         return new ModelVerdict(Verdict.Status.UNDECIDED, why, Optional.empty());
     }
 
+    /** Returns true if the simulation orders any two variants. */
+    static boolean ordersAny(LiveComparison comparison) {
+        return comparison.rankings().stream()
+                .anyMatch(ranking -> !ranking.pairs().isEmpty());
+    }
+
     /** Held also if there is only one variant. */
     static Verdict.Status ranking(LiveComparison comparison) {
         if (comparison.variants().size() > 1 && comparison.rankings().isEmpty()) {
             return Verdict.Status.UNDECIDED;
         }
-        return RunOutcome.worst(
-                comparison.rankings().stream().map(Ranking::status).toList());
+        return RunOutcome.worst(comparison.rankings().stream()
+                .filter(each -> !each.pairs().isEmpty() || !ordersAny(comparison))
+                .map(Ranking::status)
+                .toList());
     }
 
     private static Optional<String> phrases(List<KeyMeasure> keys, Status status) {

@@ -148,7 +148,12 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                         .getErr()
                         .println("drydock: --tolerance " + name + " has no effect: this run did not measure it");
             }
-            all = all.with(each.getKey(), Forms.SHARE.parse().apply(each.getValue()));
+            try {
+                all = all.with(name, Forms.LOAD.parse().apply(each.getValue()));
+            } catch (IllegalArgumentException e) {
+                throw new InputException("--tolerance " + name + " must be a share above 0% and at most 10000%, such"
+                        + " as 35%, not '" + each.getValue() + "'");
+            }
         }
         return all;
     }
