@@ -16,14 +16,15 @@ part() {
   echo "--- begins after $began s: $name"
   # Not as a condition, in which bash would ignore the failures of all but the last command of a function.
   set +e
-  (
+  local TIMEFORMAT='%0U + %0S'
+  { time (
     set -e
     "$@"
-  ) </dev/null >"$log" 2>&1
+  ) </dev/null >"$log" 2>&1; } 2>"$log.processor"
   status=$?
   set -e
   [ "$status" = 0 ] || word=FAILED
-  printf '%5d s  %s  %s\n' $((SECONDS - began)) "$word" "$name" >>"$work/times"
+  printf '%5d s  %5d s  %s  %s\n' $((SECONDS - began)) $(($(tail -n 1 "$log.processor"))) "$word" "$name" >>"$work/times"
   {
     flock 9
     printf '\n=== %s: %s in %d s\n' "$name" "$word" $((SECONDS - began))
@@ -42,6 +43,15 @@ lane() {
   "$@" &
   lanes+=($!)
   set +m
+}
+
+# await_lane PID ...: waits for these lanes, and ends the run if a part has failed so far.
+await_lane() {
+  local each
+  for each in "$@"; do
+    wait "$each"
+  done
+  require_passed
 }
 
 await_lanes() {
@@ -63,7 +73,7 @@ stop_lanes() {
 
 # summary STATUS
 summary() {
-  printf '\n=== Times; two parts run at once\n'
+  printf '\n=== Elapsed time and processor time; up to three parts run at once\n'
   cat "$work/times"
   if [ "$1" = 0 ]; then
     printf '\nPassed, in %d min %d s\n' $((SECONDS / 60)) $((SECONDS % 60))

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,17 +56,18 @@ class SameResultsTest {
     void aScenarioGivesTheSameInABrowserAndOnTheJvm(String name) throws Exception {
         Bench bench = new Bench(folder);
         Path file = LIBRARY.resolve(name);
-        try (Stream<Path> beside = Files.list(file.getParent())) {
+        try (Stream<Path> siblings = Files.list(file.getParent())) {
             for (Path data :
-                    beside.filter(each -> each.toString().endsWith(".csv")).toList()) {
+                    siblings.filter(each -> each.toString().endsWith(".csv")).toList()) {
                 bench.put(data.getFileName().toString(), Files.readString(data));
                 tab.put(data.getFileName().toString(), Files.readString(data));
             }
         }
         String yaml = Files.readString(file);
 
+        CompletableFuture<Sample> beside = CompletableFuture.supplyAsync(() -> run(bench, yaml));
         Sample browser = tab.run(yaml, TRIALS);
-        Sample jvm = run(bench, yaml);
+        Sample jvm = beside.get();
 
         assertThat(difference(browser.record(), jvm.record())).isEmpty();
         assertThat(difference(browser.measures(), jvm.measures())).isEmpty();
