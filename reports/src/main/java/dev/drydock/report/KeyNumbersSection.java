@@ -22,7 +22,6 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TdTag;
@@ -59,7 +58,7 @@ final class KeyNumbersSection {
         Estimate mean = summary.mean();
         boolean one = mean.samples() < 2;
         return div(
-                        p(Titles.of(summary.measure())).withClass("tile-name"),
+                        p(summary.measure().title()).withClass("tile-name"),
                         p(Means.value(variant, summary)).withClass("tile-value"),
                         p(one ? "one trial" : Means.interval(summary)).withClass("tile-note"),
                         p(one ? "no interval" : intervalNote(mean)).withClass("tile-note"))
@@ -87,7 +86,7 @@ final class KeyNumbersSection {
                                         th("Variant").attr("scope", "col"),
                                         each(
                                                 measures,
-                                                measure -> th(Titles.of(measure))
+                                                measure -> th(measure.title())
                                                         .attr("scope", "col")
                                                         .withTitle(measure.about())))),
                                 tbody(each(

@@ -20,14 +20,13 @@ import static j2html.TagCreator.tr;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
-import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TrTag;
@@ -67,14 +66,13 @@ final class MeasureSection {
                 .toList();
         return details(
                 summary("What the measures mean"),
-                dl(each(explained, measure -> div(dt(Titles.of(measure)), dd(measure.about()))))
+                dl(each(explained, measure -> div(dt(measure.title()), dd(measure.about()))))
                         .withClass("meanings"));
     }
 
     /** Returns false if the title of a measure says everything. */
     private static boolean isExplained(Measure measure) {
-        return !Titles.group(measure).equals(Titles.LATENCY)
-                && Measures.typeOf(measure.name()).isEmpty();
+        return !measure.is(Traits.Kind.LATENCY) && !measure.is(Traits.Kind.MESSAGES);
     }
 
     private static List<MeasureSummary> all(RunRecord run) {
@@ -95,7 +93,7 @@ final class MeasureSection {
         List<TrTag> rows = new ArrayList<>();
         String group = "";
         for (MeasureSummary summary : variant.summary()) {
-            String next = Titles.group(summary.measure());
+            String next = summary.measure().heading();
             if (!next.equals(group)) {
                 group = next;
                 rows.add(tr(th(group).attr("scope", "colgroup").attr("colspan", COLUMNS))
@@ -110,7 +108,7 @@ final class MeasureSection {
         Measure measure = summary.measure();
         return tr(
                 th(
-                                span(Titles.of(measure)),
+                                span(measure.title()),
                                 code(measure.name()),
                                 iff(
                                         explained && isExplained(measure),

@@ -27,7 +27,6 @@ import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,7 +164,7 @@ public final class TextReport {
     private List<Cell> row(VariantRecord variant, MeasureSummary summary) {
         Measure.Unit unit = summary.measure().unit();
         return List.of(
-                style.cell(Titles.of(summary.measure())),
+                style.cell(summary.measure().title()),
                 new Cell(style.shown(Means.value(variant, summary)), style::bold),
                 style.cell(Means.interval(summary)),
                 style.cell(Quantities.format(summary.median().value(), unit)),
@@ -201,7 +200,7 @@ public final class TextReport {
         headings(table);
         for (Measure measure : Variants.headlines(run)) {
             OptionalInt best = Variants.best(run, measure);
-            List<Cell> means = new ArrayList<>(List.of(style.cell(Titles.of(measure))));
+            List<Cell> means = new ArrayList<>(List.of(style.cell(measure.title())));
             List<Cell> intervals = new ArrayList<>(List.of(Cell.of("")));
             for (int i = 0; i < run.variants().size(); i++) {
                 VariantRecord variant = run.variants().get(i);

@@ -4,6 +4,7 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -56,7 +57,7 @@ public final class Summaries {
     }
 
     private static Estimate mean(Measure measure, Samples samples, double most, double confidence) {
-        if (Measures.isIndicator(measure.name()) && samples.areIndicators()) {
+        if (measure.is(Traits.Kind.INDICATOR) && samples.areIndicators()) {
             double ones = Arrays.stream(samples.toSortedArray()).sum();
             return Intervals.share((int) ones, samples.size(), confidence);
         }

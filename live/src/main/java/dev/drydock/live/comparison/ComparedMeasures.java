@@ -53,7 +53,7 @@ final class ComparedMeasures {
         leaderlessMedian().ifPresent(all::add);
         for (MeasureSummary ours : measured.summary()) {
             String name = ours.measure().name();
-            OptionalDouble tolerance = tolerances.of(name);
+            OptionalDouble tolerance = tolerances.of(ours.measure());
             Optional<MeasureSummary> theirs = summary(simulated, name);
             if (tolerance.isPresent() && theirs.isPresent()) {
                 all.add(compared(theirs.get(), ours, tolerance.getAsDouble()));
@@ -103,7 +103,7 @@ final class ComparedMeasures {
         ComparedSide left = ComparedSide.median(theirs);
         ComparedSide right =
                 ours.size() < ENOUGH_TRIALS ? ComparedSide.medianLike(ours, theirs) : ComparedSide.median(ours);
-        double tolerance = tolerances.of(Tolerances.LEADERLESS_MEDIAN).orElseThrow();
+        double tolerance = tolerances.ofLeaderlessMedian();
         return judged(new Named(name, Unit.NANOSECONDS, middle(theirs), middle(ours)), left, right, tolerance);
     }
 

@@ -30,7 +30,7 @@ final class IncompleteMeasures {
             Optional<MeasureSummary> ours = measured.summary().stream()
                     .filter(each -> each.measure().name().equals(name))
                     .findFirst();
-            if (tolerances.of(name).isPresent()
+            if (tolerances.of(theirs.measure()).isPresent()
                     && ours.isPresent()
                     && !(isComplete(simulated, theirs) && isComplete(measured, ours.get()))) {
                 notes.add((label.isEmpty() ? "" : label + ": ") + name + " " + state(simulated, theirs)

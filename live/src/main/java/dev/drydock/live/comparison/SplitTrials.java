@@ -37,7 +37,7 @@ public final class SplitTrials {
         int pairs = variant.trialsDone() / 2;
         if (pairs >= FEWEST_PAIRS) {
             for (MeasureSummary summary : variant.summary()) {
-                if (tolerances.of(summary.measure().name()).isPresent()
+                if (tolerances.of(summary.measure()).isPresent()
                         && summary.samples().size() == variant.trialsDone()) {
                     split.add(summary.measure().name(), every(summary, 0, pairs), every(summary, 1, pairs));
                 }
@@ -62,7 +62,7 @@ public final class SplitTrials {
                 Optional<MeasureSummary> beside = other.summary().stream()
                         .filter(each -> each.measure().name().equals(name))
                         .findFirst();
-                if (tolerances.of(name).isPresent()
+                if (tolerances.of(summary.measure()).isPresent()
                         && summary.samples().size() == one.trialsDone()
                         && beside.isPresent()
                         && beside.get().samples().size() == other.trialsDone()) {

@@ -8,17 +8,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
 
 /**
- * The accepted differences between measured and simulated values. A tolerance is found by the name of the measure
+ * The accepted differences between measured and simulated values. One that the user gives replaces the declared one; it is found by the name of the measure
  * ({@code write.p99}), of its figure ({@code p99}) or of its first part ({@code leaderless}), in this order.
  */
 public final class Tolerances {
     /** The median duration of all losses of a leader, in all trials. */
     public static final String LEADERLESS_MEDIAN = "leaderless.median";
 
-    /** The defaults. */
-    public static final Tolerances DEFAULT = new Tolerances(defaults());
+    /** Those that the measures declare. */
+    public static final Tolerances DEFAULT = new Tolerances(Map.of());
 
     private final Map<String, Double> byName;
 
@@ -43,10 +44,22 @@ public final class Tolerances {
     }
 
     /** Returns the tolerance of a measure; empty if it is not compared. */
-    public OptionalDouble of(String measure) {
-        return names(measure).stream()
-                .filter(byName::containsKey)
-                .mapToDouble(byName::get)
+    public OptionalDouble of(Measure measure) {
+        return of(measure.name(), measure.traits().tolerance());
+    }
+
+    /** Returns the tolerance of {@link #LEADERLESS_MEDIAN}; by default that of the mean. */
+    double ofLeaderlessMedian() {
+        return of(
+                        LEADERLESS_MEDIAN,
+                        Measures.traitsOf(Measures.LEADERLESS_MEAN, "").tolerance())
+                .orElseThrow();
+    }
+
+    private OptionalDouble of(String measure, double declared) {
+        return DoubleStream.concat(
+                        names(measure).stream().filter(byName::containsKey).mapToDouble(byName::get),
+                        DoubleStream.of(declared).filter(tolerance -> tolerance > 0))
                 .findFirst();
     }
 
@@ -63,37 +76,5 @@ public final class Tolerances {
     /** Returns how values of a unit are compared. */
     static Basis basis(Measure.Unit unit) {
         return unit == Measure.Unit.SHARE ? Basis.DIFFERENCE : Basis.RATIO;
-    }
-
-    private static Map<String, Double> defaults() {
-        Map<String, Double> defaults = new LinkedHashMap<>();
-        defaults.put("p50", 0.15);
-        defaults.put(Measures.SOJOURN + ".mean", 0.2);
-        defaults.put("p90", 0.25);
-        defaults.put("p95", 0.3);
-        defaults.put("p99", 0.35);
-        defaults.put("p999", 0.5);
-        defaults.put("leaderless", 0.2);
-        defaults.put(Measures.LEADERLESS_MESSAGES, 0.5);
-        defaults.put(Measures.LEADERLESS_BYTES, 0.5);
-        defaults.put(Measures.FIRST_LEADER, 0.3);
-        defaults.put(Measures.RECOVERY, 0.25);
-        defaults.put(Measures.UNAVAILABILITY, 0.25);
-        defaults.put(Measures.ELECTIONS, 0.25);
-        defaults.put(Measures.THROUGHPUT, 0.05);
-        defaults.put(Measures.GOODPUT, 0.05);
-        defaults.put(Measures.MESSAGES_PER_OPERATION, 0.15);
-        defaults.put(Measures.BYTES_PER_OPERATION, 0.25);
-        defaults.put(Measures.SYNCS_PER_OPERATION, 0.25);
-        defaults.put(Measures.IN_SYSTEM, 0.25);
-        defaults.put(Measures.ATTEMPTS, 0.1);
-        defaults.put(Measures.PROBES, 0.15);
-        defaults.put(Measures.IMBALANCE, 0.15);
-        defaults.put(Measures.UTILISATION, 0.05);
-        defaults.put(Measures.CROSSED, 0.05);
-        defaults.put(Measures.ERRORS, 0.02);
-        defaults.put(Measures.REJECTED, 0.02);
-        defaults.put(Measures.TIMED_OUT, 0.02);
-        return Collections.unmodifiableMap(defaults);
     }
 }

@@ -14,7 +14,6 @@ import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.Moment;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -171,7 +170,7 @@ public record PageData(
                 worthShowing |= summary.filter(PageData::varies).isPresent();
             }
             if (worthShowing) {
-                distributions.add(new Distribution(measure.name(), Titles.of(measure), measure.unit(), curves));
+                distributions.add(new Distribution(measure.name(), measure.title(), measure.unit(), curves));
             }
         }
         return distributions;

@@ -24,7 +24,7 @@ final class Contests {
     /** Title of the measure, such as {@code Sojourn time, p99}. */
     static String measure(Contest contest) {
         return contest.comparison()
-                .map(each -> Titles.of(each.measure()))
+                .map(each -> each.measure().title())
                 .orElse(contest.terms().measure());
     }
 

@@ -6,7 +6,6 @@ import dev.drydock.record.Measure.Better;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.wording.Failure;
-import dev.drydock.report.wording.MeasurePhrase;
 import dev.drydock.report.wording.Quantities;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +46,7 @@ public final class RankingAnswer {
         }
         Row best = ranked.getFirst();
         Measure measure = contest.comparison().orElseThrow().measure();
-        String phrase = MeasurePhrase.of(measure);
+        String phrase = measure.phrase();
         String value = value(best.mean(), measure);
         if (ranked.size() == 1) {
             return best.name() + " has a " + phrase + " of " + value + ".";

@@ -177,7 +177,7 @@ public final class CurveFigures {
 
     private static XYChart distributionChart(RunRecord run, MeasureSummary summary) {
         XYChart chart =
-                ChartStyle.chart(run.title(), Titles.of(summary.measure()), "share of the trials in %", WIDTH, HEIGHT);
+                ChartStyle.chart(run.title(), summary.measure().title(), "share of the trials in %", WIDTH, HEIGHT);
         chart.getStyler().setYAxisMin(0.0).setYAxisMax(100.0);
         chart.getStyler().setLegendVisible(run.variants().size() > 1);
         chart.getStyler().setYAxisDecimalPattern("0");

@@ -6,7 +6,6 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.wording.MeasurePhrase;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +56,6 @@ record KeyMeasure(Measure measure, List<Compared> variants) {
 
     /** Returns its name within a sentence, to follow an article. */
     String phrase() {
-        return MeasurePhrase.of(measure);
+        return measure.phrase();
     }
 }

@@ -100,7 +100,8 @@ final class LiveTables {
         List<TrTag> rows =
                 ranking.pairs().stream().map(pair -> pair(pair, unit)).toList();
         return div(
-                h3("Ranking by " + Titles.of(Measures.named(ranking.measure()).orElseThrow())),
+                h3("Ranking by "
+                        + Measures.named(ranking.measure()).orElseThrow().title()),
                 p(ranking.pairs().isEmpty()
                                 ? "The simulation has no pair with a significant difference."
                                 : "Pairs with a significant difference in the simulation, the better one"

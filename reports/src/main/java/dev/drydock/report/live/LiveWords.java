@@ -6,11 +6,10 @@ import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Verdict;
-import dev.drydock.report.wording.MeasurePhrase;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Titles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +28,9 @@ final class LiveWords {
         if (compared.name().equals(LEADERLESS_MEDIAN)) {
             return "Leaderless time, median";
         }
-        return Measures.named(compared.name()).map(Titles::of).orElse("Leaderless time after the " + ordinal(compared));
+        return Measures.named(compared.name())
+                .map(Measure::title)
+                .orElse("Leaderless time after the " + ordinal(compared));
     }
 
     /** Converts the name {@code 2. crash} to {@code 2nd fault: crash}. */
@@ -153,7 +154,7 @@ final class LiveWords {
     /** Summarises how the pairs of a ranking came out live. */
     static String sentence(Ranking ranking) {
         String opening =
-                "By the " + MeasurePhrase.of(Measures.named(ranking.measure()).orElseThrow()) + ", the simulation";
+                "By the " + Measures.named(ranking.measure()).orElseThrow().phrase() + ", the simulation";
         int pairs = ranking.pairs().size();
         if (pairs == 0) {
             return opening + " tells no two variants apart.";

@@ -20,7 +20,6 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TdTag;
@@ -44,9 +43,9 @@ public final class MatrixSection {
     private static DomContent liveness(RunRecord run, Matrix matrix) {
         return section(
                 h2("Does the group recover?"),
-                p("The fault is permanent. The group recovers if, in the last third of the time after it,"
-                                + " clients reach at least half of their former rate and at most two leaders are elected. The time"
-                                + " is the longest one without a success, as median and range over the trials.")
+                p("The fault is permanent. The group recovers if, in the last third of the time after it, clients"
+                    + " reach at least half of their former rate and at most two leaders are elected. The time is the"
+                    + " longest one without a success, as median and range over the trials.")
                         .withClass("note"),
                 div(grid(
                                 matrix,
@@ -77,7 +76,7 @@ public final class MatrixSection {
                         each(
                                 measures,
                                 measure -> div(
-                                        p(Titles.of(measure))
+                                        p(measure.title())
                                                 .withClass("matrix-title")
                                                 .withTitle(measure.about()),
                                         grid(

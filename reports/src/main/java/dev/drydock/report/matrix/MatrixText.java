@@ -7,7 +7,6 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class MatrixText {
         }
         for (Measure measure : Variants.matrixMeasures(run)) {
             text.append(table(
-                    Titles.of(measure), variant -> value(measure, run.variants().get(variant))));
+                    measure.title(), variant -> value(measure, run.variants().get(variant))));
         }
         return text.toString();
     }

@@ -8,7 +8,6 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +82,7 @@ public final class VariantsText {
 
     private List<String> title(Measure measure) {
         int width = Math.max(NARROWEST_TITLE, cellWidth(measure));
-        return TextStyle.wrap(Titles.of(measure), width, "").lines().toList();
+        return TextStyle.wrap(measure.title(), width, "").lines().toList();
     }
 
     private int width(Measure measure) {

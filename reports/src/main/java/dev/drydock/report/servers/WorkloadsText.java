@@ -1,5 +1,6 @@
 package dev.drydock.report.servers;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
@@ -26,9 +27,9 @@ public final class WorkloadsText {
     /** Returns a table that ends with an empty line; empty if there are no containers. */
     public static String render(VariantRecord variant, TextStyle style) {
         List<String> workloads = variant.summary().stream()
-                .map(summary -> summary.measure().name())
-                .filter(name -> name.endsWith("." + Measures.SERVING_LEAST))
-                .map(name -> Measures.serviceOf(name).orElseThrow())
+                .map(MeasureSummary::measure)
+                .filter(measure -> measure.plainName().equals(Measures.SERVING_LEAST))
+                .map(Measure::owner)
                 .sorted(Comparator.comparingDouble(name -> startedAfter(variant, name)))
                 .toList();
         if (workloads.isEmpty()) {

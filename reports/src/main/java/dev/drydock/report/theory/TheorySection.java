@@ -14,7 +14,6 @@ import static j2html.TagCreator.tr;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Titles;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TrTag;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ public final class TheorySection {
             row.with(td(line.variant()));
         }
         return row.with(
-                th(span(Titles.of(line.measure())), code(line.measure().name())).attr("scope", "row"),
+                th(span(line.measure().title()), code(line.measure().name())).attr("scope", "row"),
                 td(Quantities.value(line.simulated(), line.measure().unit())),
                 td(line.exact()),
                 td(line.known().contradicts() ? strong("! " + line.z()) : span(line.z())),

@@ -5,7 +5,6 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,7 @@ public final class TheoryText {
             boolean far = line.known().contradicts();
             table.add(List.of(
                     Cell.of(style.shown(
-                            Variants.shortened(of + Titles.of(line.measure()), style.width() - OTHER_COLUMNS))),
+                            Variants.shortened(of + line.measure().title(), style.width() - OTHER_COLUMNS))),
                     Cell.of(style.shown(
                             Quantities.value(line.simulated(), line.measure().unit()))),
                     style.cell(line.exact()),

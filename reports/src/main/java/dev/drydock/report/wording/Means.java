@@ -99,7 +99,7 @@ public final class Means {
         for (MeasureSummary summary : shown) {
             reasons(variant, summary)
                     .forEach(reason -> titles.computeIfAbsent(reason, some -> new ArrayList<>())
-                            .add(Titles.of(summary.measure())));
+                            .add(summary.measure().title()));
         }
         return titles.entrySet().stream()
                 .map(each -> String.join("; ", each.getValue()) + ": " + each.getKey())

@@ -5,13 +5,16 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -56,8 +59,7 @@ public final class Variants {
      */
     public static List<Measure> headlines(RunRecord run) {
         List<Measure> measures = Variants.measures(run);
-        Stream<Measure> usual = Titles.HEADLINES.stream()
-                .flatMap(name -> measures.stream().filter(m -> m.name().equals(name)))
+        Stream<Measure> usual = ranked(measures, Traits::rank)
                 .filter(measure -> !measure.name().startsWith("operations.") || everPositive(run, measure))
                 .filter(measure -> !measure.name().equals(Measures.LASTING_LEADER) || firstLeadersFell(run));
         return Stream.concat(expected(run, measures), usual).distinct().toList();
@@ -66,9 +68,15 @@ public final class Variants {
     /** Measures that answer the question of the scenario: those that it names in its expectations come first. */
     public static List<Measure> answers(RunRecord run) {
         List<Measure> measures = Variants.measures(run);
-        Stream<Measure> usual = Titles.ANSWERS.stream()
-                .flatMap(name -> measures.stream().filter(m -> m.name().equals(name)));
+        Stream<Measure> usual = ranked(measures, Traits::answerRank);
         return Stream.concat(expected(run, measures), usual).distinct().toList();
+    }
+
+    /** The measures that have such a rank and no owner, lowest rank first. */
+    private static Stream<Measure> ranked(List<Measure> measures, ToIntFunction<Traits> rank) {
+        return measures.stream()
+                .filter(measure -> measure.owner().isEmpty() && rank.applyAsInt(measure.traits()) > 0)
+                .sorted(Comparator.comparingInt(measure -> rank.applyAsInt(measure.traits())));
     }
 
     /** Returns true if in some trial the first leader did not last. */
@@ -85,9 +93,7 @@ public final class Variants {
      */
     public static List<Measure> matrixMeasures(RunRecord run) {
         List<Measure> measures = Variants.measures(run);
-        Stream<Measure> usual = Titles.OF_MATRICES.stream()
-                .flatMap(name -> measures.stream().filter(m -> m.name().equals(name)))
-                .filter(measure -> everPositive(run, measure));
+        Stream<Measure> usual = ranked(measures, Traits::answerRank).filter(measure -> everPositive(run, measure));
         Stream<Measure> compared = measures.stream()
                 .filter(measure -> run.comparing() != null
                         && measure.name().equals(run.comparing().measure()));

@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.MachineReplicas;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ReplicaPoint;
 import dev.drydock.record.TimelineEvent;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A deployment in a simulation that it may share with services and a consensus group. The code that runs the simulation
@@ -264,5 +266,26 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
     @Override
     public List<FaultBand> bands() {
         return course.bands();
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        List<Measure> updates = Measure.group(
+                "Replicas",
+                Measure.period(
+                                Measures.ROLLOUT,
+                                "Longest update",
+                                "Time from the request for an update until it ended, successfully or not; the longest.")
+                        .phrased("time of the longest update")
+                        .stated("the longest update took %s"),
+                Measure.count(
+                                Measures.ROLLOUTS_FAILED,
+                                "Failed updates",
+                                "Number of updates that were paused, were rolled back or exceeded their deadline.")
+                        .phrased("number of failed updates"));
+        return Stream.of(MachineUpgrades.measures(), ReplicaMeter.measures(), updates)
+                .flatMap(List::stream)
+                .map(Measure::ownable)
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import java.util.List;
 import java.util.Map;
@@ -54,5 +55,24 @@ final class MachineUpgrades {
     /** Describes each unfinished upgrade. */
     List<String> missing() {
         return all.stream().flatMap(each -> each.missing().stream()).toList();
+    }
+
+    /** Declares what this measures. */
+    static List<Measure> measures() {
+        return Measure.group(
+                "Machines",
+                Measure.period(
+                                Measures.UPGRADE,
+                                "Machine upgrade",
+                                "Time from the request to upgrade machines until all of them were in use again.")
+                        .phrased("time of the machine upgrade")
+                        .stated("the upgrade of all machines took %s")
+                        .ranked(10),
+                Measure.time(
+                                Measures.UPGRADE_HELD,
+                                "Blocked drains",
+                                "Total time for which drains of machines to upgrade were blocked, for example by "
+                                        + "disruption budgets.")
+                        .ranked(20));
     }
 }

@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ReplicaPoint;
 import dev.drydock.sim.Simulation;
@@ -186,5 +188,45 @@ final class ReplicaMeter implements RouteListener {
 
     List<ReplicaPoint> points() {
         return points;
+    }
+
+    /** Declares what this measures. */
+    static List<Measure> measures() {
+        return Measure.group(
+                "Replicas",
+                Measure.period(
+                                Measures.DEPLOYED,
+                                "Time until all serve",
+                                "Time from the start of the trial until all wanted replicas first served.")
+                        .stated("all replicas served after %s"),
+                Measure.share(
+                                Measures.SERVING_LEAST,
+                                "Serving, minimum",
+                                "Smallest share of the wanted replicas that served, once all had served; a replica"
+                                        + " serves if it gets requests and answers them.")
+                        .preferring(Better.HIGHER)
+                        .phrased("minimum share of serving replicas")
+                        .stated("at least %s of the replicas served"),
+                Measure.share(
+                                Measures.SERVING_MEAN,
+                                "Serving, mean",
+                                "Mean share of the wanted replicas that served, once all had served.")
+                        .preferring(Better.HIGHER)
+                        .phrased("mean share of serving replicas"),
+                Measure.period(
+                                Measures.DEGRADED,
+                                "Degraded, total",
+                                "Total time with fewer replicas serving than wanted, once all had served.")
+                        .phrased("total time with missing replicas"),
+                Measure.period(
+                                Measures.DEGRADED_LONGEST,
+                                "Degraded, longest",
+                                "Longest period with fewer replicas serving than wanted, once all had served.")
+                        .phrased("maximum time with missing replicas"),
+                Measure.count(
+                                Measures.REPLICAS,
+                                "Replicas",
+                                "Mean number of replicas that served, once all wanted ones had served.")
+                        .preferring(Better.NEITHER));
     }
 }

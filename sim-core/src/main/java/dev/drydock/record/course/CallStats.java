@@ -1,7 +1,10 @@
 package dev.drydock.record.course;
 
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -102,5 +105,47 @@ public final class CallStats {
             measures.put(prefix + Measures.RECOVERED, okLast >= WELL * offeredLast ? 1.0 : 0.0);
         }
         measures.put(prefix + Measures.BREAKER_OPENINGS, (double) openings);
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Measure.group(
+                "Calls",
+                Measure.count(Measures.ATTEMPTS, "Attempts per request", "Mean number of attempts per request.")
+                        .tolerating(0.1),
+                Measure.count(
+                                Measures.EXTRA_ATTEMPTS,
+                                "Extra attempts per request",
+                                "Mean number of retries and hedges per request.")
+                        .ranked(210),
+                Measure.share(
+                                Measures.REJECTED,
+                                "Rejected",
+                                "Share of requests that were rejected, by a server or by their caller.")
+                        .phrased("share of rejected requests")
+                        .stated("%s of the requests were rejected")
+                        .tolerating(0.02),
+                Measure.share(Measures.TIMED_OUT, "Timed out", "Share of requests that timed out at their caller.")
+                        .phrased("share of requests that timed out")
+                        .stated("%s of the requests timed out")
+                        .tolerating(0.02),
+                Measure.share(
+                                Measures.WASTED_WORK,
+                                "Wasted work",
+                                "Share of the servers' working time spent on attempts whose answers were no longer "
+                                        + "needed.")
+                        .ranked(220),
+                Measure.count(
+                        Measures.BREAKER_OPENINGS,
+                        "Breaker openings",
+                        "Number of times that a circuit breaker opened."),
+                Measure.indicator(
+                                Measures.RECOVERED,
+                                "Recovered at the end",
+                                "1 if, in the last tenth of the load, successful answers were at least 90% of the "
+                                        + "arrivals; otherwise 0.")
+                        .preferring(Better.HIGHER)
+                        .phrased("share of trials that recovered")
+                        .ranked(230));
     }
 }

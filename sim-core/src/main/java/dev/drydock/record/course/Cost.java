@@ -1,6 +1,8 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -59,5 +61,39 @@ public record Cost(
             measures.put(Measures.messagesOf(type), (double) later.messages());
             measures.put(Measures.bytesOf(type), (double) later.bytes());
         });
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Measure.group(
+                "Cost",
+                Measure.count(Measures.MESSAGES, "Messages", "Number of messages between nodes."),
+                Measure.bytes(Measures.BYTES_SENT, "Bytes", "Total size of the messages between nodes."),
+                Measure.count(
+                                Measures.MESSAGES_PER_OPERATION,
+                                "Messages per operation",
+                                "Number of messages between nodes per successful operation.")
+                        .ranked(390)
+                        .tolerating(0.15),
+                Measure.bytes(
+                                Measures.BYTES_PER_OPERATION,
+                                "Bytes per operation",
+                                "Size of the messages between nodes per successful operation.")
+                        .ranked(400)
+                        .tolerating(0.25),
+                Measure.count(
+                                Measures.SYNCS_PER_OPERATION,
+                                "Disk syncs per operation",
+                                "Number of disk syncs of all nodes per successful operation.")
+                        .ranked(410)
+                        .tolerating(0.25),
+                Measure.bytes(
+                        Measures.JOURNAL_BYTES,
+                        "Bytes written to journals",
+                        "Amount of data that all nodes appended to their journals."),
+                Measure.bytes(
+                        Measures.CHECKPOINT_BYTES,
+                        "Checkpoint bytes",
+                        "Bytes of checkpoints, including snapshots, that all nodes wrote."));
     }
 }

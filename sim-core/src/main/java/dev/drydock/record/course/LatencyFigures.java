@@ -1,12 +1,21 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /** Mean, percentiles and maximum of a distribution. */
 final class LatencyFigures {
+    private static final String LATENCY = "Latency";
+
+    /** The higher the percentile, the fewer values decide it. */
+    private static final Map<String, Double> TOLERANCES =
+            Map.of("p50", 0.15, "p90", 0.25, "p95", 0.3, "p99", 0.35, "p999", 0.5);
+
     private LatencyFigures() {}
 
     /** Adds these figures as measures, such as {@code read.p99}. */
@@ -20,5 +29,46 @@ final class LatencyFigures {
             };
             measures.put(name + "." + figure, value);
         }
+    }
+
+    /**
+     * Declares these figures of a time.
+     *
+     * @param what the end of each definition, such as {@code latency of successful reads.}
+     */
+    static List<Measure> measures(String name, List<String> figures, String title, String what) {
+        String time = title.substring(0, 1).toLowerCase(Locale.ROOT) + title.substring(1);
+        return figures.stream()
+                .map(figure -> Measure.time(
+                                name + "." + figure,
+                                title + ", " + figure.replace("p999", "p99.9"),
+                                beginning(figure) + what)
+                        .phrased(phrase(figure) + time)
+                        .tolerating(TOLERANCES.getOrDefault(figure, 0.0))
+                        .with(traits ->
+                                traits.group(LATENCY).kind(Traits.Kind.LATENCY).quantile(quantile(figure))))
+                .toList();
+    }
+
+    /** The mean is moved as easily as a high percentile, by a few long times. */
+    private static double quantile(String figure) {
+        return figure.equals("mean") ? 0.99 : figure.equals("max") ? 1 : Measures.percentileOf(figure) / 100;
+    }
+
+    private static String beginning(String figure) {
+        return figure.equals("mean") ? "Mean " : figure.equals("max") ? "Longest " : percentile(figure);
+    }
+
+    private static String phrase(String figure) {
+        return switch (figure) {
+            case "mean" -> "mean ";
+            case "max" -> "maximum ";
+            case "p50" -> "median ";
+            default -> percentile(figure);
+        };
+    }
+
+    private static String percentile(String figure) {
+        return figure.replace("p999", "p99.9").substring(1) + "th percentile of the ";
     }
 }

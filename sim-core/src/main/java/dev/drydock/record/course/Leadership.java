@@ -1,11 +1,14 @@
 package dev.drydock.record.course;
 
 import dev.drydock.protocol.Role;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Statistics of leaders, elections and the time without a leader. The group has a leader while a running node leads the
@@ -236,5 +239,107 @@ public final class Leadership {
             lostMessages += sent.messages() - messagesBefore;
             lostBytes += sent.bytes() - bytesBefore;
         }
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Stream.of(
+                        Measure.group(
+                                "Availability",
+                                Measure.period(
+                                                Measures.LEADERLESS_TOTAL,
+                                                "Leaderless time, total",
+                                                "Total time without a leader, which means that no running node led the"
+                                                        + " highest term that ever had a leader.")
+                                        .phrased("total leaderless time")
+                                        .stated("the group had no leader for %s in total")
+                                        .tolerating(0.2),
+                                Measure.period(
+                                                Measures.LEADERLESS_LONGEST,
+                                                "Leaderless time, longest",
+                                                "Longest period without a leader.")
+                                        .phrased("maximum leaderless time")
+                                        .stated("the group had no leader for up to %s")
+                                        .ranked(310)
+                                        .answering(60)
+                                        .tolerating(0.2),
+                                Measure.period(
+                                                Measures.LEADERLESS_MEAN,
+                                                "Leaderless time, mean",
+                                                "Mean time without a leader per loss of a leader, over the whole"
+                                                        + " trial.")
+                                        .phrased("mean leaderless time")
+                                        .stated("each loss of the leader left the group without one for %s")
+                                        .ranked(320)
+                                        .tolerating(0.2),
+                                Measure.count(
+                                                Measures.LEADERLESS_MESSAGES,
+                                                "Messages without a leader",
+                                                "Number of messages between nodes without a leader, per loss of a"
+                                                        + " leader, over the whole trial.")
+                                        .tolerating(0.5),
+                                Measure.bytes(
+                                                Measures.LEADERLESS_BYTES,
+                                                "Bytes without a leader",
+                                                "Size of messages between nodes without a leader, per loss of a"
+                                                        + " leader, over the whole trial.")
+                                        .ranked(330)
+                                        .tolerating(0.5)),
+                        Measure.group(
+                                "Elections",
+                                Measure.period(
+                                                Measures.FIRST_TIMEOUT,
+                                                "First election timeout",
+                                                "Time from the start of the trial until a node first stood for"
+                                                        + " election.")
+                                        .preferring(Better.NEITHER)
+                                        .ranked(340),
+                                Measure.period(
+                                                Measures.FIRST_LEADER,
+                                                "First leader",
+                                                "Time from the start of the trial until a node first became leader.")
+                                        .phrased("time until the first leader")
+                                        .stated("the first leader was elected after %s")
+                                        .ranked(350)
+                                        .answering(100)
+                                        .tolerating(0.3),
+                                Measure.period(
+                                                Measures.LASTING_LEADER,
+                                                "First lasting leader",
+                                                "Time from the start of the trial until the election of the first"
+                                                    + " lasting leader, which led for at least a second or to the end"
+                                                    + " of the load.")
+                                        .phrased("time until the first lasting leader")
+                                        .stated("the first lasting leader was elected after %s")
+                                        .ranked(360),
+                                Measure.count(
+                                                Measures.ELECTIONS,
+                                                "Elections",
+                                                "Number of terms in which a node stood for election, over the whole"
+                                                        + " trial.")
+                                        .phrased("number of elections")
+                                        .ranked(370)
+                                        .answering(120)
+                                        .tolerating(0.25),
+                                Measure.count(
+                                        Measures.TERMS,
+                                        "Highest term",
+                                        "Highest term, or ballot round, in the whole trial."),
+                                Measure.count(
+                                        Measures.SPLIT_VOTES,
+                                        "Split votes",
+                                        "Number of terms in which nodes stood but none became leader, over the whole"
+                                                + " trial."),
+                                Measure.indicator(
+                                                Measures.SPLIT,
+                                                "Split first election",
+                                                "1 if the first election had a split vote, else 0: the mean is the"
+                                                        + " split-vote probability.")
+                                        .phrased("share of split first elections")
+                                        .stated("%s of the first elections were split")
+                                        .ranked(380)
+                                        .answering(110)))
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -1,6 +1,8 @@
 package dev.drydock.record.course;
 
 import dev.drydock.record.Action;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Statistics of the clients' operations in one trial: counts, latencies, unavailability, and a series of intervals. */
@@ -187,5 +190,82 @@ public final class OperationStats {
             case Action.Write write -> "write";
             case Action.Cas cas -> "cas";
         };
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Stream.of(
+                        Measure.group(
+                                "Operations",
+                                Measure.rate(Measures.THROUGHPUT, "Throughput", "Successful operations per second.")
+                                        .ranked(30)
+                                        .answering(70)
+                                        .tolerating(0.05),
+                                Measure.count(
+                                                Measures.OPERATIONS_OK,
+                                                "Successful operations",
+                                                "Number of operations that started after the warm-up and succeeded.")
+                                        .preferring(Better.HIGHER),
+                                Measure.count(
+                                                Measures.OPERATIONS_FAILED,
+                                                "Failed operations",
+                                                "Number of operations that certainly did not take effect.")
+                                        .ranked(40),
+                                Measure.count(
+                                                Measures.OPERATIONS_UNKNOWN,
+                                                "Unknown outcomes",
+                                                "Number of operations that were given up and may have taken effect.")
+                                        .ranked(50),
+                                Measure.count(
+                                        Measures.RETRIES,
+                                        "Retries",
+                                        "Number of attempts after the first one of an operation.")),
+                        latencyMeasures(),
+                        Measure.group(
+                                "Availability",
+                                Measure.period(
+                                                Measures.UNAVAILABILITY,
+                                                "Unavailability",
+                                                "Longest period without a successful operation, up to the end of the"
+                                                        + " load.")
+                                        .stated("clients had no success for up to %s")
+                                        .ranked(290)
+                                        .answering(50)
+                                        .tolerating(0.25),
+                                Measure.period(
+                                                Measures.RECOVERY,
+                                                "Recovery from a fault",
+                                                "Mean time from the start of a fault to the first success of an"
+                                                    + " operation that started after it, or to the end of the load if"
+                                                    + " there was none.")
+                                        .phrased("time to recover from a fault")
+                                        .stated("clients succeeded again %s after a fault")
+                                        .ranked(300)
+                                        .tolerating(0.25)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Measure> latencyMeasures() {
+        Map<String, Integer> ranks =
+                Map.of("read.p50", 240, "read.p99", 250, "write.p50", 260, "write.p99", 270, "cas.p99", 280);
+        Map<String, Integer> answers = Map.of("write.p99", 80, "read.p99", 90);
+        return Stream.of(
+                        figures("all", "Latency of all operations", "operations"),
+                        figures("read", "Read latency", "reads"),
+                        figures("write", "Write latency", "writes"),
+                        figures("cas", "Compare-and-set latency", "compare-and-sets"))
+                .flatMap(List::stream)
+                .map(each ->
+                        each.ranked(ranks.getOrDefault(each.name(), 0)).answering(answers.getOrDefault(each.name(), 0)))
+                .toList();
+    }
+
+    private static List<Measure> figures(String kind, String title, String what) {
+        return LatencyFigures.measures(
+                kind,
+                Measures.LATENCY_FIGURES,
+                title,
+                "latency of successful " + what + ", from their intended start.");
     }
 }

@@ -1,10 +1,13 @@
 package dev.drydock.record.course;
 
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.SeriesPoint;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -150,5 +153,56 @@ public final class ServiceStats {
                     prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, sojourn, sojournSum / ok, measures);
             LatencyFigures.measure(prefix + Measures.WAIT, Measures.SERVICE_FIGURES, wait, waitSum / ok, measures);
         }
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Measure.group(
+                "Service",
+                Measure.rate(Measures.ARRIVALS, "Arrivals", "Requests per second that arrived at the service.")
+                        .preferring(Better.NEITHER),
+                Measure.rate(Measures.GOODPUT, "Goodput", "Requests per second that were answered successfully.")
+                        .ranked(60)
+                        .answering(30)
+                        .tolerating(0.05),
+                Measure.share(
+                                Measures.ERRORS,
+                                "Errors",
+                                "Share of requests that ended without success, for whatever reason.")
+                        .phrased("share of errors")
+                        .stated("%s of the requests failed")
+                        .ranked(70)
+                        .tolerating(0.02),
+                Measure.share(
+                                Measures.UNFINISHED,
+                                "Unfinished",
+                                "Share of requests that had not ended when the trial ended.")
+                        .phrased("share of unfinished requests"),
+                Measure.count(Measures.IN_SYSTEM, "Requests in progress", "Mean number of requests under way.")
+                        .phrased("number of requests in progress")
+                        .tolerating(0.25));
+    }
+
+    /** Declares the statistics of the times that this measures. */
+    public static List<Measure> latencyMeasures() {
+        Map<String, Integer> ranks = Map.of(
+                "sojourn.mean", 80, "sojourn.p50", 90, "sojourn.p99", 100, "sojourn.p999", 110, "wait.mean", 120);
+        Map<String, Integer> answers = Map.of("sojourn.p99", 10, "sojourn.mean", 20);
+        return Stream.of(
+                        LatencyFigures.measures(
+                                Measures.SOJOURN,
+                                Measures.SERVICE_FIGURES,
+                                "Sojourn time",
+                                "sojourn time of successful requests, from arrival to answer."),
+                        LatencyFigures.measures(
+                                Measures.WAIT,
+                                Measures.SERVICE_FIGURES,
+                                "Waiting time",
+                                "waiting time of successful requests in servers' queues."))
+                .flatMap(List::stream)
+                .map(each ->
+                        each.ranked(ranks.getOrDefault(each.name(), 0)).answering(answers.getOrDefault(each.name(), 0)))
+                .map(each -> each.name().equals("sojourn.mean") ? each.tolerating(0.2) : each)
+                .toList();
     }
 }

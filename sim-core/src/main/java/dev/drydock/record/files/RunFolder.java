@@ -4,7 +4,6 @@ import dev.drydock.record.RunRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -176,54 +175,13 @@ public record RunFolder(Path path) {
             }
             // All components are required, but latencies come from a separate file.
             tree.path("variants").forEach(variant -> ((ObjectNode) variant).putNull("latencies"));
-            fill((ObjectNode) tree);
+            LaterComponents.fill(tree);
             return RunJson.MAPPER.treeToValue(tree, RunRecord.class);
         } catch (ClassCastException problem) {
             throw RecordFileException.damaged(file(RUN), "", problem);
         } catch (JacksonException problem) {
             throw RecordFileException.damaged(file(RUN), where(problem), problem);
         }
-    }
-
-    /**
-     * Adds components that records of this format may lack: comparisons, notes, exact values, containers, censored times,
-     * conflicts and delays.
-     */
-    private static void fill(ObjectNode run) {
-        if (!run.has("comparing")) {
-            run.putNull("comparing");
-        }
-        if (!run.has("notes")) {
-            run.putArray("notes");
-        }
-        run.path("variants").forEach(variant -> {
-            if (!variant.has("known")) {
-                ((ObjectNode) variant).putArray("known");
-            }
-            variant.path("summary").forEach(summary -> {
-                if (!summary.has("censored")) {
-                    ((ObjectNode) summary).putArray("censored");
-                }
-            });
-            variant.path("trials").forEach(trial -> {
-                for (String list : List.of("loads", "replicas", "machines")) {
-                    if (!trial.has(list)) {
-                        ((ObjectNode) trial).putArray(list);
-                    }
-                }
-                trial.path("series").forEach(point -> {
-                    if (!point.has("delay")) {
-                        ((ObjectNode) point).putNull("delay");
-                    }
-                });
-                if (!trial.has("conflict")) {
-                    ((ObjectNode) trial).putNull("conflict");
-                }
-                if (!trial.has("censored")) {
-                    ((ObjectNode) trial).putObject("censored");
-                }
-            });
-        });
     }
 
     private static String where(JacksonException problem) {

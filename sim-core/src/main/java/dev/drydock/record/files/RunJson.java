@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.drydock.record.Action;
 import dev.drydock.record.Conflict;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialRecord;
@@ -39,6 +41,7 @@ final class RunJson {
             .addMixIn(RunRecord.class, RunWithMore.class)
             .addMixIn(TrialRecord.class, TrialWithMore.class)
             .addMixIn(SeriesPoint.class, PointWithDelay.class)
+            .addModule(new SimpleModule("measures").addSerializer(Measure.class, new ShortMeasure()))
             .addMixIn(Action.class, ActionByName.class)
             .addModule(new SimpleModule().addSerializer(Double.class, new ShortestNumber()))
             .addModule(new SimpleModule("primitive").addSerializer(double.class, new ShortestNumber()))
@@ -77,6 +80,25 @@ final class RunJson {
         @JsonSubTypes.Type(value = Action.Cas.class, name = "cas")
     })
     private interface ActionByName {}
+
+    /** Leaves out the traits of Drydock's own measures, so that stored runs get the wording of the version that reads them. */
+    private static final class ShortMeasure extends ValueSerializer<Measure> {
+        @Override
+        public void serialize(Measure measure, JsonGenerator out, SerializationContext context) {
+            out.writeStartObject();
+            out.writeStringProperty("name", measure.name());
+            out.writeStringProperty("unit", measure.unit().name());
+            out.writeStringProperty("better", measure.better().name());
+            out.writeStringProperty("about", measure.about());
+            if (!measure.owner().isEmpty()) {
+                out.writeStringProperty("owner", measure.owner());
+            }
+            if (!measure.traits().equals(Measures.traitsOf(measure.name(), measure.owner()))) {
+                context.defaultSerializeProperty("traits", measure.traits(), out);
+            }
+            out.writeEndObject();
+        }
+    }
 
     /**
      * Writes whole numbers without an exponent: {@code 321337000} instead of {@code 3.21337E8}. Most samples are

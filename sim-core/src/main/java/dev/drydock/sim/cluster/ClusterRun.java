@@ -3,6 +3,7 @@ package dev.drydock.sim.cluster;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.SeriesPoint;
@@ -10,6 +11,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Cost;
+import dev.drydock.record.course.Leadership;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.Part;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** A cluster in a simulation, which may contain other parts. */
@@ -226,5 +229,12 @@ public final class ClusterRun<S, M extends Message> implements Part {
 
     private String disturbance() {
         return cluster.operator == null ? "fault" : "fault or change";
+    }
+
+    /** Declares the measures of a group and its clients. */
+    public static List<Measure> measures() {
+        return Stream.of(OperationStats.measures(), Leadership.measures(), Cost.measures())
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -2,15 +2,21 @@ package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.CallStats;
+import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.registry.Directory;
+import dev.drydock.sim.service.balancer.KeyMoves;
 import dev.drydock.sim.service.fault.ServerFaults;
+import dev.drydock.sim.service.measure.BalancerMeter;
+import dev.drydock.sim.service.measure.ServerMeter;
 import dev.drydock.sim.service.measure.ServiceLaws;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -22,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** All services of one simulation and their traffic. */
@@ -219,5 +226,19 @@ public final class Services implements Part {
             }
         }
         throw new IllegalStateException("some service has traffic");
+    }
+
+    /** Declares the measures of each service. */
+    public static List<Measure> measures() {
+        return Stream.of(
+                        ServiceStats.measures(),
+                        ServerMeter.measures(),
+                        CallStats.measures(),
+                        BalancerMeter.measures(),
+                        KeyMoves.measures(),
+                        ServiceStats.latencyMeasures())
+                .flatMap(List::stream)
+                .map(Measure::ownable)
+                .toList();
     }
 }

@@ -1,9 +1,11 @@
 package dev.drydock.sim.service.balancer;
 
 import dev.drydock.protocol.balance.Policy.Weights;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -79,5 +81,17 @@ public final class KeyMoves {
         if (count > 0) {
             measures.put(prefix + Measures.KEYS_MOVED, moves / (double) count);
         }
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Measure.group(
+                "Balancers",
+                Measure.count(
+                                Measures.KEYS_MOVED,
+                                "Moves per key",
+                                "Number of times that a key was sent to another server than before, per key.")
+                        .phrased("number of moves per key")
+                        .ranked(150));
     }
 }

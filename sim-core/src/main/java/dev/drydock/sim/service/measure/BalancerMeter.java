@@ -12,6 +12,8 @@ import static dev.drydock.sim.service.measure.BalancerMeter.Sum.STALE;
 import static dev.drydock.sim.service.measure.BalancerMeter.Sum.TIME;
 
 import dev.drydock.protocol.balance.Policy.Hears;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
@@ -21,6 +23,7 @@ import dev.drydock.sim.service.balancer.Balancers;
 import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 
@@ -123,5 +126,48 @@ public final class BalancerMeter {
                 measures.put(prefix + Measures.CROSSING, sums.get(EXTRA_WAY) / sums.get(SENT));
             }
         }
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Measure.group(
+                "Balancers",
+                Measure.count(
+                                Measures.EJECTIONS,
+                                "Ejections",
+                                "Number of times that a balancer ejected a server as unhealthy.")
+                        .preferring(Better.NEITHER)
+                        .ranked(180),
+                Measure.share(
+                                Measures.PANIC,
+                                "Panic mode",
+                                "Share of time in which balancers ignored health because too few servers were healthy.")
+                        .ranked(190),
+                Measure.share(
+                                Measures.STALE,
+                                "Stale server list",
+                                "Share of time in which a balancer's list differed from the servers that were up.")
+                        .phrased("share of time with a stale server list")
+                        .ranked(200),
+                Measure.count(Measures.EXPIRED, "Expired leases", "Number of server leases that the registry ended.")
+                        .preferring(Better.NEITHER),
+                Measure.count(
+                                Measures.PROBES,
+                                "Probes per request",
+                                "Number of probes that balancers sent to servers, per request.")
+                        .phrased("number of probes per request")
+                        .tolerating(0.15),
+                Measure.share(
+                                Measures.CROSSED,
+                                "Cross-zone attempts",
+                                "Share of attempts that went to a server in another zone than the balancer's.")
+                        .phrased("share of cross-zone attempts")
+                        .ranked(160)
+                        .tolerating(0.05),
+                Measure.time(
+                                Measures.CROSSING,
+                                "Cross-zone delay",
+                                "Round-trip time that crossing zones added, mean over all attempts.")
+                        .ranked(170));
     }
 }

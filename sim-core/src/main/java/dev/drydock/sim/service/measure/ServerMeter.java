@@ -1,6 +1,8 @@
 package dev.drydock.sim.service.measure;
 
 import dev.drydock.engine.server.Trouble;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.course.Utilisation;
@@ -126,5 +128,33 @@ public final class ServerMeter {
                     count.present / span));
         }
         return loads;
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Measure.group(
+                "Service",
+                Measure.share(
+                                Measures.UTILISATION,
+                                "Utilisation",
+                                "Share of time in which the servers' cores were busy.")
+                        .preferring(Better.NEITHER)
+                        .stated("servers were busy %s of the time")
+                        .ranked(130)
+                        .answering(40)
+                        .tolerating(0.05),
+                Measure.share(
+                                Measures.DOWN,
+                                "Servers down",
+                                "Share of time in which servers were down, if crashes are planned.")
+                        .preferring(Better.NEITHER)
+                        .phrased("share of time in which servers were down"),
+                Measure.count(
+                                Measures.IMBALANCE,
+                                "Busiest server / mean",
+                                "Utilisation of the busiest server, divided by that of all servers together.")
+                        .phrased("ratio of the busiest server to the mean")
+                        .ranked(140)
+                        .tolerating(0.15));
     }
 }

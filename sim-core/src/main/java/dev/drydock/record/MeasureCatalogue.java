@@ -1,0 +1,94 @@
+package dev.drydock.record;
+
+import dev.drydock.protocol.InputException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Declared measures by name. It also knows the measures that are derived from them: those of each service or workload,
+ * and the number and size of each type of message.
+ */
+public final class MeasureCatalogue {
+    static final String OF_MESSAGES = "messages.";
+    static final String OF_BYTES = "bytes.";
+
+    private final Map<String, Measure> declared = new LinkedHashMap<>();
+
+    MeasureCatalogue(List<Measure> measures) {
+        measures.forEach(measure -> declared.put(measure.name(), measure));
+    }
+
+    /**
+     * Returns this catalogue with further measures.
+     *
+     * @throws InputException if a name is invalid or taken
+     */
+    public MeasureCatalogue with(List<Measure> more) {
+        MeasureCatalogue all = new MeasureCatalogue(all());
+        for (Measure measure : more) {
+            String name = measure.name();
+            if (!name.matches("[a-z][A-Za-z0-9]*(\\.[A-Za-z0-9]+)*")) {
+                throw new InputException(
+                        "the name of a measure must be words separated by dots, such as views.changed, not '" + name
+                                + "'");
+            }
+            if (all.named(name).isPresent()) {
+                throw new InputException(
+                        "the name of a measure must be new, but '" + name + "' is taken; choose another");
+            }
+            all.declared.put(name, measure);
+        }
+        return all;
+    }
+
+    /** Returns the declared measures, in the order of tables. */
+    public List<Measure> all() {
+        return List.copyOf(declared.values());
+    }
+
+    /** Returns the measure with this name. */
+    public Optional<Measure> named(String name) {
+        return Optional.ofNullable(declared.get(name)).or(() -> owned(name)).or(() -> ofType(name));
+    }
+
+    private Optional<Measure> owned(String name) {
+        int dot = name.indexOf('.');
+        return Optional.ofNullable(dot > 0 ? declared.get(name.substring(dot + 1)) : null)
+                .filter(plain -> plain.traits().ownable())
+                .map(plain -> plain.of(name.substring(0, dot)));
+    }
+
+    private static Optional<Measure> ofType(String name) {
+        String type = name.substring(name.indexOf('.') + 1);
+        Measure measure;
+        if (name.equals(OF_MESSAGES + type)) {
+            measure = Measure.count(name, type + ", messages", "Number of " + type + " messages between nodes.")
+                    .phrased("number of " + type + " messages");
+        } else if (name.equals(OF_BYTES + type)) {
+            measure = Measure.bytes(name, type + ", bytes", "Total size of the " + type + " messages between nodes.")
+                    .phrased("size of the " + type + " messages");
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(
+                        measure.with(traits -> traits.group("Messages by type").kind(Traits.Kind.MESSAGES)))
+                .filter(each -> !type.isEmpty());
+    }
+
+    /** Sorts measures for tables: declared ones, types of messages by name, then the others as given. */
+    public List<Measure> sorted(List<Measure> measures) {
+        Stream<Measure> types = measures.stream()
+                .filter(each -> each.is(Traits.Kind.MESSAGES))
+                .sorted(Comparator.comparing((Measure each) ->
+                                each.name().substring(each.name().indexOf('.')))
+                        .thenComparing(Measure::name, Comparator.reverseOrder()));
+        return Stream.of(all().stream().filter(measures::contains), types, measures.stream())
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.drydock.record;
+
+import io.soabase.recordbuilder.core.RecordBuilder;
+
+/**
+ * How a {@link Measure} is summarised, judged and put into words. Texts are empty, and numbers 0, where nothing applies.
+ * In clauses, {@code %s} is replaced by a value.
+ *
+ * @param title in tables, such as {@code Write latency, p99}
+ * @param phrase within a sentence, to follow an article, such as {@code share of errors}
+ * @param clause states a value, such as {@code %s of the requests failed}; the value is a mean over trials
+ * @param group heading under which tables list it
+ * @param quantile of a latency, such as 0.99
+ * @param rank place among the key figures, lowest first
+ * @param answerRank place among the measures that answer a scenario which names none, lowest first
+ * @param tolerance by how much a live run may differ from its simulation: a fraction of the value, or for shares a
+ *     difference; 0 if the two are not compared
+ * @param ownable true if each service or workload has its own, such as {@code db.errors}
+ */
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false)
+public record Traits(
+        String title,
+        String phrase,
+        String clause,
+        String group,
+        Kind kind,
+        double quantile,
+        int rank,
+        int answerRank,
+        double tolerance,
+        boolean ownable) {
+    /** What values of a measure are. */
+    public enum Kind {
+        PLAIN,
+        /** 1 if something happened in a trial and 0 if not. */
+        INDICATOR,
+        /** A time that cannot exceed the length of the trial. */
+        PERIOD,
+        /** A statistic of the times of successful requests or operations. */
+        LATENCY,
+        /** A total for one type of message: 0 in trials that never sent it. */
+        MESSAGES
+    }
+
+    /** Returns the traits of a measure that has nothing but a title. */
+    static Traits titled(String title) {
+        boolean abbreviation = title.length() > 1 && Character.isUpperCase(title.charAt(1));
+        String phrase =
+                abbreviation || title.isEmpty() ? title : Character.toLowerCase(title.charAt(0)) + title.substring(1);
+        return new Traits(title, phrase, "", "Other", Kind.PLAIN, 0, 0, 0, 0, false);
+    }
+}

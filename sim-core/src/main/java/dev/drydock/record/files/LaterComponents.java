@@ -1,0 +1,43 @@
+package dev.drydock.record.files;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adds to a stored run the components that records of format 1 may lack, with the values that mean "none". */
+final class LaterComponents {
+    private LaterComponents() {}
+
+    /** @throws ClassCastException if the tree is not that of a run */
+    static void fill(JsonNode run) {
+        nulls(run, "comparing");
+        lists(run, "notes");
+        for (JsonNode variant : run.path("variants")) {
+            lists(variant, "known");
+            for (JsonNode summary : variant.path("summary")) {
+                lists(summary, "censored");
+                nulls(summary.path("measure"), "owner", "traits");
+            }
+            for (JsonNode trial : variant.path("trials")) {
+                lists(trial, "loads", "replicas", "machines");
+                nulls(trial, "conflict", "censored");
+                trial.path("series").forEach(point -> nulls(point, "delay"));
+            }
+        }
+    }
+
+    private static void nulls(JsonNode object, String... names) {
+        for (String name : names) {
+            if (!object.has(name)) {
+                ((ObjectNode) object).putNull(name);
+            }
+        }
+    }
+
+    private static void lists(JsonNode object, String... names) {
+        for (String name : names) {
+            if (!object.has(name)) {
+                ((ObjectNode) object).putArray(name);
+            }
+        }
+    }
+}
