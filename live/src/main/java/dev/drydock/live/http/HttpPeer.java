@@ -177,7 +177,9 @@ public final class HttpPeer implements AutoCloseable {
         public void cancel() {
             if (end()) {
                 // With a regular close the local port would stay in use for a minute.
-                channel.config().setOption(ChannelOption.SO_LINGER, 0);
+                if (channel.isOpen()) {
+                    channel.config().setOption(ChannelOption.SO_LINGER, 0);
+                }
                 var unused = channel.close();
             }
         }
