@@ -10,14 +10,21 @@ fleet=${1-}
 . "$(dirname "$0")/shipped.sh"
 
 # Every variant had a leader and answered operations; its history, with the reads after all nodes were killed, is linearizable.
-group_worked() {
-  holds 'all(.variants[];
-    .measures.firstLeader.censored == 0 and .measures.throughput.min > 0
-    and ([.verdicts[] | select(.name == "linearizable" or .name == "durable") | .status] == ["held", "held"]))'
-}
+group_worked='all(.variants[];
+  .measures.firstLeader.censored == 0 and .measures.throughput.min > 0
+  and ([.verdicts[] | select(.name == "linearizable" or .name == "durable" or .name == "accounted") | .status] == ["held", "held", "held"]))'
 
-service_worked() {
-  holds 'all(.variants[]; .measures.goodput.min > 0 and .measures.errors.max == 0)'
+service_worked='all(.variants[]; .measures.goodput.min > 0 and .measures.lost.max == 0)'
+
+# lives FILTER drydock live ...: the filter must be true of the results. A machine that was too busy gets a longer run.
+lives() {
+  local filter=$1
+  shift
+  ends 0,1 "$@" --json
+  if [ "$(jq "($filter | not) and .machineTooBusy" "$work/out")" = true ]; then
+    ends 0,1 "$@" --json --set duration=60s
+  fi
+  holds "$filter"
 }
 
 # The run ended with an internal error in this process, and printed no result.
@@ -29,9 +36,9 @@ failed_in() {
 shortened=(--fleet "$fleet" --simulated-trials 2 --set duration=8s --set measure.warmup=1s)
 
 protocol=$([ "$fleet" = docker ] && echo raft || echo multi-paxos)
-ends 0,1 drydock live "$protocol-leader-kill" "${shortened[@]}" --set nodes.group.count=3 \
-  --set 'faults=[{at: 4s, crash: leader}]' --out group --json
-group_worked
+timeout=$([ "$fleet" = docker ] && echo electionTimeout || echo leaderTimeout)
+lives "$group_worked" drydock live "$protocol-leader-kill" "${shortened[@]}" --set nodes.group.count=3 \
+  --set "nodes.$protocol.$timeout=1s..2s" --set 'faults=[{at: 4s, crash: leader}]' --out group
 grep -q 'Simulated and measured' group/report.html || fail "the report must have the comparison"
 ends 0,1 drydock compare-live group
 prints '^Throughput +[0-9.]+/s +[0-9.]+/s'
@@ -44,7 +51,7 @@ policies=(policies-on-eight-servers "${shortened[@]}" --set 'services.api.balanc
 ends 0,1 drydock live "${policies[@]}" --set services.api.traffic.load=30% --out policies --no-report
 prints '^Sojourn time, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
 ends 0,1 drydock report policies --json
-service_worked
+holds "$service_worked"
 
 plugins
 cat >plugged.yaml <<'YAML'
@@ -60,10 +67,8 @@ services:
     balancer: { policy: my-choice }
 YAML
 plugged=(--fleet "$fleet" --plugin target/mine.jar --no-compare --no-report)
-ends 0,1 drydock live plugged.yaml "${plugged[@]}" --out plugged --json
+lives "($group_worked) and ($service_worked)" drydock live plugged.yaml "${plugged[@]}" --out plugged
 holds '.variants[0].verdicts | any(.name == "complete" and .status == "held")'
-group_worked
-service_worked
 
 if [ "$fleet" = docker ]; then
   sed '/^nodes\|^workload/d; s/my-choice/broken-choice/; s/6s/5m/' plugged.yaml >broken.yaml

@@ -11,6 +11,7 @@ import static j2html.TagCreator.section;
 
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Variants;
 import j2html.tags.DomContent;
 import java.util.List;
 
@@ -23,12 +24,16 @@ final class AboutSection {
                 h2("About this run"),
                 each(paragraphs(run.about()), paragraph -> p(paragraph).withClass("about")),
                 dl(
-                                fact(live ? "Duration" : "Simulated time", Quantities.plainTime(run.durationNanos())),
+                                fact(live ? "Duration" : "Simulated time", Variants.durations(run)),
                                 fact("Warm-up", Quantities.plainTime(run.warmupNanos())),
                                 fact("Trials", trials(run)),
                                 fact("Seed", Long.toString(run.seed())))
                         .withClass("facts"),
-                each(run.notes(), note -> p(note).withClass("note")));
+                each(
+                        run.notes().stream()
+                                .filter(note -> !run.warnings().contains(note))
+                                .toList(),
+                        note -> p(note).withClass("note")));
     }
 
     private static List<String> paragraphs(String about) {

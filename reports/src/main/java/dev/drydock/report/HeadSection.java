@@ -37,6 +37,9 @@ final class HeadSection {
                 each(BusyNote.of(run, beside).stream().toList(), note -> p(note).withClass("banner undecided")),
                 failure.map(FailureSection::html).orElseGet(() -> answer(Answer.of(run, beside))),
                 failure.isPresent() ? answer(beside.flatMap(found -> LiveAnswer.of(run, found))) : PageFrame.nothing(),
+                each(
+                        run.warnings(),
+                        warning -> p(strong("Warning: "), text(warning)).withClass("banner undecided")),
                 failure.isPresent() && !run.interrupted()
                         ? p(RunOutcome.sentence(run)).withClass("note")
                         : outcome(run),

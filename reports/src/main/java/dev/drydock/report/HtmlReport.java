@@ -10,6 +10,7 @@ import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.course.CourseSection;
 import dev.drydock.report.curves.DistributionSection;
 import dev.drydock.report.curves.LatencySection;
+import dev.drydock.report.curves.TrackSection;
 import dev.drydock.report.failure.FailureSection;
 import dev.drydock.report.history.ConflictFigure;
 import dev.drydock.report.live.LiveData;
@@ -104,6 +105,7 @@ public final class HtmlReport {
                                                 data,
                                                 beside.map(found -> LiveSection.of(run, found, live.orElseThrow()))),
                                         part -> part),
+                                TrackSection.of(data),
                                 DistributionSection.of(data),
                                 CheckSection.of(run, failure),
                                 TheorySection.of(run),
@@ -149,8 +151,8 @@ public final class HtmlReport {
     /** States below a saved figure what was run. */
     private static String caption(RunRecord run) {
         long trials = Variants.trialsDone(run);
-        return Quantities.count(trials) + (trials == 1 ? " trial" : " trials") + " of "
-                + Quantities.plainTime(run.durationNanos()) + ", seed " + run.seed() + ", Drydock " + run.version();
+        return Quantities.count(trials) + (trials == 1 ? " trial" : " trials") + " of " + Variants.durations(run)
+                + ", seed " + run.seed() + ", Drydock " + run.version();
     }
 
     /** The page's scripts, wrapped in a scope. */

@@ -12,8 +12,11 @@ import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.answer.FailureAnswer;
 import dev.drydock.report.comparison.ComparisonJson;
+import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.PrettyJson;
 import dev.drydock.report.wording.Failure;
+import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.Overload;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.stats.Samples;
@@ -79,6 +82,9 @@ public final class JsonReport {
         Stream.concat(busy.stream(), Answer.of(record, beside).stream())
                 .reduce((first, second) -> first + " " + second)
                 .ifPresent(answer -> json.put("answer", answer));
+        if (!record.warnings().isEmpty()) {
+            json.put("warnings", record.warnings());
+        }
         busy.ifPresent(note -> json.put("machineTooBusy", true));
         json.put(
                 "failures",
@@ -134,7 +140,17 @@ public final class JsonReport {
         json.put("expectations", expectations);
         List<Object> verdicts = new ArrayList<>();
         for (Verdict verdict : variant.verdicts()) {
-            verdicts.add(verdict("name", verdict.name(), verdict.status(), verdict.detail()));
+            Map<String, Object> one = verdict("name", verdict.name(), verdict.status(), verdict.detail());
+            if (verdict.evidence() != null) {
+                one.put(
+                        "evidence",
+                        JsonMap.of(
+                                "count",
+                                verdict.evidence().count(),
+                                "unit",
+                                verdict.evidence().unit()));
+            }
+            verdicts.add(one);
         }
         json.put("verdicts", verdicts);
         Map<String, Object> measures = new LinkedHashMap<>();
@@ -183,6 +199,10 @@ public final class JsonReport {
         json.put("trials", summary.samples().size());
         json.put("missing", variant.trialsDone() - summary.samples().size());
         json.put("censored", summary.censored().size());
+        LeftOut.of(summary.measure(), variant).ifPresent(out -> json.put("leftOut", out.share()));
+        if (Overload.affects(summary.measure(), variant)) {
+            json.put("noSteadyState", true);
+        }
         return json;
     }
 

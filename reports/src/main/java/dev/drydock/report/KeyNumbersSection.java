@@ -79,7 +79,7 @@ final class KeyNumbersSection {
                 h2(run.comparing() == null ? "Comparison" : "Key figures"),
                 p("Means over the trials with " + Quantities.percent(Variants.confidence(run))
                                 + " confidence intervals. ★ marks the best variant if its interval does not"
-                                + " overlap with any other.")
+                                + " overlap with any other and it loses no more requests.")
                         .withClass("note"),
                 div(table(
                                 thead(tr(

@@ -85,9 +85,14 @@ public final class TextReport {
         text.append(busyNote(run, beside, style));
         TextStyle.wrap(style.shown(run.title()), style.width(), "").lines().forEach(each -> line(style.bold(each)));
         Answer.of(whole, beside).ifPresent(answer -> line(TextStyle.wrap(style.shown(answer), style.width(), "")));
+        run.warnings()
+                .forEach(warning -> line(style.of(
+                        Verdict.Status.UNDECIDED,
+                        TextStyle.wrap(style.shown("Warning: " + warning), style.width(), ""))));
         line(style.faint(TextStyle.wrap(style.shown(subtitle()), style.width(), "")));
         run.notes().stream()
-                .filter(note -> !note.startsWith(BusyNote.BEGINNING))
+                .filter(note ->
+                        !note.startsWith(BusyNote.BEGINNING) && !run.warnings().contains(note))
                 .forEach(note -> line(style.faint(style.shown(TextStyle.wrap(note, style.width(), "")))));
         line("");
         text.append(failure.map(FailureText::render).orElse(""));
@@ -126,7 +131,7 @@ public final class TextReport {
                         + Quantities.count(planned) + " trials"
                 : all + (run.trialsPlanned() == 1 ? " trial" : " trials");
         String warmup = run.warmupNanos() == 0 ? "" : ", warm-up " + Quantities.plainTime(run.warmupNanos());
-        return trials + " of " + Quantities.plainTime(run.durationNanos()) + warmup + ", seed " + run.seed();
+        return trials + " of " + Variants.durations(run) + warmup + ", seed " + run.seed();
     }
 
     private void measures(VariantRecord variant) {
@@ -186,7 +191,8 @@ public final class TextReport {
             text.append(new VariantsText(run, style).render());
         }
         String note = "Means with " + Quantities.percent(Variants.confidence(run))
-                + " confidence intervals; ★ marks the best if its interval does not overlap with any other.";
+                + " confidence intervals; ★ marks the best if its interval does not overlap with any other"
+                + " and it loses no more requests.";
         line(style.faint(TextStyle.wrap(style.shown(note), style.width() - 2, "  ")));
         notes(Variants.headlines(run).stream()
                 .flatMap(measure ->

@@ -120,7 +120,7 @@ function rateSeries(trial, name, column, variable) {
   const interval = intervalOf(trial);
   const rate = count => count / (interval / 1e9);
   const rows = trial.series.filter(point => point[column] > 0).map(point => {
-    const below = point.slice(1, column).reduce((sum, count) => sum + count, 0);
+    const below = point.slice(1, Math.min(column, 4)).reduce((sum, count) => sum + count, 0);
     return [point[0], Math.min(point[0] + interval, trial.endNanos), rate(below), rate(below + point[column])];
   });
   const highest = rows.reduce((most, row) => Math.max(most, row[3]), 0);
@@ -201,7 +201,8 @@ function courseTip(trial, at) {
   const point = nearest(trial, at);
   if (point) {
     const rate = count => digits(count / (intervalOf(trial) / 1e9)) + '/s';
-    lines.push(rate(point[1]) + ' ok, ' + rate(point[2]) + ' failed' + (data.served === 'Requests' ? '' : ', ' + rate(point[3]) + ' unknown'));
+    lines.push(rate(point[1]) + ' ok, ' + rate(point[2]) + ' failed' + (data.served === 'Requests' ? '' : ', ' + rate(point[3]) + ' unknown')
+      + (point[8] > 0 ? ', ' + rate(point[8]) + ' refused CAS' : ''));
     if (point[1] > 0) {
       lines.push('p50 ' + time(point[4]) + ', p99 ' + time(point[5]) + ', max ' + time(point[6]));
       if (point[7]) {

@@ -51,7 +51,7 @@ function courseOption(trial) {
       { text: 'Latency', top: tops[2] - 28, left: 12, textStyle: { fontSize: 13, color: colour('--ink') } },
     ],
     legend: !hasClients ? [] : [
-      { data: data.served === 'Requests' ? ['ok', 'failed'] : ['ok', 'failed', 'unknown'], top: tops[1] - 44, right, icon: 'roundRect', itemWidth: 14, itemHeight: 10, selectedMode: false, textStyle: { color: colour('--quiet') } },
+      { data: data.served === 'Requests' ? ['ok', 'failed'] : ['ok', 'failed', 'unknown'].concat(trial.series.some(point => point[8] > 0) ? ['refused CAS'] : []), top: tops[1] - 44, right, icon: 'roundRect', itemWidth: 14, itemHeight: 10, selectedMode: false, textStyle: { color: colour('--quiet') } },
       { data: ['p50', 'p99', 'max'], itemWidth: 20, top: tops[2] - 30, right, selectedMode: false, textStyle: { color: colour('--quiet') } },
     ],
     tooltip: Object.assign(tooltip(), {
@@ -95,6 +95,7 @@ function courseOption(trial) {
       rateSeries(trial, 'ok', 1, '--ok'),
       rateSeries(trial, 'failed', 2, '--failed'),
       rateSeries(trial, 'unknown', 3, '--unknown'),
+      rateSeries(trial, 'refused CAS', 8, '--refused'),
       backdrop(2, trial, false),
       latencySeries(trial, 'max', 6, '--longest', 'dotted'),
       latencySeries(trial, 'p99', 5, '--tail', 'solid'),

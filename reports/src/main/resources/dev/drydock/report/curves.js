@@ -106,3 +106,27 @@ function drawDistribution() {
   }));
   describe('distribution', distribution.curves.map((points, i) => ({ name: data.variants[i].label, points })).filter(curve => curve.points.length > 0), format);
 }
+
+function drawTrack() {
+  const track = data.tracks[Number(element('track-name').value)];
+  const format = value => quantity(value, track.unit);
+  const curves = track.curves.map((curve, i) => ({ i, name: data.variants[i].label, points: curve.map(([at, value]) => [at * MILLI, value]) }))
+    .filter(curve => curve.points.length > 0);
+  show('track', Object.assign(base(), {
+    grid: { left: 72, right: 32, top: 48, bottom: 48 },
+    legend: { type: 'scroll', top: 10, show: data.variants.length > 1, textStyle: { color: colour('--ink') } },
+    tooltip: Object.assign(tooltip(), {
+      trigger: 'axis',
+      formatter: params => '<b>' + time(params[0].axisValue) + '</b><br>'
+        + params.slice(0, 24).map(p => p.marker + escaped(p.seriesName) + ' ' + format(p.value[1])).join('<br>'),
+    }),
+    xAxis: axis({ min: 0, axisLabel: { color: colour('--quiet'), formatter: time, hideOverlap: true } }),
+    yAxis: axis({ min: 0, axisLine: { show: false }, axisLabel: { color: colour('--quiet'), formatter: format } }),
+    series: curves.map(({ i, name, points }) => ({
+      name, type: 'line', symbol: 'none', data: points,
+      lineStyle: { width: 1.8, color: curveColour(i), type: curveDash(i) }, itemStyle: { color: curveColour(i) },
+    })),
+  }));
+  element('track').setAttribute('aria-label', 'Chart: ' + track.title + ' over time. At the end: '
+    + curves.slice(0, 8).map(curve => curve.name + ' ' + format(curve.points[curve.points.length - 1][1])).join('; ') + '.');
+}

@@ -22,7 +22,7 @@ function restoredLane(lane, endNanos) {
 
 /**
  * Rows of the start of an interval, its counts of outcomes, its latencies (median, 99th percentile, maximum), and what
- * held up the slowest operation.
+ * held up the slowest operation; then the refused compare-and-sets.
  */
 function restoredSeries(series) {
   if (!series) {
@@ -32,7 +32,7 @@ function restoredSeries(series) {
   return series.p50.map((median, i) => [
     i * series.every, at(series.ok, i), at(series.failed, i), at(series.unknown, i),
     median * MILLI, series.p99[i] * MILLI, series.max[i] * MILLI,
-    at(series.delay, i) > 0 ? series.delays[series.delay[i] - 1] : '',
+    at(series.delay, i) > 0 ? series.delays[series.delay[i] - 1] : '', at(series.refused, i),
   ]);
 }
 

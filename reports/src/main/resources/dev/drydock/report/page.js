@@ -38,8 +38,12 @@ if (element('latency')) {
 if (element('distribution')) {
   element('distribution-measure').addEventListener('change', () => redraw('distribution'));
 }
+if (element('track')) {
+  element('track-name').addEventListener('change', () => redraw('track'));
+}
 addChart('course', drawCourse);
 addChart('latency', drawLatency);
+addChart('track', drawTrack);
 addChart('distribution', drawDistribution);
 startCharts();
 offerFigures();

@@ -6,7 +6,6 @@ import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.InputException;
-import dev.drydock.record.Measures;
 import dev.drydock.sim.network.NamedTopology;
 import dev.drydock.sim.network.Topology;
 import java.io.PrintWriter;
@@ -155,7 +154,7 @@ final class ListCommand implements Callable<Integer> {
             section(
                     out,
                     "Measures (expect: unavailability < 5s, p99(write) < 400ms)",
-                    Measures.all().stream().map(each -> new Item(each.name(), each.about())));
+                    scenario.protocols().measures().all().stream().map(each -> new Item(each.name(), each.about())));
         }
         if (all) {
             out.println("Measures: `drydock list measures`");

@@ -1,6 +1,8 @@
 package dev.drydock.scenario;
 
 import dev.drydock.record.Measure;
+import dev.drydock.record.VariantNames;
+import java.util.Map;
 
 /** An expectation of a scenario about its trials. */
 public sealed interface Expect {
@@ -41,6 +43,43 @@ public sealed interface Expect {
      * @param bound in the unit of the measure
      */
     record Bound(String text, Measure measure, Comparison comparison, double bound) implements Expect {}
+
+    /**
+     * An expectation about some variants of a sweep: {@code errors > 10% with least-outstanding and no ejection}.
+     *
+     * @param settings values that a variant must have, joined by {@code and}, each with or without {@code KEY =}
+     */
+    record With(String text, Expect claim, String settings) implements Expect {
+        private static final String AND = " and ";
+
+        /** Returns true if a variant with these settings is meant. */
+        public boolean appliesTo(Map<String, String> variant) {
+            return matches(settings, variant);
+        }
+
+        /** The name of a value may itself contain "and". */
+        private static boolean matches(String text, Map<String, String> variant) {
+            for (int at = text.indexOf(AND); at >= 0; at = text.indexOf(AND, at + 1)) {
+                if (isOneOf(text.substring(0, at), variant) && matches(text.substring(at + AND.length()), variant)) {
+                    return true;
+                }
+            }
+            return isOneOf(text, variant);
+        }
+
+        private static boolean isOneOf(String text, Map<String, String> variant) {
+            int equals = text.indexOf('=');
+            String key = "." + text.substring(0, Math.max(0, equals)).strip();
+            return variant.entrySet().stream()
+                    .anyMatch(setting -> isValue(text, setting.getValue())
+                            || (("." + setting.getKey()).endsWith(key)
+                                    && isValue(text.substring(equals + 1), setting.getValue())));
+        }
+
+        private static boolean isValue(String text, String value) {
+            return text.strip().equals(value) || text.strip().equals(VariantNames.shown(value));
+        }
+    }
 
     /** Comparisons of a measure with its bound. */
     enum Comparison {

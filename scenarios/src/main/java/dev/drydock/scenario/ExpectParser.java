@@ -1,6 +1,8 @@
 package dev.drydock.scenario;
 
+import dev.drydock.record.Checks;
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.Measures;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.Quantity;
@@ -17,17 +19,20 @@ import java.util.regex.Pattern;
  * Reads expectations:
  *
  * <pre>
- * expectation = check | "not" check | check "or not" | measure comparison quantity
+ * expectation = claim | claim "with" settings
+ * claim       = check | "not" check | check "or not" | measure comparison quantity
  * check       = "linearizable" | "progress" | "complete" | "invariants"
  * measure     = name | figure "(" kind ")"            write.p99, p99(write), throughput
  * comparison  = "&lt;" | "&lt;=" | "&gt;" | "&gt;=" | "=" | "!="
  * quantity    = as in the rest of the file, in the unit of the measure
+ * settings    = [key "="] value ["and" settings]     of a sweep, as tables show them
  * </pre>
  */
 public final class ExpectParser {
     /** Names of the checks. */
-    public static final List<String> CHECKS = List.of("linearizable", "progress", "complete", "invariants");
+    public static final List<String> CHECKS = Checks.EXPECTABLE;
 
+    private static final String WITH = " with ";
     private static final Pattern SPLIT = Pattern.compile("([^<>=!]+?)\\s*(<=|>=|!=|==|<|>|=)\\s*(.*)");
     private static final Pattern EITHER = Pattern.compile("(\\S+)\\s+or\\s+not");
     private static final Pattern CONTRARY = Pattern.compile("not\\s+(\\S+)");
@@ -41,6 +46,34 @@ public final class ExpectParser {
      * @throws IllegalArgumentException if the text is not an expectation, with a message for the user
      */
     public static Expect parse(String text) {
+        return parse(text, Measures.catalogue());
+    }
+
+    /** Like {@link #parse(String)}, with the measures of plug-ins. */
+    public static Expect parse(String text, MeasureCatalogue measures) {
+        int with = text.indexOf(WITH);
+        return with < 0
+                ? claim(text, measures)
+                : new Expect.With(
+                        text,
+                        claim(text.substring(0, with).strip(), measures),
+                        text.substring(with + WITH.length()).strip());
+    }
+
+    /**
+     * Returns the name of a check or measure that answers a scenario.
+     *
+     * @throws IllegalArgumentException if there is none, with a message for the user
+     */
+    public static String answer(String text, MeasureCatalogue measures) {
+        Optional<String> check = Nearest.to(text, CHECKS);
+        if (!CHECKS.contains(text) && check.isPresent() && measures.named(text).isEmpty()) {
+            throw new IllegalArgumentException("unknown check '" + text + "'; did you mean '" + check.get() + "'?");
+        }
+        return CHECKS.contains(text) ? text : measure(text, measures).name();
+    }
+
+    private static Expect claim(String text, MeasureCatalogue measures) {
         if (CHECKS.contains(text)) {
             return new Expect.Holds(text);
         }
@@ -54,9 +87,9 @@ public final class ExpectParser {
         }
         Matcher matcher = SPLIT.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(noComparison(text));
+            throw new IllegalArgumentException(noComparison(text, measures));
         }
-        Measure measure = measure(matcher.group(1).strip());
+        Measure measure = measure(matcher.group(1).strip(), measures);
         Expect.Comparison comparison = Arrays.stream(Expect.Comparison.values())
                 .filter(c -> c.sign().equals(matcher.group(2).replace("==", "=")))
                 .findFirst()
@@ -65,12 +98,12 @@ public final class ExpectParser {
         return new Expect.Bound(text, measure, comparison, bound);
     }
 
-    private static String noComparison(String text) {
+    private static String noComparison(String text, MeasureCatalogue measures) {
         try {
-            measure(text);
+            measure(text, measures);
         } catch (IllegalArgumentException e) {
             List<String> all = new ArrayList<>(CHECKS);
-            Measures.all().forEach(measure -> all.add(measure.name()));
+            measures.all().forEach(measure -> all.add(measure.name()));
             return "unknown expectation '" + text + "'"
                     + Nearest.to(text, all)
                             .map(near -> "; did you mean '" + near + "'?")
@@ -86,6 +119,10 @@ public final class ExpectParser {
      * @throws IllegalArgumentException if there is none, with a message for the user
      */
     public static Measure measure(String text) {
+        return measure(text, Measures.catalogue());
+    }
+
+    private static Measure measure(String text, MeasureCatalogue measures) {
         Matcher call = CALL.matcher(text);
         String name = text;
         if (call.matches()) {
@@ -95,7 +132,7 @@ public final class ExpectParser {
             }
             name = call.group(2) + "." + call.group(1);
         }
-        Optional<Measure> measure = Measures.named(name);
+        Optional<Measure> measure = measures.named(name);
         if (measure.isPresent()) {
             return measure.get();
         }
@@ -103,7 +140,7 @@ public final class ExpectParser {
             throw new IllegalArgumentException("'" + text + "' needs a kind of operation: write " + text + "(all), "
                     + text + "(read), " + text + "(write) or " + text + "(cas)");
         }
-        List<String> names = Measures.all().stream().map(Measure::name).toList();
+        List<String> names = measures.all().stream().map(Measure::name).toList();
         throw new IllegalArgumentException("unknown measure '" + text + "'"
                 + Nearest.to(text, names)
                         .map(near -> "; did you mean '" + near + "'?")

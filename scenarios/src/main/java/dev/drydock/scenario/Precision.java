@@ -1,6 +1,6 @@
 package dev.drydock.scenario;
 
-import dev.drydock.record.Measures;
+import dev.drydock.record.MeasureCatalogue;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,14 +19,25 @@ public record Precision(Map<String, Double> bounds, int maxTrials) {
     public Precision {
         bounds = Collections.unmodifiableMap(new LinkedHashMap<>(bounds));
         bounds.forEach((name, bound) -> {
-            if (Measures.named(name).isEmpty()) {
-                throw new IllegalArgumentException(
-                        "unknown measure '" + name + "'; `drydock list measures` lists them");
-            }
             if (!(bound > 0)) {
                 throw new IllegalArgumentException("the precision of " + name + " must be above 0, such as 2%");
             }
         });
+    }
+
+    /**
+     * Returns this precision.
+     *
+     * @throws IllegalArgumentException if it names a measure that the catalogue lacks
+     */
+    public Precision checked(MeasureCatalogue measures) {
+        for (String name : bounds.keySet()) {
+            if (measures.named(name).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "unknown measure '" + name + "'; `drydock list measures` lists them");
+            }
+        }
+        return this;
     }
 
     /** True if a precision is set for at least one measure. */

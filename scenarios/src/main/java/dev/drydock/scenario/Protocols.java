@@ -4,13 +4,20 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureCatalogue;
+import dev.drydock.record.MeasureProvider;
+import dev.drydock.record.Measures;
 import dev.drydock.sim.orchestration.OrchestratorProvider;
+import dev.drydock.trial.PartProvider;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -18,18 +25,39 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The protocols, balancing and placement policies and orchestrators available to scenario files by name.
+ * The protocols, balancing and placement policies, orchestrators, parts and measures available to scenario files by name.
  *
  * @param byName every provider of a protocol
  * @param policies every provider of a balancing policy, by its name
  * @param placements every provider of a placement policy, by its name
  * @param orchestrators every provider of an orchestrator, by its name
+ * @param parts every provider of a further kind of part, by its key
+ * @param measureProviders every provider of a measure, in order of their names
+ * @param measures Drydock's own, and those of the providers of parts and measures
  */
 public record Protocols(
         SortedMap<String, ProtocolProvider<?, ?, ?>> byName,
         SortedMap<String, PolicyProvider<?>> policies,
         SortedMap<String, PlacementPolicyProvider<?>> placements,
-        SortedMap<String, OrchestratorProvider<?>> orchestrators) {
+        SortedMap<String, OrchestratorProvider<?>> orchestrators,
+        SortedMap<String, PartProvider<?>> parts,
+        List<MeasureProvider> measureProviders,
+        MeasureCatalogue measures) {
+    /** Creates a set of providers without further parts or measures. */
+    public Protocols(
+            SortedMap<String, ProtocolProvider<?, ?, ?>> byName,
+            SortedMap<String, PolicyProvider<?>> policies,
+            SortedMap<String, PlacementPolicyProvider<?>> placements,
+            SortedMap<String, OrchestratorProvider<?>> orchestrators) {
+        this(
+                byName,
+                policies,
+                placements,
+                orchestrators,
+                Collections.emptySortedMap(),
+                List.of(),
+                Measures.catalogue());
+    }
 
     /** The built-in providers. */
     public static Protocols builtIn() {
@@ -71,7 +99,7 @@ public record Protocols(
                 throw new InputException(jars.get(0) + " contains no plugin: it has no META-INF/services/"
                         + ProtocolProvider.class.getName() + " and no META-INF/services/"
                         + PolicyProvider.class.getName()
-                        + " with a new provider, nor one for a placement policy or an orchestrator");
+                        + " with a new provider, nor one for a placement policy, an orchestrator, a part or a measure");
             }
             return all;
         } catch (ServiceConfigurationError | LinkageError e) {
@@ -107,15 +135,35 @@ public record Protocols(
         for (OrchestratorProvider<?> provider : ServiceLoader.load(OrchestratorProvider.class, loader)) {
             orchestrators.putIfAbsent(provider.name(), provider);
         }
+        SortedMap<String, PartProvider<?>> parts = new TreeMap<>();
+        for (PartProvider<?> provider : ServiceLoader.load(PartProvider.class, loader)) {
+            parts.putIfAbsent(provider.key(), provider);
+        }
+        List<MeasureProvider> measures = new ArrayList<>();
+        for (MeasureProvider provider : ServiceLoader.load(MeasureProvider.class, loader)) {
+            measures.add(provider);
+        }
+        measures.sort(Comparator.comparing(provider -> provider.measure().name()));
+        List<Measure> declared = new ArrayList<>();
+        parts.values().forEach(provider -> declared.addAll(provider.measures()));
+        measures.forEach(provider -> declared.add(provider.measure()));
         return new Protocols(
                 Collections.unmodifiableSortedMap(byName),
                 Collections.unmodifiableSortedMap(policies),
                 Collections.unmodifiableSortedMap(placements),
-                Collections.unmodifiableSortedMap(orchestrators));
+                Collections.unmodifiableSortedMap(orchestrators),
+                Collections.unmodifiableSortedMap(parts),
+                List.copyOf(measures),
+                Measures.catalogue().with(declared));
     }
 
     private int size() {
-        return byName.size() + policies.size() + placements.size() + orchestrators.size();
+        return byName.size()
+                + policies.size()
+                + placements.size()
+                + orchestrators.size()
+                + parts.size()
+                + measureProviders.size();
     }
 
     public List<String> names() {

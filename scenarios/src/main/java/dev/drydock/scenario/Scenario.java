@@ -15,12 +15,15 @@ import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.workload.WorkloadSpec;
+import dev.drydock.trial.PartProvider;
+import dev.drydock.trial.PartSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A scenario with every default filled in.
@@ -35,6 +38,8 @@ import java.util.Optional;
  * @param live resource limits of containers in live runs; the defaults when empty
  * @param sweep values to try, a list or a map from names to values, by the path of the key that they replace; every
  *     combination is a variant
+ * @param answer names of the measures and checks that answer its question; empty for the usual ones
+ * @param parts the options of further kinds of parts, by their keys
  */
 public record Scenario(
         String title,
@@ -51,8 +56,49 @@ public record Scenario(
         Measuring measure,
         List<Expect> expect,
         Optional<ContainerLimits> live,
-        Map<String, Object> sweep) {
+        Map<String, Object> sweep,
+        List<String> answer,
+        Map<String, Record> parts) {
+    /** Creates a scenario with the usual answer and no further parts. */
+    public Scenario(
+            String title,
+            String about,
+            long seed,
+            long durationNanos,
+            NetworkSpec network,
+            Optional<MachinesSpec> machines,
+            Optional<Nodes> nodes,
+            List<ServiceSpec> services,
+            Optional<WorkloadSpec> workload,
+            List<FaultSpec> faults,
+            List<OperatorSpec> operator,
+            Measuring measure,
+            List<Expect> expect,
+            Optional<ContainerLimits> live,
+            Map<String, Object> sweep) {
+        this(
+                title,
+                about,
+                seed,
+                durationNanos,
+                network,
+                machines,
+                nodes,
+                services,
+                workload,
+                faults,
+                operator,
+                measure,
+                expect,
+                live,
+                sweep,
+                List.of(),
+                Map.of());
+    }
+
     public Scenario {
+        answer = List.copyOf(answer);
+        parts = Collections.unmodifiableMap(new TreeMap<>(parts));
         services = List.copyOf(services);
         faults = List.copyOf(faults);
         operator = List.copyOf(operator);
@@ -71,7 +117,15 @@ public record Scenario(
         return new TrialSpec(
                 nodes.flatMap(Nodes::group).map(group -> cluster(group, nodes.get(), protocols, measures)),
                 services.isEmpty() ? Optional.empty() : Optional.of(new ServicesSpec(routed(protocols), measures)),
-                nodes.flatMap(Nodes::deployed).map(deployed -> deployed.on(machines, measures)));
+                nodes.flatMap(Nodes::deployed).map(deployed -> deployed.on(machines, measures)),
+                parts.keySet().stream()
+                        .<PartSpec<?>>map(key -> part(protocols.parts().get(key), parts.get(key)))
+                        .toList());
+    }
+
+    @SuppressWarnings("unchecked") // The options were read into the provider's own record.
+    private static <O extends Record> PartSpec<O> part(PartProvider<O> provider, Record options) {
+        return new PartSpec<>(provider, (O) options);
     }
 
     /** The services; those without a policy get the one of their orchestrator. */
@@ -86,15 +140,20 @@ public record Scenario(
 
     /** The same scenario with other settings for measuring. */
     public Scenario measured(Measuring other) {
-        return with(seed, other);
+        return with(seed, other, expect);
     }
 
     /** The same scenario with another seed. */
     public Scenario seeded(long other) {
-        return with(other, measure);
+        return with(other, measure, expect);
     }
 
-    private Scenario with(long otherSeed, Measuring otherMeasure) {
+    /** The same scenario with other expectations. */
+    public Scenario expecting(List<Expect> others) {
+        return with(seed, measure, others);
+    }
+
+    private Scenario with(long otherSeed, Measuring otherMeasure, List<Expect> otherExpect) {
         return new Scenario(
                 title,
                 about,
@@ -108,9 +167,11 @@ public record Scenario(
                 faults,
                 operator,
                 otherMeasure,
-                expect,
+                otherExpect,
                 live,
-                sweep);
+                sweep,
+                answer,
+                parts);
     }
 
     private ClusterSpec cluster(NodeGroup group, Nodes nodes, Protocols protocols, MeasureSpec measures) {

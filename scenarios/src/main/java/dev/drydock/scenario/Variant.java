@@ -1,6 +1,7 @@
 package dev.drydock.scenario;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -12,6 +13,15 @@ import java.util.TreeMap;
 public record Variant(SortedMap<String, String> settings, Scenario scenario) {
     public Variant {
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+    }
+
+    /** The expectations that apply to this variant, without their conditions. */
+    public List<Expect> expectations() {
+        return scenario.expect().stream()
+                .filter(expect -> !(expect instanceof Expect.With with) || with.appliesTo(settings))
+                .map(expect -> expect instanceof Expect.With with ? with.claim() : expect)
+                .distinct()
+                .toList();
     }
 
     /** The settings on one line, such as {@code preVote: true}, with keys shortened as far as they stay unique. */

@@ -1,7 +1,10 @@
 package dev.drydock.check;
 
+import dev.drydock.record.Checks;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.History;
 import dev.drydock.record.Operation;
+import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -9,7 +12,7 @@ import java.util.stream.Collectors;
 /** Checks of the clients' history that are part of every run. */
 public final class HistoryChecks {
     /** The name of the verdict, and the keyword in a scenario's {@code expect}. */
-    public static final String LINEARIZABLE = "linearizable";
+    public static final String LINEARIZABLE = Checks.LINEARIZABLE;
 
     private HistoryChecks() {}
 
@@ -17,24 +20,29 @@ public final class HistoryChecks {
      * Checks whether the history of a run is that of a linearizable map from keys to registers with compare-and-set.
      */
     public static Verdict linearizable(History history) {
-        return verdict(new LinearizabilityChecker(CheckOptions.of(Model.KV)).check(history));
+        return verdict(new LinearizabilityChecker(CheckOptions.of(Model.KV)).check(history), history);
+    }
+
+    /** Like {@link #verdict(Linearizability)}, but a history in which nothing succeeded is not checked: any order fits it. */
+    public static Verdict verdict(Linearizability found, History history) {
+        return history.operations().stream().anyMatch(operation -> operation.outcome() == Outcome.OK)
+                        || found instanceof Linearizability.NotLinearizable
+                ? verdict(found)
+                : Verdict.notChecked(LINEARIZABLE, "no operation succeeded");
     }
 
     /** Converts a result to a verdict named {@link #LINEARIZABLE}. */
     public static Verdict verdict(Linearizability found) {
         return switch (found) {
             case Linearizability.Linearizable(int operations, int keys) ->
-                new Verdict(
+                Verdict.held(
                         LINEARIZABLE,
-                        Verdict.Status.HELD,
-                        String.format(Locale.ROOT, "%,d operations on %,d keys are linearizable", operations, keys));
-            case Linearizability.NotLinearizable wrong ->
-                new Verdict(LINEARIZABLE, Verdict.Status.BROKEN, sentence(wrong));
+                        new Evidence(operations, "operation"),
+                        String.format(Locale.ROOT, "%%s on %,d keys are linearizable", keys));
+            case Linearizability.NotLinearizable wrong -> Verdict.broken(LINEARIZABLE, sentence(wrong));
             case Linearizability.Undecided(String key, String reason) ->
-                new Verdict(
-                        LINEARIZABLE,
-                        Verdict.Status.UNDECIDED,
-                        "no order was found or ruled out for key " + key + " before " + reason);
+                Verdict.notChecked(
+                        LINEARIZABLE, "no order was found or ruled out for key " + key + " before " + reason);
         };
     }
 

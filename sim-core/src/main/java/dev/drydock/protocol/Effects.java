@@ -97,4 +97,11 @@ public interface Effects<M extends Message> {
 
     /** Stops this node, because it cannot continue safely. It stays down unless an operator intervenes. */
     void halt(String reason);
+
+    /**
+     * Adds to a count, for a measure of a {@code MeasureProvider}. It affects nothing else.
+     *
+     * @param amount at least 0
+     */
+    default void count(String name, long amount) {}
 }

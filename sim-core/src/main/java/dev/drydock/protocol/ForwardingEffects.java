@@ -100,4 +100,9 @@ public class ForwardingEffects<M extends Message> implements Effects<M> {
     public void halt(String reason) {
         effects.halt(reason);
     }
+
+    @Override
+    public void count(String name, long amount) {
+        effects.count(name, amount);
+    }
 }

@@ -14,6 +14,9 @@ public final class Measures {
     public static final String OPERATIONS_OK = "operations.ok";
     public static final String OPERATIONS_FAILED = "operations.failed";
     public static final String OPERATIONS_UNKNOWN = "operations.unknown";
+    public static final String OPERATIONS_REFUSED = "operations.refused";
+    public static final String LOST_OPERATIONS = "lost.operations";
+    public static final String OUTAGE = "outage";
     public static final String RETRIES = "retries";
     public static final String UNAVAILABILITY = "unavailability";
     public static final String LEADERLESS_TOTAL = "leaderless.total";
@@ -41,6 +44,8 @@ public final class Measures {
     public static final String GOODPUT = "goodput";
     public static final String ERRORS = "errors";
     public static final String UNFINISHED = "unfinished";
+    public static final String LOST = "lost";
+    public static final String OVERLOADED = "overloaded";
     public static final String UTILISATION = "utilisation";
     public static final String DOWN = "down";
     public static final String IMBALANCE = "imbalance";

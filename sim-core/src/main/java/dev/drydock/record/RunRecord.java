@@ -23,6 +23,8 @@ import java.util.List;
  * @param interrupted true if the user stopped the run before all trials were done
  * @param notes decisions that the scenario left to the run, such as the length of the warm-up; whole sentences
  * @param comparing how the variants are compared; null if they are not
+ * @param answer names of the measures and checks that answer the scenario's question; empty if it names none
+ * @param warnings those of the notes that say what the run ignores of the scenario, and so belong beside the answer
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -44,10 +46,62 @@ public record RunRecord(
         Machine machine,
         List<VariantRecord> variants,
         List<String> notes,
-        Comparing comparing) {
+        Comparing comparing,
+        List<String> answer,
+        List<String> warnings) {
     public RunRecord {
+        answer = List.copyOf(answer);
+        warnings = List.copyOf(warnings);
         variants = List.copyOf(variants);
         notes = List.copyOf(notes);
+    }
+
+    /** Creates the record of a run without a chosen answer or warnings. */
+    public RunRecord(
+            int format,
+            String version,
+            String file,
+            String title,
+            String about,
+            String scenario,
+            String source,
+            String digest,
+            long seed,
+            String command,
+            long durationNanos,
+            long warmupNanos,
+            int trialsPlanned,
+            boolean interrupted,
+            Machine machine,
+            List<VariantRecord> variants,
+            List<String> notes,
+            Comparing comparing) {
+        this(
+                format,
+                version,
+                file,
+                title,
+                about,
+                scenario,
+                source,
+                digest,
+                seed,
+                command,
+                durationNanos,
+                warmupNanos,
+                trialsPlanned,
+                interrupted,
+                machine,
+                variants,
+                notes,
+                comparing,
+                List.of(),
+                List.of());
+    }
+
+    /** Returns the simulated time of each trial of a variant, which a sweep can change. */
+    public long durationOf(VariantRecord variant) {
+        return variant.durationNanos() > 0 ? variant.durationNanos() : durationNanos;
     }
 
     /** Creates the record of a run without notes or a comparison. */

@@ -9,6 +9,10 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param title in tables, such as {@code Write latency, p99}
  * @param phrase within a sentence, to follow an article, such as {@code share of errors}
  * @param clause states a value, such as {@code %s of the requests failed}; the value is a mean over trials
+ * @param ifZero states that it was 0 in every trial, such as {@code there was always a leader}
+ * @param ifOne states of an indicator that it was 1, such as {@code the service recovered}
+ * @param ifUnended states that a time ended in no trial, such as {@code there was no leader within %s}
+ * @param leavesOut name of the measure with the share of requests that this one does not count
  * @param group heading under which tables list it
  * @param quantile of a latency, such as 0.99
  * @param rank place among the key figures, lowest first
@@ -23,6 +27,10 @@ public record Traits(
         String title,
         String phrase,
         String clause,
+        String ifZero,
+        String ifOne,
+        String ifUnended,
+        String leavesOut,
         String group,
         Kind kind,
         double quantile,
@@ -39,6 +47,8 @@ public record Traits(
         PERIOD,
         /** A statistic of the times of successful requests or operations. */
         LATENCY,
+        /** The share of requests or operations that failed or were never answered. */
+        LOSS,
         /** A total for one type of message: 0 in trials that never sent it. */
         MESSAGES
     }
@@ -48,6 +58,6 @@ public record Traits(
         boolean abbreviation = title.length() > 1 && Character.isUpperCase(title.charAt(1));
         String phrase =
                 abbreviation || title.isEmpty() ? title : Character.toLowerCase(title.charAt(0)) + title.substring(1);
-        return new Traits(title, phrase, "", "Other", Kind.PLAIN, 0, 0, 0, 0, false);
+        return new Traits(title, phrase, "", "", "", "", "", "Other", Kind.PLAIN, 0, 0, 0, 0, false);
     }
 }

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param machines number of serving replicas on each machine, before the first change and at the end; empty without
  *     containers
  * @param conflict why the history is not linearizable; null if it is, and in all but the first such trials of a variant
+ * @param tracks further quantities over time
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -40,8 +41,10 @@ public record TrialRecord(
         List<ReplicaPoint> replicas,
         SortedMap<String, Double> censored,
         List<MachineReplicas> machines,
-        Conflict conflict) {
+        Conflict conflict,
+        List<Track> tracks) {
     public TrialRecord {
+        tracks = tracks == null ? List.of() : List.copyOf(tracks);
         verdicts = List.copyOf(verdicts);
         timeline = List.copyOf(timeline);
         faults = List.copyOf(faults);
@@ -52,6 +55,42 @@ public record TrialRecord(
                 ? Collections.emptySortedMap()
                 : Collections.unmodifiableSortedMap(new TreeMap<>(censored));
         machines = machines == null ? List.of() : List.copyOf(machines);
+    }
+
+    /** Creates a trial without tracks. */
+    public TrialRecord(
+            int number,
+            long seed,
+            String traceHash,
+            long events,
+            long simulatedNanos,
+            SortedMap<String, Double> measures,
+            List<Verdict> verdicts,
+            List<TimelineEvent> timeline,
+            List<FaultBand> faults,
+            List<SeriesPoint> series,
+            List<ServerLoad> loads,
+            List<ReplicaPoint> replicas,
+            SortedMap<String, Double> censored,
+            List<MachineReplicas> machines,
+            Conflict conflict) {
+        this(
+                number,
+                seed,
+                traceHash,
+                events,
+                simulatedNanos,
+                measures,
+                verdicts,
+                timeline,
+                faults,
+                series,
+                loads,
+                replicas,
+                censored,
+                machines,
+                conflict,
+                null);
     }
 
     /** Creates a trial without a conflict. */
@@ -208,7 +247,7 @@ public record TrialRecord(
         return TrialRecordBuilder.builder(this).censored(times).build();
     }
 
-    /** Returns this trial without its timeline, faults, series, loads, replicas and machines. */
+    /** Returns this trial without its timeline, faults, series, loads, replicas, machines and tracks. */
     public TrialRecord withoutCourse() {
         return TrialRecordBuilder.builder(this)
                 .timeline(List.of())
@@ -217,6 +256,7 @@ public record TrialRecord(
                 .loads(List.of())
                 .replicas(List.of())
                 .machines(List.of())
+                .tracks(List.of())
                 .build();
     }
 }

@@ -27,9 +27,10 @@ public final class VariantNames {
     }
 
     /**
-     * Omits the key if the value is clear without it: for policies, and if the compared setting is the only difference.
+     * Returns one setting, such as {@code preVote = true}. Omits the key if the value is clear without it: for policies, and if
+     * the compared setting is the only difference.
      */
-    private static String named(RunRecord run, String key, String value) {
+    public static String named(RunRecord run, String key, String value) {
         boolean plain = (key.endsWith(".balancer.policy") && shortKey(run, key).equals("policy"))
                 || (run.comparing() != null && keys(run).size() == 1);
         return (plain ? "" : shortKey(run, key) + " = ") + shown(value);

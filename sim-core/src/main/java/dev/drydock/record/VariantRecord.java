@@ -17,6 +17,7 @@ import org.HdrHistogram.Histogram;
  * @param latencies latencies of all trials together, in nanoseconds from the intended start, by kind of operation
  *     ({@code read}, {@code write}, {@code cas}); stored in a separate file
  * @param known exact values from queueing theory; empty if the variant is not equivalent to a known queue
+ * @param durationNanos of each trial; 0 if it is that of the run
  */
 public record VariantRecord(
         SortedMap<String, String> settings,
@@ -27,13 +28,28 @@ public record VariantRecord(
         List<Expectation> expectations,
         List<TrialRecord> trials,
         SortedMap<String, Histogram> latencies,
-        List<KnownValue> known) {
+        List<KnownValue> known,
+        long durationNanos) {
     public VariantRecord {
         summary = List.copyOf(summary);
         verdicts = List.copyOf(verdicts);
         expectations = List.copyOf(expectations);
         trials = List.copyOf(trials);
         known = List.copyOf(known);
+    }
+
+    /** Creates a variant whose trials have the duration of the run. */
+    public VariantRecord(
+            SortedMap<String, String> settings,
+            String traceHash,
+            int trialsDone,
+            List<MeasureSummary> summary,
+            List<Verdict> verdicts,
+            List<Expectation> expectations,
+            List<TrialRecord> trials,
+            SortedMap<String, Histogram> latencies,
+            List<KnownValue> known) {
+        this(settings, traceHash, trialsDone, summary, verdicts, expectations, trials, latencies, known, 0);
     }
 
     /** Creates a variant without exact values from theory. */
@@ -57,19 +73,16 @@ public record VariantRecord(
                 trialsDone,
                 summary,
                 reworded(verdicts, words),
-                expectations.stream()
-                        .map(each -> new Expectation(each.text(), each.status(), words.apply(each.detail())))
-                        .toList(),
+                expectations.stream().map(each -> each.reworded(words)).toList(),
                 trials.stream()
                         .map(trial -> trial.withVerdicts(reworded(trial.verdicts(), words)))
                         .toList(),
                 latencies,
-                known);
+                known,
+                durationNanos);
     }
 
     private static List<Verdict> reworded(List<Verdict> verdicts, UnaryOperator<String> words) {
-        return verdicts.stream()
-                .map(each -> new Verdict(each.name(), each.status(), words.apply(each.detail())))
-                .toList();
+        return verdicts.stream().map(each -> each.reworded(words)).toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.sim;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
+import dev.drydock.record.course.Counts;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
 import java.util.Arrays;
@@ -34,6 +35,7 @@ public final class Simulation implements World {
      */
     private EventList calendar;
 
+    private final Counts counts = new Counts();
     private final TimerTable timers = new TimerTable();
     private final Payloads payloads = new Payloads();
     private Entity[] entities = new Entity[16];
@@ -325,5 +327,10 @@ public final class Simulation implements World {
     public void run() {
         stopped = false;
         while (!stopped && step()) {}
+    }
+
+    /** Returns what protocols and policies have counted. */
+    public Counts counts() {
+        return counts;
     }
 }

@@ -1,10 +1,7 @@
 package dev.drydock.trial;
 
-import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.record.DeclaredMeasures;
 import dev.drydock.record.Measure;
-import dev.drydock.sim.cluster.ClusterRun;
-import dev.drydock.sim.service.Services;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,7 +9,10 @@ import java.util.stream.Stream;
 public final class BuiltInMeasures implements DeclaredMeasures {
     @Override
     public List<Measure> measures() {
-        return Stream.of(ClusterRun.measures(), Services.measures(), DeploymentRun.measures())
+        return Stream.of(
+                        GroupKind.INSTANCE.measures(),
+                        ServicesKind.INSTANCE.measures(),
+                        DeploymentKind.INSTANCE.measures())
                 .flatMap(List::stream)
                 .toList();
     }

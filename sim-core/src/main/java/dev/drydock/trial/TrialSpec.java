@@ -7,6 +7,8 @@ import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.service.spec.ServicesSpec;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,12 +17,17 @@ import java.util.Optional;
  * @param cluster a consensus group and its clients; empty if there is none
  * @param services balanced services; empty if there are none
  * @param deployment containers on machines; empty if there are none
+ * @param further parts of the kinds that {@link PartProvider}s add
  */
 public record TrialSpec(
-        Optional<ClusterSpec> cluster, Optional<ServicesSpec> services, Optional<DeploymentSpec> deployment) {
+        Optional<ClusterSpec> cluster,
+        Optional<ServicesSpec> services,
+        Optional<DeploymentSpec> deployment,
+        List<PartSpec<?>> further) {
 
     /** @throws IllegalArgumentException with a sentence for the user */
     public TrialSpec {
+        further = List.copyOf(further);
         if (cluster.isEmpty() && services.isEmpty() && deployment.isEmpty()) {
             throw new IllegalArgumentException("a scenario must have nodes: or services:");
         }
@@ -70,6 +77,22 @@ public record TrialSpec(
         }
     }
 
+    /** Creates a trial without further parts. */
+    public TrialSpec(
+            Optional<ClusterSpec> cluster, Optional<ServicesSpec> services, Optional<DeploymentSpec> deployment) {
+        this(cluster, services, deployment, List.of());
+    }
+
+    /** Returns all parts, in the order in which they are created. */
+    public List<PartSpec<?>> parts() {
+        List<PartSpec<?>> parts = new ArrayList<>();
+        deployment.ifPresent(spec -> parts.add(new PartSpec<>(DeploymentKind.INSTANCE, spec)));
+        cluster.ifPresent(spec -> parts.add(new PartSpec<>(GroupKind.INSTANCE, spec)));
+        services.ifPresent(spec -> parts.add(new PartSpec<>(ServicesKind.INSTANCE, spec)));
+        parts.addAll(further);
+        return parts;
+    }
+
     /** Creates a trial without containers. */
     public TrialSpec(Optional<ClusterSpec> cluster, Optional<ServicesSpec> services) {
         this(cluster, services, Optional.empty());
@@ -81,7 +104,7 @@ public record TrialSpec(
     }
 
     /** Returns what is measured, and for how long. */
-    MeasureSpec measure() {
+    public MeasureSpec measure() {
         return services.map(ServicesSpec::measure)
                 .or(() -> deployment.map(DeploymentSpec::measure))
                 .or(() -> cluster.map(ClusterSpec::measure))

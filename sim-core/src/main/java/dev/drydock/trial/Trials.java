@@ -2,25 +2,13 @@ package dev.drydock.trial;
 
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.engine.node.Witness;
-import dev.drydock.orchestrator.deployment.ContainerBindings;
-import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.cluster.ClusterRun;
-import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.measure.TrialRun;
-import dev.drydock.sim.node.Resident;
-import dev.drydock.sim.registry.Directory;
-import dev.drydock.sim.registry.RegisteredService;
-import dev.drydock.sim.service.Services;
-import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.trace.Tracing;
-import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Creates and runs trials. A specification and a seed determine everything that happens in a trial. */
 public final class Trials {
@@ -81,38 +69,6 @@ public final class Trials {
         Simulation simulation = new Simulation(seed);
         Tracing tracing = new Tracing(simulation, trace, witness, serviceWitness);
         tracing.hashEvents();
-        List<RegisteredService> registered =
-                spec.services().map(ServicesSpec::registered).orElse(List.of());
-        Directory directory = registered.isEmpty()
-                ? null
-                : new Directory(
-                        simulation,
-                        registered,
-                        spec.cluster().orElseThrow().group().count());
-        DeploymentRun deployment = spec.deployment()
-                .map(each -> new DeploymentRun(each, simulation, null))
-                .orElse(null);
-        Resident managers =
-                deployment == null ? null : deployment.orchestrator().resident().orElse(null);
-        ClusterRun<?, ?> cluster = spec.cluster()
-                .map(group -> ClusterRun.of(group, simulation, tracing, managers == null ? directory : managers))
-                .orElse(null);
-        Services services = spec.services()
-                .map(each -> new Services(simulation, each, directory))
-                .orElse(null);
-        if (services != null) {
-            services.trace(tracing);
-        }
-        if (deployment != null) {
-            deployment.carry(
-                    services, spec.services().map(ContainerBindings::bindings).orElse(List.of()), cluster);
-        }
-        return new TrialRun(
-                simulation,
-                tracing,
-                spec.measure(),
-                Stream.<Part>of(cluster, deployment, services)
-                        .filter(Objects::nonNull)
-                        .toList());
+        return Assembly.of(spec, simulation, tracing);
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.process.Timings;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.LiveRecord.Kind;
+import dev.drydock.record.course.Counts;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,6 +22,7 @@ final class BalancerMeasures {
     private final long[] picks;
     private final List<Map<Ended, Long>> attempts;
     private final Map<Ended, Long> requests = new EnumMap<>(Ended.class);
+    private final Counts counts = new Counts();
     private long sent;
     private long extra;
     private long malformed;
@@ -60,6 +62,10 @@ final class BalancerMeasures {
         extra += Math.max(0, tries - 1);
     }
 
+    Counts counts() {
+        return counts;
+    }
+
     void malformed() {
         malformed++;
     }
@@ -94,6 +100,7 @@ final class BalancerMeasures {
             counters.put("crossed", crossed());
         }
         requests.forEach((ended, count) -> counters.put("requests." + label(ended), count));
+        counts.sums().forEach((name, sum) -> counters.put("counted." + name, sum));
         counters.put("attempts", sent);
         counters.put("attempts.extra", extra);
         counters.put("malformed", malformed);

@@ -287,4 +287,9 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
             board.close();
         }
     }
+
+    @Override
+    public void count(String name, long amount) {
+        measures.counts().add(name, amount);
+    }
 }

@@ -11,8 +11,9 @@ import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 
 /**
- * The accepted differences between measured and simulated values. One that the user gives replaces the declared one; it is found by the name of the measure
- * ({@code write.p99}), of its figure ({@code p99}) or of its first part ({@code leaderless}), in this order.
+ * The accepted differences between measured and simulated values. One that the user gives replaces the declared one. It
+ * is found by the name of the measure ({@code write.p99}), of its figure ({@code p99}) or of its first part ({@code
+ * leaderless}), in this order.
  */
 public final class Tolerances {
     /** The median duration of all losses of a leader, in all trials. */

@@ -1,6 +1,7 @@
 package dev.drydock.live.node;
 
 import dev.drydock.protocol.Message;
+import dev.drydock.record.course.Counts;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ final class Counters {
     private final Map<Class<?>, LongAdder> received = new ConcurrentHashMap<>();
     private final Map<Ended, LongAdder> ended = new ConcurrentHashMap<>();
     private final LongAdder lost = new LongAdder();
+    private final Counts counts = new Counts();
 
     private record CountAndBytes(LongAdder count, LongAdder bytes) {}
 
@@ -44,6 +46,11 @@ final class Counters {
         ended.computeIfAbsent(how, key -> new LongAdder()).increment();
     }
 
+    /** Adds to a count of the protocol. */
+    synchronized void count(String name, long amount) {
+        counts.add(name, amount);
+    }
+
     long lostMessages() {
         return lost.sum();
     }
@@ -65,7 +72,7 @@ final class Counters {
      * Returns all counters by name, such as {@code messages.AppendEntries} and {@code modelBytes.AppendEntries}, which
      * counts bytes as the simulator does.
      */
-    SortedMap<String, Long> all() {
+    synchronized SortedMap<String, Long> all() {
         SortedMap<String, Long> all = new TreeMap<>();
         sent.forEach((type, both) -> {
             all.put("messages." + type.getSimpleName(), both.count().sum());
@@ -73,6 +80,7 @@ final class Counters {
         });
         eachReceived((type, count) -> all.put("received." + type, count));
         eachEnded((how, count) -> all.put("requests." + how.kind() + "." + how.outcome(), count));
+        counts.sums().forEach((name, sum) -> all.put("counted." + name, sum));
         all.put("messages.lostForRoom", lost.sum());
         return all;
     }

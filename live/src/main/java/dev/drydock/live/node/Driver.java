@@ -253,5 +253,10 @@ final class Driver<S, M extends Message> {
         public void note(Note note) {
             events.noted(note);
         }
+
+        @Override
+        public void count(String name, long amount) {
+            components.counters().count(name, amount);
+        }
     }
 }

@@ -48,6 +48,9 @@ public record CounterReading(long nanos, String process, SortedMap<String, Long>
     /** Attempts sent to servers in other zones than the balancer's. */
     public static final String CROSSED = "crossed";
 
+    /** Prefix of what a protocol or policy counted for a measure of its own. */
+    public static final String COUNTED = "counted.";
+
     private static final List<String> SINGLE = List.of(
             SYNCS,
             JOURNAL_BYTES,
@@ -69,6 +72,9 @@ public record CounterReading(long nanos, String process, SortedMap<String, Long>
 
     /** Returns true if measures are computed from a counter; such counters never decrease between restarts. */
     static boolean isUsed(String counter) {
-        return counter.startsWith(MESSAGES) || counter.startsWith(BYTES) || SINGLE.contains(counter);
+        return counter.startsWith(MESSAGES)
+                || counter.startsWith(BYTES)
+                || counter.startsWith(COUNTED)
+                || SINGLE.contains(counter);
     }
 }

@@ -10,10 +10,12 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.OperationStats;
+import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
@@ -23,6 +25,7 @@ public final class LiveOutcome {
     private final TrialData data;
     private final Window window;
     private final List<TimedEvent> events;
+    private final CounterTotals counts;
     private final GroupCosts costs;
     private final Replay replay;
     private final List<ServiceOutcome> services = new ArrayList<>();
@@ -31,7 +34,7 @@ public final class LiveOutcome {
         this.data = data;
         this.window = data.window();
         this.events = TimedEvent.of(data);
-        CounterTotals counts = CounterTotals.of(data);
+        this.counts = CounterTotals.of(data);
         this.costs = new GroupCosts(counts, data.nodes());
         this.replay = new Replay(data, costs);
         for (int i = 0; i < data.services().size(); i++) {
@@ -54,20 +57,41 @@ public final class LiveOutcome {
         long end = Math.max(
                 window.endNanos(), events.isEmpty() ? 0 : events.getLast().time());
         SortedMap<String, Double> measures = measures();
+        List<SeriesPoint> series = series();
+        Recording recording = new Recording();
+        replay.operations.ifPresent(operations -> operations.record(data.operationsOffered(), 0, recording));
+        services.forEach(service -> service.record(recording));
+        List<Verdict> verdicts = verdicts();
+        recording.accounted().ifPresent(verdicts::add);
         TrialRecord record = new TrialRecord(
-                        data.number(),
-                        data.seed(),
-                        TraceHash.of(events),
-                        events.size(),
-                        end,
-                        measures,
-                        verdicts(),
-                        replay.course.timeline(),
-                        replay.course.bands(end),
-                        series(),
-                        loads())
-                .withCensored(censored(measures));
-        return new TrialOutcome(record, history(), latencies());
+                data.number(),
+                data.seed(),
+                TraceHash.of(events),
+                events.size(),
+                end,
+                measures,
+                verdicts,
+                replay.course.timeline(),
+                replay.course.bands(end),
+                series,
+                loads(),
+                null,
+                censored(measures),
+                null,
+                null,
+                recording.tracks());
+        return new TrialOutcome(record, history(), latencies(), counted(), recording.withUnanswered());
+    }
+
+    /** Returns what protocols and policies counted in the measured time. */
+    private Map<String, Long> counted() {
+        Map<String, Long> counted = new TreeMap<>();
+        for (String name : counts.after(CounterReading.COUNTED)) {
+            String counter = CounterReading.COUNTED + name;
+            double before = window.warmupNanos() == 0 ? 0 : counts.sum(process -> true, counter, window.warmupNanos());
+            counted.put(name, Math.round(counts.sum(process -> true, counter, window.endNanos()) - before));
+        }
+        return counted;
     }
 
     private SortedMap<String, Double> measures() {
@@ -96,7 +120,7 @@ public final class LiveOutcome {
     private List<Verdict> verdicts() {
         List<Verdict> verdicts = new ArrayList<>();
         replay.operations.ifPresent(
-                operations -> verdicts.add(replay.progress().verdict(operations.lastSuccess(), window.endNanos())));
+                operations -> verdicts.add(replay.progress().verdict(operations, window.endNanos())));
         verdicts.add(Completeness.verdict(MissingParts.in(data)));
         return verdicts;
     }

@@ -7,6 +7,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.course.CallStats;
+import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Utilisation;
 import dev.drydock.record.course.Window;
@@ -71,10 +72,12 @@ final class ServiceOutcome {
         switch (step.rank()) {
             case Step.BEGIN -> {
                 stats.began(now);
-                calls.began(now);
+                if (request.endedNanos() == Long.MAX_VALUE) {
+                    stats.unanswered(now, Served.PATIENCE_NANOS);
+                }
             }
             case Step.END -> {
-                calls.ended(now, request.arrivedNanos(), request.attempts(), request.ended());
+                calls.ended(request.arrivedNanos(), request.attempts(), request.ended());
                 stats.ended(now, request.arrivedNanos(), request.waitedNanos(), request.ended());
             }
             default -> mark(now);
@@ -95,6 +98,7 @@ final class ServiceOutcome {
 
     void measure(Map<String, Double> measures) {
         stats.measure(prefix, measures);
+        stats.measureRecovery(prefix, measures);
         calls.measure(prefix, measures);
         if (!counts.knows(this::isServer, CounterReading.WASTED)) {
             measures.remove(prefix + Measures.WASTED_WORK);
@@ -119,6 +123,10 @@ final class ServiceOutcome {
         if (counts.knows(this::isBalancer, CounterReading.PROBES) && arrived > 0) {
             measures.put(prefix + Measures.PROBES, growth(this::isBalancer, CounterReading.PROBES) / arrived);
         }
+    }
+
+    void record(Recording recording) {
+        stats.record(served.service(), prefix, served.offered(), recording);
     }
 
     void latencies(SortedMap<String, Histogram> latencies) {

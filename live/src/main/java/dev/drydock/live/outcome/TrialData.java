@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param services with load, the one with external requests first
  * @param missing planned node faults and operator tasks that did not take place, a few words each
  * @param counted readings of the processes' counters
+ * @param operationsOffered number of operations that clients were to begin
  */
 public record TrialData(
         int number,
@@ -37,7 +38,8 @@ public record TrialData(
         Optional<List<Attempted>> operations,
         List<Served> services,
         List<String> missing,
-        List<CounterReading> counted) {
+        List<CounterReading> counted,
+        long operationsOffered) {
     public TrialData {
         nodes = List.copyOf(nodes);
         members = List.copyOf(members);
@@ -47,6 +49,36 @@ public record TrialData(
         services = List.copyOf(services);
         missing = List.copyOf(missing);
         counted = List.copyOf(counted);
+    }
+
+    /** Creates a trial whose clients began every operation that they were to. */
+    public TrialData(
+            int number,
+            long seed,
+            long beganNanos,
+            Window window,
+            List<String> nodes,
+            List<String> members,
+            List<LiveEvent> events,
+            List<ControllerAction> actions,
+            Optional<List<Attempted>> operations,
+            List<Served> services,
+            List<String> missing,
+            List<CounterReading> counted) {
+        this(
+                number,
+                seed,
+                beganNanos,
+                window,
+                nodes,
+                members,
+                events,
+                actions,
+                operations,
+                services,
+                missing,
+                counted,
+                operations.map(List::size).orElse(0));
     }
 
     /**
@@ -64,8 +96,18 @@ public record TrialData(
      * @param requests all that arrived, in any order
      * @param servers ordered by number
      * @param balancers names of the balancers' processes
+     * @param offered number of requests that were to be sent
      */
-    public record Served(String service, List<Request> requests, List<Server> servers, List<String> balancers) {
+    public record Served(
+            String service, List<Request> requests, List<Server> servers, List<String> balancers, long offered) {
+        /** How long clients wait for an answer. */
+        public static final long PATIENCE_NANOS = 30_000_000_000L;
+
+        /** Creates the requests of clients that sent all that they were to. */
+        public Served(String service, List<Request> requests, List<Server> servers, List<String> balancers) {
+            this(service, requests, servers, balancers, requests.size());
+        }
+
         public Served {
             requests = List.copyOf(requests);
             servers = List.copyOf(servers);

@@ -1,31 +1,31 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.record.Checks;
 import dev.drydock.record.LiveComparison;
-import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
-import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Variants;
-import java.util.Comparator;
+import dev.drydock.report.wording.Words;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The answer of a run in one sentence with its uncertainty. It is about the measures that the scenario names in its
- * expectations, or else about the most informative ones.
+ * The answer of a run in a sentence or two, which every output begins with. It is about the measures and checks that the
+ * scenario names in {@code answer}, or else in its expectations, or else about the most informative ones.
  */
 public final class Answer {
-    /** Measures of an answer about a single variant. */
+    /** Measures of an answer about a single variant, unless the scenario names them. */
     private static final int MOST_FINDINGS = 2;
 
-    /** Variants that an answer lists one by one; of more, it names the lowest and the highest. */
-    private static final int MOST_LISTED = 3;
+    private static final List<String> OF_OUTAGES = List.of(Measures.OUTAGE, Measures.UNAVAILABILITY, Measures.RECOVERY);
 
     private Answer() {}
 
@@ -45,61 +45,68 @@ public final class Answer {
             return Optional.empty();
         }
         List<Failure> failures = Failure.of(run);
-        return failures.isEmpty()
-                ? beside.flatMap(comparison -> LiveAnswer.of(run, comparison)).or(() -> finding(run))
-                : Optional.of(FailureAnswer.of(run, failures));
-    }
-
-    private static Optional<String> finding(RunRecord run) {
-        return RankingAnswer.of(run)
-                .or(() -> LivenessAnswer.of(run))
-                .or(() -> run.variants().size() == 1 ? single(run) : sweep(run));
-    }
-
-    private static Optional<String> single(RunRecord run) {
-        VariantRecord variant = run.variants().getFirst();
-        List<String> findings = Variants.answers(run).stream()
-                .flatMap(measure -> Variants.summary(variant, measure.name()).stream())
-                .limit(MOST_FINDINGS)
-                .map(summary -> Findings.clause(variant, summary))
-                .toList();
-        return findings.isEmpty() ? Optional.empty() : Optional.of(sentence(String.join(", and ", findings)));
-    }
-
-    private static Optional<String> sweep(RunRecord run) {
-        List<String> labels = VariantNames.labels(run);
-        return Variants.answers(run).stream()
-                .map(measure -> IntStream.range(0, labels.size())
-                        .boxed()
-                        .flatMap(i -> Variants.summary(run.variants().get(i), measure.name()).stream()
-                                .map(summary ->
-                                        new Found(labels.get(i), run.variants().get(i), summary)))
-                        .toList())
-                .filter(found -> found.size() == labels.size())
-                .findFirst()
-                .map(Answer::compared);
-    }
-
-    /** The value of a measure for a variant. */
-    private record Found(String label, VariantRecord variant, MeasureSummary summary) {
-        String value() {
-            return Findings.value(variant, summary) + " with " + label;
+        if (!failures.isEmpty()) {
+            String failed = FailureAnswer.of(run, failures);
+            return Optional.of(followed(failed, Caveats.losses(run, failed).stream()));
         }
+        Optional<String> live = beside.flatMap(comparison -> LiveAnswer.of(run, comparison));
+        String answer = live.map(text -> followed(
+                        text, Stream.concat(Caveats.losses(run, text).stream(), Caveats.overload(run).stream())))
+                .or(() -> RankingAnswer.of(run))
+                .or(() -> LivenessAnswer.of(run).map(text -> followed(text, Caveats.clientTimeout(run).stream())))
+                .orElseGet(() -> findings(run));
+        return Optional.of(followed(answer, Caveats.notChecked(run).stream())).filter(text -> !text.isEmpty());
     }
 
-    private static String compared(List<Found> found) {
-        List<Found> ascending = found.stream()
-                .sorted(Comparator.comparingDouble(each -> each.summary().mean().value()))
+    private static String findings(RunRecord run) {
+        List<Measure> measures = measures(run);
+        List<String> sentences = new ArrayList<>();
+        if (run.variants().size() == 1) {
+            sentences.addAll(SingleAnswer.of(run.variants().getFirst(), measures));
+        } else {
+            measures.forEach(measure -> sentences.add(new SweepAnswer(run, measure).sentence(sentences.isEmpty())));
+        }
+        List<String> checks =
+                run.answer().stream().filter(Checks.EXPECTABLE::contains).toList();
+        if (!checks.isEmpty()) {
+            sentences.add(
+                    checks.getFirst().equals(run.answer().getFirst()) ? 0 : sentences.size(),
+                    CheckAnswer.of(run, checks));
+        }
+        List<String> missing = run.answer().stream()
+                .filter(name -> !checks.contains(name)
+                        && measures.stream().noneMatch(measure -> measure.name().equals(name)))
                 .toList();
-        List<Found> shown =
-                found.size() <= MOST_LISTED ? ascending : List.of(ascending.getFirst(), ascending.getLast());
-        List<String> others = shown.stream().skip(1).map(Found::value).toList();
-        Found first = shown.getFirst();
-        String opening = Findings.clause(first.variant(), first.summary()) + " with " + first.label();
-        return sentence(opening + (found.size() <= MOST_LISTED ? ", " : ", up to ") + String.join(", ", others));
+        if (!missing.isEmpty()) {
+            sentences.add("no trial has a value for " + Words.listed(missing, "or"));
+        }
+        if (run.variants().size() > 1 && measures.stream().noneMatch(Answer::countsLosses)) {
+            Caveats.losses(run, String.join(" ", sentences)).ifPresent(sentences::add);
+        }
+        Caveats.overload(run).ifPresent(sentences::add);
+        if (measures.stream().anyMatch(measure -> OF_OUTAGES.contains(measure.name()))) {
+            Caveats.clientTimeout(run).ifPresent(sentences::add);
+        }
+        return followed("", sentences.stream());
     }
 
-    private static String sentence(String text) {
-        return RunOutcome.capital(text) + ".";
+    private static boolean countsLosses(Measure measure) {
+        return SingleAnswer.isOfLosses(measure)
+                || List.of(Measures.GOODPUT, Measures.RECOVERED).contains(measure.name());
+    }
+
+    private static List<Measure> measures(RunRecord run) {
+        if (!run.answer().isEmpty()) {
+            return Variants.named(run);
+        }
+        return Variants.answers(run).stream()
+                .limit(run.variants().size() == 1 ? MOST_FINDINGS : 1)
+                .toList();
+    }
+
+    /** Appends clauses as sentences. */
+    private static String followed(String text, Stream<String> clauses) {
+        return clauses.map(clause -> RunOutcome.capital(clause) + ".")
+                .reduce(text, (all, more) -> all.isEmpty() ? more : all + " " + more);
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.record.Checks;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -53,7 +54,7 @@ public final class FailureAnswer {
         return label
                 + (failure.isOfCheck()
                         ? check(failure) + " " + failure.extent()
-                        : measured(run, failure).orElse(failure.what() + " was not met, " + failure.cause()));
+                        : measured(run, failure).orElse(failure.what() + " was not met: " + failure.cause()));
     }
 
     private static String check(Failure failure) {
@@ -62,21 +63,23 @@ public final class FailureAnswer {
         }
         return switch (failure.what()) {
             case ClientProgress.NAME -> "clients made no progress";
+            case Checks.ACCOUNTED -> "not all requests are accounted for";
             case Completeness.NAME -> "not everything happened that was planned";
             default -> failure.what() + " was violated";
         };
     }
 
-    /** Compares the measured value with the bound, if every trial has one. */
+    /** Compares the measured value with the bound, if every trial has one and that is what broke the bound. */
     private static Optional<String> measured(RunRecord run, Failure failure) {
         VariantRecord variant = run.variants().get(failure.variant());
-        return Bound.of(failure.what())
+        return Bound.of(failure.what(), variant)
                 .flatMap(bound -> summary(variant, bound)
-                        .map(summary -> Findings.clause(variant, summary) + " instead of " + bound.words()));
+                        .map(summary -> Findings.mean(variant, summary) + " instead of " + bound.words()));
     }
 
     private static Optional<MeasureSummary> summary(VariantRecord variant, Bound bound) {
         return Variants.summary(variant, bound.measure().name())
-                .filter(summary -> summary.samples().size() == variant.trialsDone());
+                .filter(summary -> summary.samples().size() == variant.trialsDone()
+                        && !bound.isMetBy(summary.mean().value()));
     }
 }

@@ -29,7 +29,11 @@ import java.util.TreeMap;
  * @param places the place of each node, by its name; empty if they are all in one place
  */
 public record PageData(
-        String served, SortedMap<String, String> places, List<Variant> variants, List<Distribution> distributions) {
+        String served,
+        SortedMap<String, String> places,
+        List<Variant> variants,
+        List<Distribution> distributions,
+        List<TrackChart> tracks) {
 
     /** Maximum number of rows of series and timelines on a page, which amounts to half a megabyte. */
     private static final int MAX_ROWS = 25_000;
@@ -50,6 +54,7 @@ public record PageData(
      * @param again the command that runs the trial again; empty for a live trial
      * @param broken the checks that failed, one sentence each
      * @param moments when each of them failed, in nanoseconds; 0 if that is unknown
+     * @param refused for each interval, how many of its failed operations were refused compare-and-sets
      */
     public record Trial(
             int number,
@@ -62,7 +67,8 @@ public record PageData(
             List<Lanes.Remark> remarks,
             List<FaultBand> faults,
             List<SeriesPoint> series,
-            List<Replicas> replicas) {}
+            List<Replicas> replicas,
+            List<Long> refused) {}
 
     /**
      * Number of replicas of a workload over time.
@@ -87,7 +93,11 @@ public record PageData(
             variants.add(variant(labels.get(i), run.variants().get(i), trials));
         }
         return new PageData(
-                Variants.isOfServices(run) ? "Requests" : "Operations", places, variants, distributions(run));
+                Variants.isOfServices(run) ? "Requests" : "Operations",
+                places,
+                variants,
+                distributions(run),
+                TrackChart.of(run));
     }
 
     /**
@@ -144,7 +154,8 @@ public record PageData(
                 Lanes.worldRemarks(trial),
                 Places.named(places, trial.faults()),
                 trial.series(),
-                replicas(trial));
+                replicas(trial),
+                Refusals.of(trial));
     }
 
     private static List<Replicas> replicas(TrialRecord trial) {

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * The short form in which a page holds the data of its charts; {@code data.js} restores it. What is equal for all rows is
@@ -40,6 +41,7 @@ final class PageJson {
         return JsonText.inScript(JsonMap.filled(
                 "served", data.served(),
                 "places", data.places(),
+                "tracks", data.tracks().stream().map(PageJson::track).toList(),
                 "variants", data.variants().stream().map(PageJson::variant).toList(),
                 "distributions",
                         data.distributions().stream()
@@ -87,7 +89,7 @@ final class PageJson {
                 "lanes", trial.lanes().stream().map(PageJson::lane).toList(),
                 "remarks", remarks(trial.remarks()),
                 "faults", trial.faults().stream().map(PageJson::fault).toList(),
-                "series", series(trial.series()),
+                "series", series(trial.series(), trial.refused()),
                 "replicas",
                         trial.replicas().stream()
                                 .map(each -> JsonMap.filled("workload", each.workload(), "points", each.points()))
@@ -136,7 +138,7 @@ final class PageJson {
      * of some intervals is in {@code delays}, each text once; {@code delay} has the position of an interval's text from 1, or
      * 0 if it has none.
      */
-    private static Object series(List<SeriesPoint> points) {
+    private static Object series(List<SeriesPoint> points, List<Long> refused) {
         if (points.isEmpty()) {
             return null;
         }
@@ -149,20 +151,36 @@ final class PageJson {
                 .distinct()
                 .toList();
         return JsonMap.filled(
-                "every", every,
-                "ok", counts(points, SeriesPoint::ok),
-                "failed", counts(points, SeriesPoint::failed),
-                "unknown", counts(points, SeriesPoint::unknown),
-                "p50", latencies(points, SeriesPoint::p50Nanos),
-                "p99", latencies(points, SeriesPoint::p99Nanos),
-                "max", latencies(points, SeriesPoint::maxNanos),
-                "delays", delays,
-                "delay", counts(points, point -> 1 + delays.indexOf(Objects.requireNonNullElse(point.delay(), ""))));
+                "every",
+                every,
+                "ok",
+                counts(points, SeriesPoint::ok),
+                "failed",
+                column(IntStream.range(0, points.size())
+                        .mapToObj(i -> points.get(i).failed() - refused.get(i))
+                        .toList()),
+                "refused",
+                column(refused),
+                "unknown",
+                counts(points, SeriesPoint::unknown),
+                "p50",
+                latencies(points, SeriesPoint::p50Nanos),
+                "p99",
+                latencies(points, SeriesPoint::p99Nanos),
+                "max",
+                latencies(points, SeriesPoint::maxNanos),
+                "delays",
+                delays,
+                "delay",
+                counts(points, point -> 1 + delays.indexOf(Objects.requireNonNullElse(point.delay(), ""))));
     }
 
     /** Returns a column; empty if it has only zeros. */
     private static List<Long> counts(List<SeriesPoint> points, ToLongFunction<SeriesPoint> count) {
-        List<Long> column = points.stream().map(count::applyAsLong).toList();
+        return column(points.stream().map(count::applyAsLong).toList());
+    }
+
+    private static List<Long> column(List<Long> column) {
         return column.stream().allMatch(each -> each == 0) ? List.of() : column;
     }
 
@@ -170,6 +188,22 @@ final class PageJson {
         return points.stream()
                 .map(point -> rounded(BigDecimal.valueOf(latency.applyAsLong(point), MILLIS), OF_INTERVALS))
                 .toList();
+    }
+
+    /** Times are in milliseconds. */
+    private static Object track(TrackChart chart) {
+        return JsonMap.of(
+                "title",
+                chart.title(),
+                "unit",
+                chart.unit().name(),
+                "curves",
+                chart.curves().stream()
+                        .map(curve -> curve.stream()
+                                .map(point ->
+                                        List.of(millis(point[0]), rounded(BigDecimal.valueOf(point[1]), OF_INTERVALS)))
+                                .toList())
+                        .toList());
     }
 
     private static Object distribution(PageData.Distribution distribution) {

@@ -57,6 +57,7 @@ public final class ComparisonJson {
         for (Row row : contest.rows()) {
             ranking.add(row(contest, row));
         }
+        json.put("winner", contest.winner().map(Row::name).orElse(null));
         json.put("ranking", ranking);
         json.put(
                 "pairs",
@@ -69,6 +70,8 @@ public final class ComparisonJson {
         json.put("name", row.name());
         json.put("variant", contest.variants().get(row.at()));
         json.put("mean", estimate(row.mean()));
+        json.put("lost", row.lost());
+        json.put("drawback", row.drawback() == Contest.Drawback.NONE ? null : Contests.tag(row));
         json.put("besideBest", row.isBesideBest());
         json.put(
                 "againstBest",

@@ -107,6 +107,7 @@ public final class ComparisonSection {
         List<Row> rows = contest.rows();
         boolean shares = rows.stream().anyMatch(row -> row.gapShare().isPresent());
         boolean baseline = rows.stream().anyMatch(row -> row.againstBaseline().isPresent());
+        Optional<Row> winner = contest.winner();
         Bars bars = Bars.of(rows.stream().map(Row::mean).toList());
         List<String> heading = new ArrayList<>(List.of(
                 "Variant",
@@ -114,6 +115,10 @@ public final class ComparisonSection {
                 bars.logarithmic() ? "Mean (logarithmic)" : "Mean",
                 "Difference from the best",
                 "Significance"));
+        boolean losses = Contests.showsLosses(contest);
+        if (losses) {
+            heading.add(1, "Lost requests");
+        }
         if (baseline) {
             heading.add("Difference from " + VariantNames.shown(contest.terms().baseline()));
         }
@@ -123,14 +128,19 @@ public final class ComparisonSection {
         return PageFrame.table(
                 heading,
                 rows.stream()
-                        .map(row -> row(contest, row, bars, baseline, shares))
+                        .map(row -> row(
+                                contest,
+                                row,
+                                tr(name(row, winner.equals(Optional.of(row))), iff(losses, td(Contests.lost(row)))),
+                                bars,
+                                baseline,
+                                shares))
                         .toList());
     }
 
-    private TrTag row(Contest contest, Row row, Bars bars, boolean baseline, boolean shares) {
+    private TrTag row(Contest contest, Row row, TrTag line, Bars bars, boolean baseline, boolean shares) {
         Measure measure = contest.comparison().orElseThrow().measure();
-        TrTag line = tr(
-                name(row),
+        line.with(
                 td(
                         span(Contests.mark(run, contest, row) + Quantities.value(row.mean(), measure.unit())),
                         span(Quantities.interval(row.mean(), measure.unit())).withClass("interval")),
@@ -148,13 +158,15 @@ public final class ComparisonSection {
         return line.withCondClass(row.isReference(), "reference");
     }
 
-    private static DomContent name(Row row) {
-        String place = row.isReference() ? "–" : row.rank() == 1 ? "★" : Integer.toString(row.rank());
+    private static DomContent name(Row row, boolean star) {
+        String place = row.isReference() ? "–" : star ? "★" : Integer.toString(row.rank());
         return th(
                         span(place).withClass("place"),
                         span(row.name()),
                         iff(row.isReference(), span("reference").withClass("tag")),
-                        iff(row.rank() > 1 && row.isBesideBest(), span("≈ best").withClass("tag")))
+                        iff(
+                                !Contests.tag(row).isEmpty(),
+                                span(Contests.tag(row)).withClass("tag")))
                 .attr("scope", "row");
     }
 
@@ -223,7 +235,8 @@ public final class ComparisonSection {
     private DomContent grid(Contest contest) {
         List<Row> rows = contest.rows();
         return div(
-                p("All pairs, comparing the row with the column: ✓ better, ✗ worse, ≈ no significant" + " difference.")
+                p("All pairs, comparing the row with the column: ✓ better, ✗ worse, ≈ no significant difference."
+                                + " Variants that lose more requests or have no steady state are not compared.")
                         .withClass("note"),
                 div(table(
                                 thead(tr(
@@ -249,7 +262,9 @@ public final class ComparisonSection {
 
     private static TdTag cell(Contest contest, Row row, Row column) {
         Comparison comparison = contest.comparison().orElseThrow();
-        Optional<Pair> pair = comparison.pair(row.at(), column.at());
+        Optional<Pair> pair = comparison
+                .pair(row.at(), column.at())
+                .filter(some -> row.drawback() == Contest.Drawback.NONE && column.drawback() == Contest.Drawback.NONE);
         return pair.map(found -> td(Contests.sign(found.finding()))
                         .withClass(
                                 found.finding().name().toLowerCase(Locale.ROOT).replace('_', '-'))

@@ -13,6 +13,7 @@ import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Rankings for a terminal: a table of each comparison, and what is needed to separate ties. */
 public final class ComparisonText {
@@ -29,6 +30,7 @@ public final class ComparisonText {
     private static final int COLUMNS = 58;
 
     private static final int ROOMY_COLUMNS = 78;
+    private static final int LOSS_COLUMN = 9;
     private static final int BASELINE_COLUMN = 18;
 
     private final RunRecord run;
@@ -84,6 +86,11 @@ public final class ComparisonText {
         boolean alone = baseline && style.width() < ROOMY;
         TextTable table = new TextTable();
         List<Cell> heading = new ArrayList<>(List.of(style.faintCell(""), style.faintCell(Contests.measure(contest))));
+        boolean losses = Contests.showsLosses(contest);
+        Optional<Row> winner = contest.winner();
+        if (losses) {
+            heading.add(style.faintCell("lost"));
+        }
         if (!alone) {
             heading.add(style.faintCell("vs. the best"));
         }
@@ -101,14 +108,24 @@ public final class ComparisonText {
         table.add(heading);
         for (Row row : rows) {
             List<Cell> cells = new ArrayList<>();
-            cells.add(name(row, (roomy ? ROOMY_COLUMNS : COLUMNS) + (baseline && !alone ? BASELINE_COLUMN : 0)));
+            cells.add(name(
+                    row,
+                    winner.equals(Optional.of(row)),
+                    (roomy ? ROOMY_COLUMNS : COLUMNS)
+                            + (losses ? LOSS_COLUMN : 0)
+                            + (baseline && !alone ? BASELINE_COLUMN : 0)));
             cells.add(new Cell(
                     style.shown(Contests.mark(run, contest, row) + Quantities.plusMinus(row.mean(), measure.unit())),
                     style::bold));
+            if (losses) {
+                cells.add(style.cell(Contests.lost(row)));
+            }
             if (!alone) {
                 cells.add(row.againstBest()
-                        .map(pair -> style.cell(difference(pair, measure)))
-                        .orElse(style.faintCell("–")));
+                        .map(pair ->
+                                style.cell((row.isOpen() ? "? " : pair.finding() == Finding.CANNOT_TELL ? "≈ " : "")
+                                        + Contests.difference(pair, measure)))
+                        .orElse(style.faintCell(row.drawback() == Contest.Drawback.NONE ? "–" : Contests.tag(row))));
             }
             if (roomy) {
                 cells.add(row.againstBest()
@@ -132,14 +149,14 @@ public final class ComparisonText {
     }
 
     /** Rank and name, with a sign for those that cannot be distinguished from the best. */
-    private Cell name(Row row, int otherColumns) {
-        String place =
-                row.isReference() ? "  –   " : String.format("%3d ", row.rank()) + (row.isBesideBest() ? "≈ " : "  ");
+    private Cell name(Row row, boolean star, int otherColumns) {
+        String place = row.isReference()
+                ? "  –   "
+                : String.format("%3d ", row.rank())
+                        + (row.isOpen() ? "? " : row.againstBest().isPresent() && row.isBesideBest() ? "≈ " : "  ");
         int room = Math.max(SHORTEST_NAME, style.width() - otherColumns);
-        String shown = style.shown((row.rank() == 1 ? "  1 ★ " : place) + Variants.shortened(row.name(), room));
-        return row.isReference()
-                ? new Cell(shown, style::faint)
-                : row.rank() == 1 ? new Cell(shown, style::good) : Cell.of(shown);
+        String shown = style.shown((star ? "  1 ★ " : place) + Variants.shortened(row.name(), room));
+        return row.isReference() ? new Cell(shown, style::faint) : star ? new Cell(shown, style::good) : Cell.of(shown);
     }
 
     private static String difference(Pair pair, Measure measure) {
@@ -165,7 +182,8 @@ public final class ComparisonText {
     }
 
     private void basis(Contest contest) {
-        wrapped(Contests.heading(contest) + ". " + Contests.basis(run, contest) + " ≈ not significant. "
+        wrapped(Contests.heading(contest) + ". " + Contests.basis(run, contest)
+                + " ★ significantly the best; ≈ no significant difference; ? too few trials to tell. "
                 + (hasRoomForGap() ? Contests.references(contest) : ""));
         line("");
     }

@@ -2,16 +2,21 @@ package dev.drydock.report.comparison;
 
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Estimate;
+import dev.drydock.record.Measure.Better;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.Losses;
+import dev.drydock.report.wording.Overload;
 import dev.drydock.report.wording.Variants;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
 import dev.drydock.stats.Comparison.Standing;
+import dev.drydock.stats.PairedDifference;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Variants that are compared with each other, which differ only in the compared setting. The record of a run holds the
@@ -29,9 +35,26 @@ import java.util.stream.Collectors;
  * @param variants their indices in the run
  * @param names their names, in the same order
  * @param comparison of the variants by their position in this list; empty if fewer than two have the measure
+ * @param records the variants, in the same order
  */
 public record Contest(
-        String label, Comparing terms, List<Integer> variants, List<String> names, Optional<Comparison> comparison) {
+        String label,
+        Comparing terms,
+        List<Integer> variants,
+        List<String> names,
+        Optional<Comparison> comparison,
+        List<VariantRecord> records) {
+    /** A variant is about as good as the best if it cannot be worse by more than this fraction. */
+    private static final double CLOSE = 0.1;
+
+    /** Why the value of a variant does not count. */
+    public enum Drawback {
+        NONE,
+        /** Its backlog kept growing. */
+        NO_STEADY_STATE,
+        /** It loses more requests than another variant. */
+        LOSES_MORE
+    }
 
     /**
      * One row of the ranking.
@@ -40,7 +63,9 @@ public record Contest(
      * @param rank starting at 1, equal for equal means; 0 for a reference, which is not ranked
      * @param againstBest difference from the best ranked variant; empty for that variant
      * @param againstBaseline difference from the baseline; empty for the baseline and if there is none
-     * @param gapShare share of the gap between the references that it closes; empty if there are none
+     * @param gapShare share of the gap between the references that it closes; empty if there are none, or if they are no
+     *     fair yardstick
+     * @param lost share of its requests that failed or were never answered
      */
     public record Row(
             int at,
@@ -49,17 +74,36 @@ public record Contest(
             Estimate mean,
             Optional<Pair> againstBest,
             Optional<Pair> againstBaseline,
-            Optional<Estimate> gapShare) {
+            Optional<Estimate> gapShare,
+            double lost,
+            Drawback drawback) {
         boolean isReference() {
             return rank == 0;
         }
 
         /** Returns true if it is the best or cannot be distinguished from the best. */
         boolean isBesideBest() {
-            return !isReference()
+            return competes()
                     && againstBest
                             .map(pair -> pair.finding() == Finding.CANNOT_TELL)
                             .orElse(true);
+        }
+
+        /** Returns true if it can be the best. */
+        boolean competes() {
+            return !isReference() && drawback == Drawback.NONE;
+        }
+
+        /** Returns true if it is not significantly worse than the best only because the trials are too few. */
+        boolean isOpen() {
+            return isBesideBest()
+                    && againstBest
+                            .map(Pair::difference)
+                            .map(PairedDifference::mean)
+                            .filter(more -> more.samples() < 2
+                                    ? more.value() != 0
+                                    : Math.max(more.high(), -more.low()) > CLOSE * (mean.value() - more.value()))
+                            .isPresent();
         }
     }
 
@@ -97,7 +141,12 @@ public record Contest(
                 .map(variant -> VariantNames.shown(variant.settings().getOrDefault(terms.key(), "as written")))
                 .toList();
         return new Contest(
-                label, terms, variants, names, Comparison.of(records, terms.measure(), Variants.confidence(run)));
+                label,
+                terms,
+                variants,
+                names,
+                Comparison.of(records, terms.measure(), Variants.confidence(run)),
+                records);
     }
 
     /** Position of the variant with this name. */
@@ -106,12 +155,17 @@ public record Contest(
         return at < 0 ? OptionalInt.empty() : OptionalInt.of(at);
     }
 
-    /** Rows from best to worst, without variants that cannot be compared. */
+    /** Rows from best to worst, those with a drawback last; without variants that cannot be compared. */
     public List<Row> rows() {
         if (comparison.isEmpty()) {
             return List.of();
         }
-        List<Standing> standings = comparison.get().ranking();
+        List<Drawback> drawbacks = drawbacks();
+        List<Standing> standings = comparison.get().ranking().stream()
+                .sorted(Comparator.comparing((Standing each) -> drawbacks.get(each.variant()))
+                        .thenComparingDouble(each ->
+                                drawbacks.get(each.variant()) == Drawback.LOSES_MORE ? lost(each.variant()) : 0))
+                .toList();
         Optional<Standing> best =
                 standings.stream().filter(each -> !isReference(each.variant())).findFirst();
         List<Row> rows = new ArrayList<>();
@@ -119,28 +173,86 @@ public record Contest(
         Standing before = null;
         int rank = 0;
         for (Standing standing : standings) {
+            Drawback drawback = drawbacks.get(standing.variant());
             if (isReference(standing.variant())) {
-                rows.add(row(standing, 0, best));
+                rows.add(row(standing, 0, best, drawback));
                 continue;
             }
             ranked++;
-            rank = before != null && before.rank() == standing.rank() ? rank : ranked;
-            rows.add(row(standing, rank, best));
+            rank = before != null && before.rank() == standing.rank() && drawbacks.get(before.variant()) == drawback
+                    ? rank
+                    : ranked;
+            rows.add(row(standing, rank, best, drawback));
             before = standing;
         }
         return rows;
     }
 
-    private Row row(Standing standing, int rank, Optional<Standing> best) {
+    Losses losses() {
+        return new Losses(comparison.orElseThrow().measure());
+    }
+
+    private double lost(int at) {
+        return losses().share(records.get(at));
+    }
+
+    /** Returns the drawback of each variant. References set no standard for losses. */
+    List<Drawback> drawbacks() {
+        List<VariantRecord> ranked = comparison.orElseThrow().ranking().stream()
+                .map(Standing::variant)
+                .filter(at -> !isReference(at))
+                .map(records::get)
+                .toList();
+        VariantRecord least = losses().least(ranked.isEmpty() ? records : ranked);
+        return records.stream()
+                .map(variant -> losses().isMore(variant, least)
+                        ? Drawback.LOSES_MORE
+                        : Overload.affects(comparison.get().measure(), variant)
+                                ? Drawback.NO_STEADY_STATE
+                                : Drawback.NONE)
+                .toList();
+    }
+
+    /**
+     * Returns the row that has earned the star: it has no drawback, is significantly better than all others that have
+     * none, and if there are no such others, better than the rest.
+     */
+    Optional<Row> winner() {
+        List<Row> ranked = rows().stream().filter(row -> !row.isReference()).toList();
+        if (ranked.size() < 2 || !ranked.getFirst().competes()) {
+            return Optional.empty();
+        }
+        Row first = ranked.getFirst();
+        boolean alone = !ranked.get(1).competes();
+        boolean wins = ranked.stream()
+                .skip(1)
+                .filter(row -> alone || row.competes())
+                .allMatch(row -> comparison
+                                .orElseThrow()
+                                .pair(first.at(), row.at())
+                                .orElseThrow()
+                                .finding()
+                        == Finding.BETTER);
+        boolean ended = !Variants.summary(records.get(first.at()), terms.measure())
+                .orElseThrow()
+                .hasLowerBounds();
+        return wins && ended ? Optional.of(first) : Optional.empty();
+    }
+
+    private Row row(Standing standing, int rank, Optional<Standing> best, Drawback drawback) {
         int at = standing.variant();
+        boolean counts = drawback == Drawback.NONE;
         return new Row(
                 at,
                 names.get(at),
                 rank,
                 standing.mean(),
-                best.flatMap(other -> comparison.orElseThrow().pair(at, other.variant())),
+                best.filter(other -> counts)
+                        .flatMap(other -> comparison.orElseThrow().pair(at, other.variant())),
                 against(at, named(terms.baseline())),
-                gapShare(at));
+                gapShare(at),
+                lost(at),
+                drawback);
     }
 
     private Optional<Pair> against(int at, OptionalInt other) {
@@ -150,9 +262,21 @@ public record Contest(
     private Optional<Estimate> gapShare(int at) {
         OptionalInt worst = named(terms.worst());
         OptionalInt best = named(terms.best());
-        return worst.isEmpty() || best.isEmpty()
-                ? Optional.empty()
-                : comparison.orElseThrow().shareOfGap(at, worst.getAsInt(), best.getAsInt());
+        if (worst.isEmpty() || best.isEmpty()) {
+            return Optional.empty();
+        }
+        Comparison all = comparison.orElseThrow();
+        List<VariantRecord> three = Stream.of(at, worst.getAsInt(), best.getAsInt())
+                .map(records::get)
+                .toList();
+        boolean fair = all.pair(worst.getAsInt(), best.getAsInt())
+                        .filter(pair -> (pair.difference().mean().value() > 0)
+                                == (all.measure().better() == Better.LOWER))
+                        .isPresent()
+                && three.stream()
+                        .noneMatch(variant -> losses().isMore(variant, losses().least(three))
+                                || Overload.affects(all.measure(), variant));
+        return fair ? all.shareOfGap(at, worst.getAsInt(), best.getAsInt()) : Optional.empty();
     }
 
     private boolean isReference(int at) {
@@ -162,8 +286,11 @@ public record Contest(
 
     /** Pairs of ranked variants that the trials do not distinguish, the best first. */
     List<Pair> ties() {
+        List<Drawback> drawbacks = comparison.isEmpty() ? List.of() : drawbacks();
         return comparison.stream()
                 .flatMap(each -> each.pairs().stream())
+                .filter(pair ->
+                        drawbacks.get(pair.left()) == Drawback.NONE && drawbacks.get(pair.right()) == Drawback.NONE)
                 .filter(pair -> pair.finding() == Finding.CANNOT_TELL)
                 .filter(pair -> !isReference(pair.left()) && !isReference(pair.right()))
                 .toList();

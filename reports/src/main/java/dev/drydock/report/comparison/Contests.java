@@ -4,10 +4,13 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Traits;
 import dev.drydock.report.comparison.Contest.Row;
+import dev.drydock.report.wording.LeftOut;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.Words;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
@@ -46,10 +49,28 @@ final class Contests {
                 : "";
     }
 
-    /** Joins names as in a sentence. */
-    static String listed(List<String> names) {
-        int last = names.size() - 1;
-        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    /** Formats the share of its requests that a variant loses. */
+    static String lost(Row row) {
+        return Quantities.format(row.lost(), Measure.Unit.SHARE);
+    }
+
+    /** Returns true if the ranking needs a column for lost requests. */
+    static boolean showsLosses(Contest contest) {
+        Measure measure = contest.comparison().orElseThrow().measure();
+        return !measure.is(Traits.Kind.LOSS)
+                && contest.rows().stream().anyMatch(row -> row.lost() > LeftOut.notable(measure));
+    }
+
+    /** Says why a variant is not compared with the best, or that it may be as good; empty otherwise. */
+    static String tag(Row row) {
+        return switch (row.drawback()) {
+            case LOSES_MORE -> "loses more";
+            case NO_STEADY_STATE -> "no steady state";
+            case NONE ->
+                row.isOpen()
+                        ? "too few trials to tell"
+                        : row.againstBest().isPresent() && row.isBesideBest() ? "≈ best" : "";
+        };
     }
 
     /** Difference with its sign and half its interval, such as {@code +22.3 ±0.9 ms}. */
@@ -105,7 +126,8 @@ final class Contests {
         }
         return pair.moreTrials().isEmpty()
                 ? "one trial is not enough"
-                : "about " + Quantities.count(roughly(pair.moreTrials().getAsLong())) + " more trials";
+                : (pair.moreTrials().getAsLong() == 1 ? "" : "about ")
+                        + Words.counted(roughly(pair.moreTrials().getAsLong()), "more trial");
     }
 
     /** Rounds to two digits, because the number is an estimate. */
@@ -135,7 +157,8 @@ final class Contests {
         boolean shown = contest.rows().stream().anyMatch(row -> row.gapShare().isPresent());
         return shown
                 ? "Gap closed: position between " + contest.terms().worst() + " (0 %) and "
-                        + contest.terms().best() + " (100 %), an oracle with the best possible result."
+                        + contest.terms().best()
+                        + " (100 %), an oracle that knows every queue and the work of each request."
                 : "";
     }
 

@@ -1,15 +1,23 @@
 package dev.drydock.report.comparison;
 
-import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.wording.Failure;
+import dev.drydock.report.wording.LeftOut;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.Words;
+import dev.drydock.stats.Comparison;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers which variant is best, for runs that compare variants. */
 public final class RankingAnswer {
@@ -31,12 +39,13 @@ public final class RankingAnswer {
     }
 
     private static String labelled(Contest contest) {
-        return (contest.label().isEmpty() ? "" : "With " + contest.label() + ", ") + sentence(contest);
+        return (contest.label().isEmpty() ? "" : "With " + contest.label() + ": ") + sentence(contest);
     }
 
     /**
-     * Names the best variant with its result, such as {@code jsq has the lowest 99th percentile of the sojourn time:
-     * 49.4 ms (47.1 – 51.7 ms). All others are significantly worse.}
+     * Says first who loses more requests or has no steady state, then names the best of the others, such as {@code jsq has
+     * the lowest 99th percentile of the sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 ms). All others are significantly
+     * worse.}
      */
     static String sentence(Contest contest) {
         List<Row> ranked =
@@ -44,31 +53,88 @@ public final class RankingAnswer {
         if (ranked.isEmpty()) {
             return "Only references were compared.";
         }
-        Row best = ranked.getFirst();
-        Measure measure = contest.comparison().orElseThrow().measure();
-        String phrase = measure.phrase();
-        String value = value(best.mean(), measure);
-        if (ranked.size() == 1) {
-            return best.name() + " has a " + phrase + " of " + value + ".";
+        List<String> sentences = new ArrayList<>();
+        List<Row> losing = having(ranked, Drawback.LOSES_MORE);
+        if (!losing.isEmpty()) {
+            Row least =
+                    ranked.stream().min(Comparator.comparingDouble(Row::lost)).orElseThrow();
+            Row most = losing.getLast();
+            sentences.add(most.name() + " loses " + Contests.lost(most) + " of the requests and " + least.name() + " "
+                    + Contests.lost(least)
+                    + (losing.size() == 1
+                            ? "."
+                            : "; " + (losing.size() - 1) + " more " + (losing.size() == 2 ? "loses" : "lose")
+                                    + " more than " + least.name() + "."));
         }
-        if (ranked.getLast().rank() == 1) {
-            return Contests.listed(ranked.stream().map(Row::name).toList()) + " have the same " + phrase + ": " + value
-                    + ".";
+        List<String> overloaded =
+                having(ranked, Drawback.NO_STEADY_STATE).stream().map(Row::name).toList();
+        if (!overloaded.isEmpty()) {
+            sentences.add(Words.listed(overloaded, "and") + (overloaded.size() == 1 ? " has" : " have")
+                    + " no steady state: the backlog kept growing, so latencies measure the length of the run.");
         }
-        List<String> beside =
-                ranked.stream().skip(1).filter(Row::isBesideBest).map(Row::name).toList();
-        String superlative = (measure.better() == Better.HIGHER ? "highest " : "lowest ") + phrase + ": " + value;
-        if (beside.isEmpty()) {
-            return best.name() + " has the " + superlative + ". All others are significantly worse.";
+        List<Row> competing = having(ranked, Drawback.NONE);
+        if (!competing.isEmpty()) {
+            String best = best(contest, competing, losing.isEmpty());
+            sentences.add(sentences.isEmpty() || competing.size() == 1 ? best : "Of the others, " + best);
         }
-        return best.name() + " seems to have the " + superlative + ". "
-                + (beside.size() == ranked.size() - 1
-                        ? "No difference is significant."
-                        : "The difference from " + Contests.listed(beside) + " is not significant.");
+        List<String> without = contest.comparison().orElseThrow().leftOut().stream()
+                .map(contest.names()::get)
+                .toList();
+        if (!without.isEmpty()) {
+            sentences.add("Not ranked, for want of a value: " + String.join(", ", without) + ".");
+        }
+        return String.join(" ", sentences);
     }
 
-    private static String value(Estimate mean, Measure measure) {
-        String value = Quantities.value(mean, measure.unit());
-        return mean.samples() < 2 ? value : value + " (" + Quantities.interval(mean, measure.unit()) + ")";
+    private static List<Row> having(List<Row> rows, Drawback drawback) {
+        return rows.stream().filter(row -> row.drawback() == drawback).toList();
+    }
+
+    /** @param nameLosses true to name the share of requests that the best variant's value leaves out */
+    private static String best(Contest contest, List<Row> competing, boolean nameLosses) {
+        Row best = competing.getFirst();
+        Comparison comparison = contest.comparison().orElseThrow();
+        Measure measure = comparison.measure();
+        VariantRecord variant = contest.records().get(best.at());
+        boolean unended =
+                Variants.summary(variant, measure.name()).orElseThrow().hasLowerBounds();
+        String value = (unended ? "more than " : "") + Quantities.value(best.mean(), measure.unit())
+                + (unended ? "" : Words.interval(best.mean(), measure.unit()))
+                + LeftOut.of(measure, variant)
+                        .map(out -> nameLosses ? ", but " + out.clause() : " for the requests that succeed")
+                        .orElse("")
+                + ".";
+        if (competing.size() == 1) {
+            return "The " + measure.phrase() + " with " + best.name() + " is " + value;
+        } else if (competing.getLast().rank() == 1) {
+            return Words.listed(names(competing.stream()), "and") + " have the same " + measure.phrase() + ": " + value;
+        }
+        String superlative =
+                (measure.better() == Better.HIGHER ? "highest " : "lowest ") + measure.phrase() + ": " + value;
+        if (contest.winner().isPresent()) {
+            return best.name() + " has the " + superlative
+                    + (competing.size() == 2
+                            ? " " + competing.getLast().name() + " is"
+                            : nameLosses
+                                            && competing.size()
+                                                    == contest.rows().stream()
+                                                            .filter(row -> !row.isReference())
+                                                            .count()
+                                    ? " All others are"
+                                    : " The rest are")
+                    + " significantly worse.";
+        }
+        List<String> open = names(competing.stream().skip(1).filter(Row::isOpen));
+        List<String> close = names(competing.stream().skip(1).filter(row -> row.isBesideBest() && !row.isOpen()));
+        return best.name() + " seems to have the " + superlative
+                + (close.isEmpty() ? "" : " The difference from " + Words.listed(close, "and") + " is not significant.")
+                + (open.isEmpty()
+                        ? ""
+                        : " " + (comparison.trials() == 1 ? "One trial is" : comparison.trials() + " trials are")
+                                + " too few to tell it from " + Words.listed(open, "and") + ".");
+    }
+
+    private static List<String> names(Stream<Row> rows) {
+        return rows.map(Row::name).toList();
     }
 }

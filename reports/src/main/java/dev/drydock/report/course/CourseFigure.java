@@ -7,6 +7,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.report.chart.ChartStyle;
 import dev.drydock.report.chart.Lanes;
 import dev.drydock.report.chart.Panel;
+import dev.drydock.report.chart.Refusals;
 import dev.drydock.report.wording.Quantities;
 import java.awt.BasicStroke;
 import java.awt.Color;
@@ -16,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.util.FastMath;
 import org.knowm.xchart.XYChart;
@@ -129,13 +131,18 @@ public final class CourseFigure {
                 .orElse(1);
         chart.getStyler().setYAxisMin(0.0).setYAxisMax(1.05 * Math.max(1, most));
         bands(chart, 0, 1.05 * Math.max(1, most));
-        steps(chart, "ok", point -> point.ok() / interval, ChartStyle.BLUE);
-        steps(chart, "failed", point -> point.failed() / interval, ChartStyle.VERMILION);
-        steps(chart, "unknown", point -> point.unknown() / interval, ChartStyle.PURPLE);
+        List<SeriesPoint> series = trial.series();
+        List<Long> refused = Refusals.of(trial);
+        steps(chart, "ok", i -> series.get(i).ok() / interval, ChartStyle.BLUE);
+        steps(chart, "failed", i -> (series.get(i).failed() - refused.get(i)) / interval, ChartStyle.VERMILION);
+        steps(chart, "unknown", i -> series.get(i).unknown() / interval, ChartStyle.PURPLE);
+        if (refused.stream().anyMatch(count -> count > 0)) {
+            steps(chart, "refused CAS", i -> refused.get(i) / interval, ChartStyle.GREY);
+        }
         return chart;
     }
 
-    private void steps(XYChart chart, String name, ToDoubleFunction<SeriesPoint> value, Color colour) {
+    private void steps(XYChart chart, String name, IntToDoubleFunction value, Color colour) {
         int count = trial.series().size();
         double[] x = new double[2 * count];
         double[] y = new double[2 * count];
@@ -143,7 +150,7 @@ public final class CourseFigure {
             SeriesPoint point = trial.series().get(i);
             x[2 * i] = point.fromNanos() / SECOND;
             x[2 * i + 1] = Math.min(end, (point.fromNanos() + interval()) / SECOND);
-            y[2 * i] = value.applyAsDouble(point);
+            y[2 * i] = value.applyAsDouble(i);
             y[2 * i + 1] = y[2 * i];
         }
         ChartStyle.line(chart, name, x, y, colour, ChartStyle.stroke(1.6f));

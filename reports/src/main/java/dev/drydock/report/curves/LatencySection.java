@@ -15,6 +15,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.report.chart.PageData;
 import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.wording.LeftOut;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
@@ -48,7 +49,8 @@ public final class LatencySection {
         }
         return section(
                 h2("Latency"),
-                p(counted(run) + " Lines combine all trials; a point with whiskers shows the mean of that"
+                p(counted(run) + leftOut(run)
+                                + " Lines combine all trials; a point with whiskers shows the mean of that"
                                 + " percentile over single trials with its "
                                 + Quantities.percent(Variants.confidence(run))
                                 + " confidence interval.")
@@ -62,10 +64,19 @@ public final class LatencySection {
                 div().withId("latency").withClass("chart needs-script"));
     }
 
+    private static String leftOut(RunRecord run) {
+        return run.variants().stream()
+                .flatMap(variant -> LeftOut.lost(variant).stream())
+                .max(Comparator.comparingDouble(LeftOut::share))
+                .map(most -> " Only successes count: " + most.clause()
+                        + (run.variants().size() == 1 ? "." : " in the variant that lost the most."))
+                .orElse("");
+    }
+
     private static String counted(RunRecord run) {
         return Variants.isOfServices(run)
-                ? "Sojourn time is measured from arrival to answer; waiting time is the part spent in the"
-                        + " queues of servers. Each further nine of the percentile has the same width, to show the tail."
+                ? "Sojourn time is measured from arrival to answer; waiting time is the part spent in the queues of"
+                        + " servers. Each further nine of the percentile has the same width, to show the tail."
                 : "Measured from the intended start of each operation, so that a stalled client does not hide"
                         + " delays.";
     }

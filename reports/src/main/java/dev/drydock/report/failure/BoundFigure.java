@@ -23,12 +23,13 @@ final class BoundFigure {
 
     private BoundFigure() {}
 
-    /** Draws the failure of an expectation; empty if it is not about a measure, or no trial has a value. */
+    /** Draws the failure of an expectation; empty if it is not about a measure, or its mean is not what broke it. */
     static Optional<DomContent> of(RunRecord run, Failure failure) {
-        return Bound.of(failure.what())
+        return Bound.of(failure.what(), run.variants().get(failure.variant()))
                 .flatMap(bound -> Variants.summary(
                                 run.variants().get(failure.variant()),
                                 bound.measure().name())
+                        .filter(summary -> !bound.isMetBy(summary.mean().value()))
                         .map(summary -> figure(bound, summary)));
     }
 

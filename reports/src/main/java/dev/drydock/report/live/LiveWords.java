@@ -30,7 +30,9 @@ final class LiveWords {
         }
         return Measures.named(compared.name())
                 .map(Measure::title)
-                .orElse("Leaderless time after the " + ordinal(compared));
+                .orElseGet(() -> Character.isDigit(compared.name().charAt(0))
+                        ? "Leaderless time after the " + ordinal(compared)
+                        : compared.name());
     }
 
     /** Converts the name {@code 2. crash} to {@code 2nd fault: crash}. */

@@ -10,7 +10,9 @@ import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.chart.Lanes;
+import dev.drydock.report.wording.ClientTimeout;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.Map;
 /**
  * Decides whether a group recovers from a permanent fault. It does if, in the last third of the time after the fault,
  * clients reach at least half of their former rate and at most two leaders are elected. The recovery time is the
- * longest time without a success. If a group does not recover, the course of the trial shows why.
+ * longest outage. If a group does not recover, the course of the trial shows why.
  *
  * <p>A single success after the fault proves nothing: a group in a livelock has some, too.
  */
@@ -29,6 +31,7 @@ final class Liveness {
     private static final int FEW_LEADERS = 2;
 
     private final RunRecord run;
+    private final long end;
 
     /**
      * Result over all trials.
@@ -58,7 +61,8 @@ final class Liveness {
         UNCLEAR
     }
 
-    private Liveness(RunRecord run) {
+    private Liveness(RunRecord run, long end) {
+        this.end = end;
         this.run = run;
     }
 
@@ -66,7 +70,8 @@ final class Liveness {
     static boolean appliesTo(RunRecord run) {
         return run.variants().stream()
                 .allMatch(variant -> !variant.trials().isEmpty()
-                        && variant.trials().stream().allMatch(trial -> hasOneLastingFault(trial, run.durationNanos())));
+                        && variant.trials().stream()
+                                .allMatch(trial -> hasOneLastingFault(trial, run.durationOf(variant))));
     }
 
     private static boolean hasOneLastingFault(TrialRecord trial, long end) {
@@ -85,14 +90,14 @@ final class Liveness {
 
     /** Combines the trials of a variant that have a recorded course. */
     static Cell of(RunRecord run, VariantRecord variant) {
-        Liveness liveness = new Liveness(run);
+        Liveness liveness = new Liveness(run, run.durationOf(variant));
         List<TrialResult> results =
                 variant.trials().stream().map(liveness::result).toList();
         List<TrialResult> good = results.stream().filter(TrialResult::recovers).toList();
         List<TrialResult> bad =
                 results.stream().filter(result -> !result.recovers()).toList();
         if (bad.isEmpty()) {
-            return new Cell(true, recovery(good));
+            return new Cell(true, recovery(good) + causes(variant));
         }
         String livelock = reason(bad);
         if (good.isEmpty()) {
@@ -111,6 +116,18 @@ final class Liveness {
         return nanos.length == 1
                 ? text
                 : text + " (" + Quantities.range(nanos[0], nanos[nanos.length - 1], Measure.Unit.NANOSECONDS) + ")";
+    }
+
+    /** Tells the group's part of an outage from the clients'. */
+    private static String causes(VariantRecord variant) {
+        return Variants.summary(variant, Measures.LEADERLESS_LONGEST)
+                        .filter(summary -> summary.median().value() > 0 && !summary.hasLowerBounds())
+                        .map(summary -> "; no leader for "
+                                + Quantities.time(summary.median().value()))
+                        .orElse("")
+                + ClientTimeout.of(variant)
+                        .map(timeout -> "; clients waited for their timeout of " + timeout)
+                        .orElse("");
     }
 
     /** The most frequent reason, with the median number of elections. */
@@ -144,14 +161,15 @@ final class Liveness {
 
     private TrialResult result(TrialRecord trial) {
         long fault = faults(trial).get(0).fromNanos();
-        long end = run.durationNanos();
         long tail = end - (end - fault) / 3;
         double before = rate(trial, run.warmupNanos(), fault);
         double after = rate(trial, tail, end);
         long leaders = count(trial, tail, Kind.LEADER);
         double share = before == 0 ? 0 : Math.min(1, after / before);
         boolean recovers = share >= ENOUGH && leaders <= FEW_LEADERS;
-        double nanos = trial.measures().getOrDefault(Measures.UNAVAILABILITY, (double) (end - fault));
+        double nanos = trial.measures()
+                .getOrDefault(Measures.OUTAGE, trial.measures().getOrDefault(Measures.UNAVAILABILITY, (double)
+                        (end - fault)));
         return new TrialResult(
                 recovers, nanos, recovers ? Why.UNCLEAR : why(trial, fault, tail), elections(trial, fault), share);
     }

@@ -1,6 +1,10 @@
 package dev.drydock.report.matrix;
 
+import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.SettingWords;
+import java.util.List;
 import java.util.Optional;
 
 /** Answers in how many cases a group recovers, for matrices of permanent faults. */
@@ -9,16 +13,21 @@ public final class LivenessAnswer {
 
     /** Counts the variants that recover; empty if the run does not ask for that. */
     public static Optional<String> of(RunRecord run) {
-        if (Matrix.of(run).isEmpty() || !Liveness.appliesTo(run)) {
+        boolean asked = run.answer().isEmpty() || run.answer().equals(List.of(Checks.PROGRESS));
+        if (!asked || Matrix.of(run).isEmpty() || !Liveness.appliesTo(run)) {
             return Optional.empty();
         }
         int all = run.variants().size();
-        long recovered = run.variants().stream()
+        List<VariantRecord> recovered = run.variants().stream()
                 .filter(variant -> Liveness.of(run, variant).recovers())
-                .count();
+                .toList();
         return Optional.of(
-                recovered == all
+                recovered.size() == all
                         ? "The group recovers in all " + all + " cases."
-                        : "The group recovers in " + recovered + " of " + all + " cases.");
+                        : "The group recovers in " + recovered.size() + " of " + all + " cases."
+                                + new SettingWords(run)
+                                        .sufficient(recovered)
+                                        .map(settings -> " It always does with " + settings + ".")
+                                        .orElse(""));
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.report.matrix;
 
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.text.TextStyle;
@@ -41,6 +42,13 @@ public final class MatrixText {
             text.append(table(
                     measure.title(), variant -> value(measure, run.variants().get(variant))));
         }
+        List<MeasureSummary> shown = Variants.matrixMeasures(run).stream()
+                .flatMap(measure ->
+                        run.variants().stream().flatMap(variant -> Variants.summary(variant, measure.name()).stream()))
+                .toList();
+        Means.notes(run, shown)
+                .forEach(note -> text.append(style.faint(TextStyle.wrap(style.shown(note), style.width() - 2, "  ")))
+                        .append("\n\n"));
         return text.toString();
     }
 

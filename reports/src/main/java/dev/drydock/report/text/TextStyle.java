@@ -58,6 +58,8 @@ public record TextStyle(boolean colour, boolean unicode, int width) {
                 .replace('µ', 'u')
                 .replace('★', '*')
                 .replace('≈', '~')
+                .replace('↑', '^')
+                .replace("≥", ">=")
                 .replace("…", "...")
                 .replace('−', '-')
                 .replace("±", "+-")

@@ -1,7 +1,9 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.VariantRecord;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -31,7 +33,7 @@ public record Bound(Measure measure, String sign, double value) {
             Map.of("", 1.0, "%", 0.01));
 
     /** Reads the bound from an expectation; empty if it has none, or one that is written in an unusual way. */
-    public static Optional<Bound> of(String expectation) {
+    public static Optional<Bound> of(String expectation, VariantRecord variant) {
         Matcher parts = EXPECTATION.matcher(expectation);
         if (!parts.matches()) {
             return Optional.empty();
@@ -40,10 +42,19 @@ public record Bound(Measure measure, String sign, double value) {
         String sign = parts.group(4).replace("==", "=");
         double number = Double.parseDouble(parts.group(5));
         String unit = parts.group(6);
-        return Measures.named(name)
+        return Variants.summary(variant, name)
+                .map(MeasureSummary::measure)
+                .or(() -> Measures.named(name))
                 .flatMap(
                         measure -> Optional.ofNullable(UNITS.get(measure.unit()).get(unit))
                                 .map(factor -> new Bound(measure, sign, number * factor)));
+    }
+
+    /** Returns true if a value satisfies it. */
+    public boolean isMetBy(double mean) {
+        return sign.equals("!=")
+                ? mean != value
+                : mean == value ? sign.endsWith("=") : sign.startsWith(mean < value ? "<" : ">");
     }
 
     /** States the bound in words, such as {@code less than 400 ms}. */

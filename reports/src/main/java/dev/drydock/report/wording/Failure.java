@@ -1,6 +1,7 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.check.HistoryChecks;
+import dev.drydock.record.Checks;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialCommand;
@@ -8,7 +9,6 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Completeness;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +36,6 @@ public record Failure(
         int trials,
         Optional<TrialRecord> first,
         String command) {
-    /** The expectation that includes all invariants of a protocol. */
-    private static final String INVARIANTS = "invariants";
-
-    private static final List<String> OTHER_CHECKS =
-            List.of(HistoryChecks.LINEARIZABLE, ClientProgress.NAME, Completeness.NAME);
-
     /** Lists all failures of a run: violations of checks first, of each variant. An expected check is listed once. */
     public static List<Failure> of(RunRecord run) {
         List<String> labels = VariantNames.labels(run);
@@ -79,8 +73,7 @@ public record Failure(
         return variant.verdicts().stream()
                 .filter(verdict -> verdict.status() == Verdict.Status.BROKEN)
                 .map(Verdict::name)
-                .anyMatch(name -> name.equals(expectation.text())
-                        || (expectation.text().equals(INVARIANTS) && !OTHER_CHECKS.contains(name)));
+                .anyMatch(name -> Checks.covers(expectation.text(), name));
     }
 
     private static Failure check(RunRecord run, int index, String label, Verdict verdict) {
@@ -127,7 +120,7 @@ public record Failure(
 
     /** Returns true for a rule of the protocol. */
     public boolean isOfInvariant() {
-        return isOfCheck() && !OTHER_CHECKS.contains(what);
+        return isOfCheck() && Checks.covers(Checks.INVARIANTS, what);
     }
 
     /** Returns true for a check of each trial, and false for an expectation about a measure. */

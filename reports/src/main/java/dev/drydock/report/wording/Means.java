@@ -4,6 +4,7 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,6 +43,7 @@ public final class Means {
         int values = summary.samples().size();
         return (summary.hasLowerBounds() ? AT_LEAST : "")
                 + mean
+                + (Overload.affects(summary.measure(), variant) ? Overload.SIGN : "")
                 + (values < variant.trialsDone() ? " (" + of(values, variant.trialsDone()) + ")" : "");
     }
 
@@ -84,6 +86,11 @@ public final class Means {
         if (shown.stream().anyMatch(MeasureSummary::hasLowerBounds)) {
             notes.add("≥ Lower bound: some trials ended before the measured time did, and count up to their" + " end.");
         }
+        if (run.variants().stream()
+                .anyMatch(
+                        variant -> shown.stream().anyMatch(summary -> Overload.affects(summary.measure(), variant)))) {
+            notes.add(Overload.SIGN.strip() + " " + RunOutcome.capital(Overload.REASON));
+        }
         boolean missing = run.variants().stream()
                 .anyMatch(variant -> variant.summary().stream()
                         .anyMatch(summary ->
@@ -99,10 +106,15 @@ public final class Means {
         for (MeasureSummary summary : shown) {
             reasons(variant, summary)
                     .forEach(reason -> titles.computeIfAbsent(reason, some -> new ArrayList<>())
-                            .add(summary.measure().title()));
+                            .add(
+                                    summary.measure().is(Traits.Kind.LATENCY)
+                                                    && !reason.contains(" trials have a value")
+                                            ? "Latencies"
+                                            : summary.measure().title()));
         }
         return titles.entrySet().stream()
-                .map(each -> String.join("; ", each.getValue()) + ": " + each.getKey())
+                .map(each ->
+                        String.join("; ", each.getValue().stream().distinct().toList()) + ": " + each.getKey())
                 .toList();
     }
 
@@ -120,6 +132,10 @@ public final class Means {
         if (values < trials) {
             reasons.add(of(values, trials) + " trials have a value; the others had nothing to measure.");
         }
+        if (Overload.affects(summary.measure(), variant)) {
+            reasons.add(Overload.REASON);
+        }
+        LeftOut.of(summary.measure(), variant).ifPresent(out -> reasons.add(out.clause() + " and are not counted."));
         return reasons;
     }
 

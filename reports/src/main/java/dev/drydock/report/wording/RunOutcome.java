@@ -145,7 +145,7 @@ public final class RunOutcome {
         return undecided == 0
                 ? failed
                 : broken == 0
-                        ? undecided + " of " + all + " " + nouns + " could not be decided"
+                        ? (all == 1 ? "the " : undecided + " of " + all + " ") + nouns + " could not be decided"
                         : failed + ", " + undecided + " could not be decided";
     }
 

@@ -54,22 +54,91 @@ public final class Variants {
     }
 
     /**
-     * Measures that the scenario names in its expectations, then the most informative ones in order of importance,
-     * without counts of events that never happened.
+     * Measures that the scenario names, then the key figures in order of rank without those that say nothing, then the
+     * shares of requests that any of them leaves out.
      */
     public static List<Measure> headlines(RunRecord run) {
         List<Measure> measures = Variants.measures(run);
-        Stream<Measure> usual = ranked(measures, Traits::rank)
-                .filter(measure -> !measure.name().startsWith("operations.") || everPositive(run, measure))
-                .filter(measure -> !measure.name().equals(Measures.LASTING_LEADER) || firstLeadersFell(run));
-        return Stream.concat(expected(run, measures), usual).distinct().toList();
+        Stream<Measure> usual = ranked(measures, Traits::rank).filter(measure -> isInformative(run, measure));
+        return withLeftOut(
+                run,
+                Stream.of(named(run).stream(), expected(run, measures), usual)
+                        .flatMap(each -> each)
+                        .toList());
     }
 
-    /** Measures that answer the question of the scenario: those that it names in its expectations come first. */
+    private static boolean isInformative(RunRecord run, Measure measure) {
+        return switch (measure.name()) {
+            case Measures.LASTING_LEADER -> firstLeadersFell(run);
+            case Measures.LEADERLESS_MEAN -> run.variants().stream().allMatch(Variants::leaderlessTimesAgree);
+            case Measures.UNAVAILABILITY ->
+                run.variants().stream()
+                        .allMatch(variant -> summary(variant, Measures.OUTAGE).isEmpty());
+            case Measures.OPERATIONS_UNKNOWN, Measures.OVERLOADED -> everPositive(run, measure);
+            default -> !measure.is(Traits.Kind.LOSS) || everPositive(run, measure);
+        };
+    }
+
+    /** The mean covers the warm-up too, and only trials that lost a leader; beside the longest it must not look wrong. */
+    private static boolean leaderlessTimesAgree(VariantRecord variant) {
+        return summary(variant, Measures.LEADERLESS_MEAN)
+                .flatMap(mean -> summary(variant, Measures.LEADERLESS_LONGEST)
+                        .map(longest ->
+                                mean.samples().size() == longest.samples().size()
+                                        && mean.mean().value() <= longest.mean().value()))
+                .orElse(true);
+    }
+
+    private static List<Measure> withLeftOut(RunRecord run, List<Measure> shown) {
+        Stream<Measure> leftOut = shown.stream()
+                .flatMap(measure -> run.variants().stream()
+                        .flatMap(variant ->
+                                summary(variant, measure.name())
+                                        .flatMap(some -> LeftOut.of(measure, variant))
+                                        .stream()))
+                .map(out -> out.summary().measure());
+        return Stream.concat(shown.stream(), leftOut).distinct().toList();
+    }
+
+    /** Measures that the scenario names in {@code answer} and that some trial has. */
+    public static List<Measure> named(RunRecord run) {
+        List<Measure> measures = Variants.measures(run);
+        return run.answer().stream()
+                .flatMap(name ->
+                        measures.stream().filter(measure -> measure.name().equals(name)))
+                .toList();
+    }
+
+    /**
+     * Measures that answer the question of the scenario: those that it names come first. If nothing disturbed a group, its
+     * latencies say more than its outages.
+     */
     public static List<Measure> answers(RunRecord run) {
         List<Measure> measures = Variants.measures(run);
-        Stream<Measure> usual = ranked(measures, Traits::answerRank);
-        return Stream.concat(expected(run, measures), usual).distinct().toList();
+        boolean calm = run.variants().stream().allMatch(Variants::isCalm);
+        Stream<Measure> usual = ranked(measures, Traits::answerRank)
+                .filter(measure -> isInformative(run, measure))
+                .filter(measure -> !calm || !measure.name().equals(Measures.OUTAGE))
+                .filter(measure -> !measure.name().equals(Measures.LEADERLESS_LONGEST)
+                        || lostALeader(run)
+                        || (run.variants().size() == 1 && !everPositive(run, measure)));
+        return Stream.of(named(run).stream(), expected(run, measures), usual)
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns false if the only time without a leader is that before the first. */
+    private static boolean lostALeader(RunRecord run) {
+        return run.variants().stream()
+                .anyMatch(variant -> summary(variant, Measures.LEADERLESS_MEAN).isPresent());
+    }
+
+    private static boolean isCalm(VariantRecord variant) {
+        return variant.trials().stream().allMatch(trial -> trial.faults().isEmpty())
+                && summary(variant, Measures.LEADERLESS_MEAN).isEmpty()
+                && summary(variant, Measures.OPERATIONS_OK).isPresent()
+                && LeftOut.lost(variant).isEmpty();
     }
 
     /** The measures that have such a rank and no owner, lowest rank first. */
@@ -87,20 +156,19 @@ public final class Variants {
                         .equals(summary(variant, Measures.FIRST_LEADER).map(MeasureSummary::samples)));
     }
 
-    /**
-     * Measures shown in a matrix: first the compared one and those with expectations, without counts of events that
-     * never happened.
-     */
+    /** Measures shown in a matrix: the compared one, then the answers, without usual ones that are always 0. */
     public static List<Measure> matrixMeasures(RunRecord run) {
-        List<Measure> measures = Variants.measures(run);
-        Stream<Measure> usual = ranked(measures, Traits::answerRank).filter(measure -> everPositive(run, measure));
-        Stream<Measure> compared = measures.stream()
+        Stream<Measure> compared = Variants.measures(run).stream()
                 .filter(measure -> run.comparing() != null
                         && measure.name().equals(run.comparing().measure()));
-        return Stream.concat(compared, Stream.concat(expected(run, measures), usual))
-                .distinct()
-                .limit(MAX_MATRICES)
-                .toList();
+        List<Measure> expected = expected(run);
+        Stream<Measure> answers = answers(run).stream()
+                .filter(measure -> everPositive(run, measure)
+                        || expected.contains(measure)
+                        || run.answer().contains(measure.name()));
+        return withLeftOut(
+                run,
+                Stream.concat(compared, answers).distinct().limit(MAX_MATRICES).toList());
     }
 
     /** Measures with expectations, in the order of these. */
@@ -125,8 +193,8 @@ public final class Variants {
 
     /**
      * Finds the variant whose mean is significantly the best: its interval lies on the better side of every other
-     * interval. Empty if intervals overlap, if a variant lacks the measure in some trial or has only one trial, or if
-     * neither direction is better.
+     * interval. Empty if intervals overlap, if a variant lacks the measure in some trial or has only one trial, if
+     * neither direction is better, or if the best value is not earned.
      */
     public static OptionalInt best(RunRecord run, Measure measure) {
         List<Estimate> means = new ArrayList<>();
@@ -139,10 +207,18 @@ public final class Variants {
         }
         for (int i = 0; i < means.size() && means.size() > 1; i++) {
             if (beatsAll(i, means, measure.better())) {
-                return OptionalInt.of(i);
+                return isEarned(run, run.variants().get(i), measure) ? OptionalInt.of(i) : OptionalInt.empty();
             }
         }
         return OptionalInt.empty();
+    }
+
+    /** A value is not earned by losing more requests, nor if it would have grown in a longer run. */
+    private static boolean isEarned(RunRecord run, VariantRecord variant, Measure measure) {
+        Losses losses = new Losses(measure);
+        return !losses.isMore(variant, losses.least(run.variants()))
+                && !Overload.affects(measure, variant)
+                && !summary(variant, measure.name()).orElseThrow().hasLowerBounds();
     }
 
     private static boolean beatsAll(int candidate, List<Estimate> means, Measure.Better better) {
@@ -174,6 +250,16 @@ public final class Variants {
     public static boolean isOfServices(RunRecord run) {
         return run.variants().stream()
                 .anyMatch(variant -> summary(variant, Measures.ARRIVALS).isPresent());
+    }
+
+    /** Returns the simulated time of the trials, such as {@code 60 s} or {@code 20 s to 80 s}. */
+    public static String durations(RunRecord run) {
+        List<Long> all =
+                run.variants().stream().map(run::durationOf).distinct().sorted().toList();
+        return all.isEmpty()
+                ? Quantities.plainTime(run.durationNanos())
+                : Quantities.plainTime(all.getFirst())
+                        + (all.size() == 1 ? "" : " to " + Quantities.plainTime(all.getLast()));
     }
 
     /** Number of planned trials over all variants. */

@@ -1,10 +1,13 @@
 package dev.drydock.junit;
 
+import dev.drydock.record.MeasureProvider;
 import dev.drydock.scenario.Protocols;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The protocols and policies on the class path of a test. */
@@ -25,7 +28,17 @@ final class ClassPath {
      * @param scenarios the text of every variant
      */
     static List<Path> plugins(Protocols protocols, String scenarios) {
-        return Stream.of(protocols.byName(), protocols.policies(), protocols.placements(), protocols.orchestrators())
+        Map<String, MeasureProvider> measures = new TreeMap<>();
+        protocols
+                .measureProviders()
+                .forEach(provider -> measures.put(provider.measure().name(), provider));
+        return Stream.of(
+                        protocols.byName(),
+                        protocols.policies(),
+                        protocols.placements(),
+                        protocols.orchestrators(),
+                        protocols.parts(),
+                        measures)
                 .flatMap(kind -> kind.entrySet().stream())
                 .filter(provider -> scenarios.contains(provider.getKey()))
                 .map(provider -> provider.getValue().getClass())

@@ -48,6 +48,8 @@ record Outcome(RunRecord run, int number) {
                 .append('\n')
                 .append(String.join("\n", failures()))
                 .append('\n');
+        run.warnings()
+                .forEach(warning -> text.append("Warning: ").append(warning).append('\n'));
         Optional<TrialRecord> broken =
                 variant().trials().stream().filter(RunOutcome::isBroken).findFirst();
         if (broken.isPresent()) {

@@ -71,7 +71,10 @@ public final class ScenarioResult {
      * @throws IllegalArgumentException if there is no such measure, or if no trial has a value
      */
     public MeasureSummary measure(String measure) {
-        String name = ExpectParser.measure(measure).name();
+        String name = variant.summary().stream()
+                        .anyMatch(summary -> summary.measure().name().equals(measure))
+                ? measure
+                : ExpectParser.measure(measure).name();
         return variant.summary().stream()
                 .filter(summary -> summary.measure().name().equals(name))
                 .findFirst()

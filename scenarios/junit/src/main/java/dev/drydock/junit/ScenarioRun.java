@@ -71,6 +71,7 @@ final class ScenarioRun {
     /** Throws an {@link AssertionError} if a variant did not come out as expected. */
     void check(int variant, ExtensionContext context) {
         Outcome outcome = new Outcome(record(), variant);
+        record().warnings().forEach(warning -> context.publishReportEntry("warning", warning));
         if (!outcome.isAsExpected()) {
             throw new AssertionFailedError(outcome.message() + report(context));
         }

@@ -82,9 +82,12 @@ public final class ComparisonSetup {
         return scenario.workload().isPresent() ? "all.p99" : Measures.FIRST_LEADER;
     }
 
-    private static String checked(String wanted, Scenario scenario) {
-        List<String> names = Measures.all().stream().map(Measure::name).toList();
-        Measure known = Measures.named(wanted)
+    private String checked(String wanted, Scenario scenario) {
+        List<String> names =
+                protocols.measures().all().stream().map(Measure::name).toList();
+        Measure known = protocols
+                .measures()
+                .named(wanted)
                 .orElseThrow(() -> new InputException("--measure: unknown measure '" + wanted + "'"
                         + Nearest.to(wanted, names)
                                 .map(near -> "; did you mean '" + near + "'?")

@@ -75,11 +75,13 @@ public final class RunRecords {
                 machine,
                 run.allRecords(),
                 notes(run),
-                null);
+                null,
+                scenario.answer(),
+                warnings());
     }
 
     private List<String> notes(Run run) {
-        return Stream.of(loaded.remarks().stream().map(Remark::toString), assumed().stream(), run.notes().stream())
+        return Stream.of(warnings().stream(), assumed().stream(), run.notes().stream())
                 .flatMap(each -> each)
                 .toList();
     }
@@ -93,6 +95,10 @@ public final class RunRecords {
                 .distinct()
                 .toList();
         return workloads.isEmpty() ? Optional.empty() : Optional.of(PlaceNotes.limitsAsRequests(workloads, false));
+    }
+
+    private List<String> warnings() {
+        return loaded.remarks().stream().map(Remark::toString).toList();
     }
 
     private Machine machine() {

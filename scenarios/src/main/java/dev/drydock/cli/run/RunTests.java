@@ -49,6 +49,9 @@ public final class RunTests {
 
     private List<TestCase> all() {
         BusyNote.of(run).ifPresent(note -> tests.add(TestCase.skipped("the machine was fit to measure", note)));
+        run.warnings()
+                .forEach(warning ->
+                        tests.add(TestCase.skipped("warning: " + warning.substring(0, warning.indexOf(' ')), warning)));
         String finished = "all trials finished";
         String stopped = "The run was interrupted " + Interrupted.when(run) + ".";
         tests.add(

@@ -5,6 +5,8 @@ import static dev.drydock.scenario.form.Forms.SHARE;
 import static dev.drydock.scenario.form.Forms.TEXT;
 import static dev.drydock.scenario.form.Forms.count;
 
+import dev.drydock.protocol.InputException;
+import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.scenario.ContainerLimits;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.ExpectParser;
@@ -18,6 +20,7 @@ import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.ListForm;
 import dev.drydock.scenario.form.MapForm;
 import dev.drydock.scenario.form.MapOf;
+import dev.drydock.scenario.form.OneOrMoreForm;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.form.ScalarForm;
@@ -40,12 +43,23 @@ public final class ScenarioKeys {
 
     private ScenarioKeys() {}
 
-    private static final Form<Expect> EXPECT = new ScalarForm<>(
-            "an expectation such as linearizable or p99(write) < 400ms",
-            "string",
-            "",
-            ExpectParser::parse,
-            Expect::text);
+    private static Form<Expect> expect(MeasureCatalogue measures) {
+        return new ScalarForm<>(
+                "an expectation such as linearizable or p99(write) < 400ms",
+                "string",
+                "",
+                text -> ExpectParser.parse(text, measures),
+                Expect::text);
+    }
+
+    private static Form<List<String>> answer(MeasureCatalogue measures) {
+        return new OneOrMoreForm<>(new ScalarForm<>(
+                "a measure or a check, such as outage or linearizable",
+                "string",
+                "",
+                text -> ExpectParser.answer(text, measures),
+                name -> name));
+    }
 
     private static final Form<Double> CONFIDENCE = SHARE.as(ScenarioKeys::confidence, value -> value);
 
@@ -56,56 +70,63 @@ public final class ScenarioKeys {
             text -> text.equals(AUTO) ? OptionalLong.empty() : OptionalLong.of(Quantity.DURATION.parse(text)),
             warmup -> warmup.isEmpty() ? AUTO : Quantity.DURATION.print(warmup.getAsLong()));
 
-    private static final RecordForm<Measuring> MEASURE = RecordForm.<Measuring>of(
-                    "how to measure, a map with keys such as trials")
-            .key(
-                    "warmup",
-                    WARMUP,
-                    MEASURING.warmupNanos(),
-                    "Time at the start that is excluded from the measures; auto: determined by MSER-5 in a pilot of five trials.",
-                    Measuring::warmupNanos)
-            .key("trials", count(1), MEASURING.trials(), "Number of trials, each with its own seed.", Measuring::trials)
-            .optional(
-                    "interval",
-                    DURATION.as(ScenarioKeys::interval, value -> value),
-                    "Interval of the curves over time. Default: 500ms, and more for runs above an hour, so that a curve"
-                            + " has at most "
-                            + SeriesInterval.USUAL_POINTS + " points.",
-                    "500ms",
-                    measuring -> Optional.of(measuring.intervalNanos())
-                            .filter(interval -> interval != Measuring.BY_DURATION))
-            .key(
-                    "confidence",
-                    CONFIDENCE,
-                    MEASURING.confidence(),
-                    "Confidence level of the intervals.",
-                    Measuring::confidence)
-            .key(
-                    "until",
-                    Forms.word("an end of a trial", List.of("end", "leader")),
-                    "end",
-                    "When a trial ends: at the end of the duration, or when a node first becomes leader.",
-                    measuring -> measuring.untilLeader() ? "leader" : "end")
-            .key(
-                    "precision",
-                    new MapForm<>("names of measures", SHARE),
-                    Map.of(),
-                    "Runs more trials until half the confidence interval of each of these measures is at most this share of"
-                            + " its mean in every variant, such as { sojourn.p99: 2% }.",
-                    measuring -> measuring.precision().bounds())
-            .key(
-                    "maxTrials",
-                    count(1),
-                    Precision.NONE.maxTrials(),
-                    "With a precision: the largest number of trials.",
-                    measuring -> measuring.precision().maxTrials())
-            .build(map -> new Measuring(
-                    map.the("warmup"),
-                    map.the("trials"),
-                    map.<Long>maybe("interval").orElse(Measuring.BY_DURATION),
-                    map.the("confidence"),
-                    map.the("until").equals("leader"),
-                    new Precision(map.the("precision"), map.the("maxTrials"))));
+    private static RecordForm<Measuring> measure(MeasureCatalogue measures) {
+        return RecordForm.<Measuring>of("how to measure, a map with keys such as trials")
+                .key(
+                        "warmup",
+                        WARMUP,
+                        MEASURING.warmupNanos(),
+                        "Time at the start that is excluded from the measures; auto: determined by MSER-5 in a pilot"
+                                + " of five trials.",
+                        Measuring::warmupNanos)
+                .key(
+                        "trials",
+                        count(1),
+                        MEASURING.trials(),
+                        "Number of trials, each with its own seed.",
+                        Measuring::trials)
+                .optional(
+                        "interval",
+                        DURATION.as(ScenarioKeys::interval, value -> value),
+                        "Interval of the curves over time. Default: 500ms, and more for runs above an hour, so that a"
+                                + " curve has at most "
+                                + SeriesInterval.USUAL_POINTS + " points.",
+                        "500ms",
+                        measuring -> Optional.of(measuring.intervalNanos())
+                                .filter(interval -> interval != Measuring.BY_DURATION))
+                .key(
+                        "confidence",
+                        CONFIDENCE,
+                        MEASURING.confidence(),
+                        "Confidence level of the intervals.",
+                        Measuring::confidence)
+                .key(
+                        "until",
+                        Forms.word("an end of a trial", List.of("end", "leader")),
+                        "end",
+                        "When a trial ends: at the end of the duration, or when a node first becomes leader.",
+                        measuring -> measuring.untilLeader() ? "leader" : "end")
+                .key(
+                        "precision",
+                        new MapForm<>("names of measures", SHARE),
+                        Map.of(),
+                        "Runs more trials until half the confidence interval of each of these measures is at most this"
+                                + " share of its mean in every variant, such as { sojourn.p99: 2% }.",
+                        measuring -> measuring.precision().bounds())
+                .key(
+                        "maxTrials",
+                        count(1),
+                        Precision.NONE.maxTrials(),
+                        "With a precision: the largest number of trials.",
+                        measuring -> measuring.precision().maxTrials())
+                .build(map -> new Measuring(
+                        map.the("warmup"),
+                        map.the("trials"),
+                        map.<Long>maybe("interval").orElse(Measuring.BY_DURATION),
+                        map.the("confidence"),
+                        map.the("until").equals("leader"),
+                        new Precision(map.the("precision"), map.the("maxTrials")).checked(measures)));
+    }
 
     private static long interval(long nanos) {
         if (nanos < 1) {
@@ -123,7 +144,8 @@ public final class ScenarioKeys {
 
     /** Returns the form of a scenario that can use these protocols. */
     public static RecordForm<Scenario> form(Protocols protocols) {
-        return RecordForm.<Scenario>of("a scenario, a map with keys such as scenario: and nodes:")
+        RecordForm.Builder<Scenario> keys = RecordForm.<Scenario>of(
+                        "a scenario, a map with keys such as scenario: and nodes:")
                 .required("scenario", TEXT, "The title: one line.", "A leader crash under load", Scenario::title)
                 .key("about", TEXT, "", "A paragraph: the question, the set-up, what to look for.", Scenario::about)
                 .key("seed", Forms.WHOLE_NUMBER, 1L, "Random seed.", Scenario::seed)
@@ -131,8 +153,8 @@ public final class ScenarioKeys {
                 .optional(
                         "model",
                         TEXT,
-                        "A model file, such as drydock calibrate writes, relative to this file's folder; its values replace"
-                                + " those of this file. Default: none.",
+                        "A model file, such as drydock calibrate writes, relative to this file's folder; its values"
+                                + " replace those of this file. Default: none.",
                         "calibrated.yaml",
                         // Its values are merged into the tree before this form reads it.
                         scenario -> Optional.empty())
@@ -171,16 +193,29 @@ public final class ScenarioKeys {
                         "operator",
                         new ListForm<>(OperatorKeys.FORM, false),
                         List.of(),
-                        "Tasks of an operator for the group, and when they are due; done one after the other. Default: no"
-                                + " operator.",
+                        "Tasks of an operator for the group, and when they are due; done one after the other. Default:"
+                                + " no operator.",
                         Scenario::operator)
-                .key("measure", MEASURE, MEASURING, "How many trials to run and what to measure.", Scenario::measure)
+                .key(
+                        "measure",
+                        measure(protocols.measures()),
+                        MEASURING,
+                        "How many trials to run and what to measure.",
+                        Scenario::measure)
                 .key(
                         "expect",
-                        new ListForm<>(EXPECT, false),
+                        new ListForm<>(expect(protocols.measures()), false),
                         List.of(),
-                        "Conditions that must hold; if one fails, the exit status is 1.",
+                        "Conditions that must hold; if one fails, the exit status is 1. One that ends like 'with"
+                                + " policy = random' applies to those variants only.",
                         Scenario::expect)
+                .optional(
+                        "answer",
+                        answer(protocols.measures()),
+                        "The measures and checks that answer the scenario's question, for the first lines of the"
+                                + " results. Default: those in expect, or else the usual ones.",
+                        "[outage, linearizable]",
+                        scenario -> Optional.of(scenario.answer()).filter(names -> !names.isEmpty()))
                 .optional(
                         "live",
                         OptionKeys.of(ContainerLimits.class),
@@ -193,13 +228,29 @@ public final class ScenarioKeys {
                         new MapForm<>("paths of keys", new SweptForm()),
                         Map.of(),
                         "Values to try, by the path of the key that they replace: a list, a range such as { from: 10%,"
-                                + " to: 90%, step: 10% } (or factor: 2), or a map from the names that tables show to the values."
-                                + " Every combination is a variant.",
-                        Scenario::sweep)
-                .build(ScenarioKeys::scenario);
+                            + " to: 90%, step: 10% } (or factor: 2), or a map from the names that tables show to the"
+                            + " values. Every combination is a variant.",
+                        Scenario::sweep);
+        protocols
+                .parts()
+                .forEach((key, provider) -> keys.optional(
+                        key,
+                        OptionKeys.of(key, provider.defaults(), options -> {}),
+                        provider.summary() + " Default: none.",
+                        "{}",
+                        scenario -> Optional.ofNullable(scenario.parts().get(key))));
+        RecordForm<Scenario> form = keys.build(map -> scenario(map, protocols));
+        protocols.parts().keySet().forEach(key -> {
+            if (form.keys().stream().filter(each -> each.name().equals(key)).count() > 1) {
+                throw new InputException("the key of a part must be new, but '" + key + "' is taken; choose another");
+            }
+        });
+        return form;
     }
 
-    private static Scenario scenario(MapOf map) {
+    private static Scenario scenario(MapOf map, Protocols protocols) {
+        Map<String, Record> parts = new LinkedHashMap<>();
+        protocols.parts().keySet().forEach(key -> map.<Record>maybe(key).ifPresent(options -> parts.put(key, options)));
         long duration = map.the("duration");
         Measuring measure = map.the("measure");
         return new Scenario(
@@ -217,7 +268,9 @@ public final class ScenarioKeys {
                 measure.lasting(duration),
                 map.the("expect"),
                 map.maybe("live"),
-                map.the("sweep"));
+                map.the("sweep"),
+                map.<List<String>>maybe("answer").orElse(List.of()),
+                parts);
     }
 
     /**

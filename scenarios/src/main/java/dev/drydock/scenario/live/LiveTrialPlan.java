@@ -19,6 +19,7 @@ import dev.drydock.sim.fault.FaultSchedule;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
+import dev.drydock.trial.PartSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,9 +49,10 @@ final class LiveTrialPlan {
         this.spec = spec;
         this.seed = seed;
         this.options = options;
-        if (spec.deployment().isPresent()) {
-            throw new InputException("live runs do not support containers of an orchestrator together with a group or a"
-                    + " service: remove one of them");
+        for (PartSpec<?> part : spec.parts()) {
+            part.kind().whyNotLive().ifPresent(why -> {
+                throw new InputException(why);
+            });
         }
         RandomStream random = new RandomStream(seed);
         this.group =
@@ -145,6 +147,8 @@ final class LiveTrialPlan {
     /** Collects everything that goes into the record of the run. */
     TrialData material(int number, RunResults collected) {
         MeasureSpec measure = measure();
+        Optional<List<Attempted>> operations =
+                load.map(clients -> clients.results(collected).operations());
         return new TrialData(
                 number,
                 seed,
@@ -155,9 +159,10 @@ final class LiveTrialPlan {
                 group.map(GroupMembers::voters).orElse(List.of()),
                 collected.events(),
                 collected.actions(),
-                load.map(clients -> clients.results(collected).operations()),
+                operations,
                 services.stream().map(service -> service.served(collected)).toList(),
                 collected.missing(),
-                collected.counted());
+                collected.counted(),
+                load.map(clients -> clients.offered(operations.orElseThrow())).orElse(0L));
     }
 }

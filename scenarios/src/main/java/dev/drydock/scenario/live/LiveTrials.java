@@ -12,6 +12,8 @@ import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Checks;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.History;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Operation;
@@ -162,9 +164,9 @@ public final class LiveTrials implements TrialRunner {
         List<Verdict> verdicts = outcome.record().verdicts().stream()
                 .map(verdict -> verdict.status() == Verdict.Status.HELD
                         ? verdict
-                        : new Verdict(verdict.name(), Verdict.Status.UNDECIDED, "not judged: the trial was stopped"))
+                        : Verdict.notChecked(verdict.name(), "not judged: the trial was stopped"))
                 .toList();
-        return new TrialOutcome(outcome.record().withVerdicts(verdicts), outcome.history(), outcome.latencies());
+        return outcome.with(outcome.record().withVerdicts(verdicts), outcome.history());
     }
 
     /**
@@ -180,15 +182,18 @@ public final class LiveTrials implements TrialRunner {
         long answered = reads.stream().filter(LiveTrials::isAnswered).count();
         boolean complete = answered == reads.size();
         List<Verdict> verdicts = new ArrayList<>(outcome.record().verdicts());
-        verdicts.add(new Verdict(
-                "durable",
-                complete ? Verdict.Status.HELD : Verdict.Status.UNDECIDED,
+        verdicts.add(
                 complete
-                        ? "after all nodes were killed at once, " + answered
-                                + " keys were read back; what they held is part of the history that is checked"
-                        : "after all nodes were killed at once, only " + answered + " of " + reads.size()
-                                + " keys could be read back"));
-        return new TrialOutcome(outcome.record().withVerdicts(verdicts), new History(all), outcome.latencies());
+                        ? Verdict.held(
+                                Checks.DURABLE,
+                                new Evidence(answered, "key"),
+                                "after all nodes were killed at once, %s could be read back; what they held is part of"
+                                        + " the history that is checked")
+                        : Verdict.notChecked(
+                                Checks.DURABLE,
+                                "after all nodes were killed at once, only " + answered + " of " + reads.size()
+                                        + " keys could be read back"));
+        return outcome.with(outcome.record().withVerdicts(verdicts), new History(all));
     }
 
     /** Host measurements of all trials so far. */

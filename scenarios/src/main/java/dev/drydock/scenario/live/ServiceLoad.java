@@ -2,6 +2,7 @@ package dev.drydock.scenario.live;
 
 import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.live.load.LoadResults;
+import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.outcome.TrialData.Request;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LoadBounds;
@@ -16,7 +17,6 @@ import java.util.stream.IntStream;
 
 /** The clients of a service as one process. The requests are those of the simulator for the same seed. */
 final class ServiceLoad {
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
 
     private final ServiceSpec spec;
     private final MeasureSpec measure;
@@ -43,7 +43,7 @@ final class ServiceLoad {
                         furtherWorks(script)),
                 measure.durationNanos(),
                 balancers,
-                PATIENCE_NANOS,
+                TrialData.Served.PATIENCE_NANOS,
                 LoadBounds.DEFAULT);
     }
 
@@ -60,6 +60,12 @@ final class ServiceLoad {
         return IntStream.range(1, Math.min(attempts, room))
                 .mapToObj(attempt -> Longs.of(script.works(attempt)))
                 .toList();
+    }
+
+    /** Returns the number of requests that were to be sent; in a closed loop, those that were. */
+    long offered(List<Request> sent) {
+        int planned = TrafficScript.draw(spec, seed, measure.durationNanos()).arrivals().length;
+        return planned > 0 ? planned : sent.size();
     }
 
     List<Request> requests(List<String> result) {

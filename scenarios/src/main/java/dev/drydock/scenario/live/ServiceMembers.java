@@ -241,7 +241,7 @@ final class ServiceMembers {
             servers.add(new TrialData.Server(
                     serverNames().get(i), spec.servers().servers().get(i).cores()));
         }
-        return new TrialData.Served(
-                spec.name(), load.requests(collected.results().get(loadName())), servers, balancerNames());
+        List<TrialData.Request> requests = load.requests(collected.results().get(loadName()));
+        return new TrialData.Served(spec.name(), requests, servers, balancerNames(), load.offered(requests));
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.RunResults;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.load.LoadResults;
+import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Longs;
@@ -107,6 +108,13 @@ final class StoreLoadPlan {
         return new StoreLoadPart.Contact(
                 clients.reads().orElseThrow() == Contact.NEAREST,
                 clients.contact().orElseThrow() == Contact.NEAREST);
+    }
+
+    /** Returns the number of operations that were to begin; in a closed loop, those that did. */
+    long offered(List<Attempted> begun) {
+        int planned =
+                LoadScript.draw(workload, seed, spec.measure().durationNanos()).arrivals().length;
+        return planned > 0 ? planned : begun.size();
     }
 
     /** Results of the clients. */

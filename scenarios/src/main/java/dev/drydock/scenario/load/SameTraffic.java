@@ -41,7 +41,9 @@ final class SameTraffic {
                 modelled.measure(),
                 modelled.expect(),
                 modelled.live(),
-                modelled.sweep());
+                modelled.sweep(),
+                modelled.answer(),
+                modelled.parts());
     }
 
     private static ServiceSpec of(ServiceSpec service, ServiceSpec plain) {

@@ -2,6 +2,7 @@ package dev.drydock.scenario.load;
 
 import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.NodeGroup;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
@@ -83,7 +84,22 @@ public final class ScenarioLoader {
                     "it changes nothing in this scenario",
                     "leave the key out, or name a model of this scenario's network, nodes or services"));
         }
-        return new Loaded(scenario, variants, remarks);
+        UnmatchedExpectations expectations = UnmatchedExpectations.of(scenario, variants);
+        if (expectations.unmatched().isEmpty()) {
+            return new Loaded(scenario, variants, remarks);
+        }
+        expectations.refuseAllBut(settings.isEmpty() ? List.of() : expectationsAsWritten(text, composing), document);
+        remarks.add(expectations.remark());
+        return new Loaded(expectations.without(), variants, remarks);
+    }
+
+    /** Returns the expectations of a file without settings; none if it is only valid with them. */
+    private List<Expect> expectationsAsWritten(ScenarioText text, Composing composing) {
+        try {
+            return load(text, List.of(), composing).scenario().expect();
+        } catch (Mistakes e) {
+            return List.of();
+        }
     }
 
     private Scenario read(Document document, ScenarioText text, List<Setting> settings) throws Mistakes {

@@ -1,79 +1,148 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.record.Estimate;
-import dev.drydock.record.Expectation;
+import dev.drydock.record.Evidence;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
+import dev.drydock.report.wording.LeftOut;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Expect.Comparison;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Checks a bound on a measure, which holds if the mean over the trials satisfies it. If the confidence interval of the
  * mean contains the bound, the detail says so, because more trials might change the result. The whole interval need not
  * satisfy the bound, as a single trial never could.
  *
- * <p>A bound does not hold if some trials have no value. If some samples are lower bounds, because a time had not ended
+ * <p>A bound is not checked if some trials have no value. If some samples are lower bounds, because a time had not ended
  * with its trial, the mean is a lower bound too: a result that a larger mean could change is undecided.
+ *
+ * <p>Requests that were never answered count against an upper bound on a latency with their age, and against one on
+ * errors once they are overdue.
+ *
+ * @param expects all expectations of the variant
+ * @param summaries of measures by name
+ * @param withUnanswered the same, with the requests that were never answered
  */
-final class BoundCheck {
-    private BoundCheck() {}
+record BoundCheck(
+        List<Expect> expects,
+        Function<String, Optional<MeasureSummary>> summaries,
+        Function<String, Optional<MeasureSummary>> withUnanswered,
+        int trials) {
+    /** If a latency leaves out more than this share of the requests, it says too little about the service. */
+    private static final double MOST_LEFT_OUT = 0.5;
 
-    static Expectation judge(Expect.Bound bound, List<MeasureSummary> summary, int trials) {
-        Optional<MeasureSummary> measured = summary.stream()
-                .filter(s -> s.measure().name().equals(bound.measure().name()))
-                .findFirst();
-        int values = measured.map(found -> found.samples().size()).orElse(0);
-        if (values == 0) {
-            return new Expectation(
-                    bound.text(),
-                    Status.BROKEN,
-                    trials == 1 ? "the trial had no value" : "none of " + trials + " trials had a value");
+    Verdict judge(Expect.Bound bound) {
+        Optional<MeasureSummary> measured = summaries.apply(bound.measure().name());
+        Verdict verdict = measured.map(found -> judge(bound, found))
+                .orElseGet(() -> Verdict.notChecked(
+                        bound.text(),
+                        trials == 1 ? "the trial had no value" : "none of " + trials + " trials had a value"));
+        Optional<LeftOut> leftOut = LeftOut.of(bound.measure(), summaries);
+        if (verdict.status() == Status.BROKEN || !isUpper(bound)) {
+            return named(verdict, leftOut);
         }
-        MeasureSummary found = measured.get();
+        return unanswered(bound, measured)
+                .or(() -> verdict.status() == Status.HELD ? unproven(bound, measured.orElseThrow()) : Optional.empty())
+                .orElseGet(() -> named(verdict, leftOut));
+    }
+
+    private static boolean isUpper(Expect.Bound bound) {
+        return List.of(Comparison.LESS, Comparison.AT_MOST, Comparison.EQUAL).contains(bound.comparison());
+    }
+
+    private static boolean exceeds(double value, Expect.Bound bound) {
+        return value >= bound.bound() && !bound.comparison().holds(value, bound.bound());
+    }
+
+    private static Verdict named(Verdict verdict, Optional<LeftOut> leftOut) {
+        return leftOut.map(share -> verdict.reworded(detail -> detail + "; " + share.clause()))
+                .orElse(verdict);
+    }
+
+    /** Returns the verdict if requests that were never answered break the bound. */
+    private Optional<Verdict> unanswered(Expect.Bound bound, Optional<MeasureSummary> measured) {
+        return withUnanswered
+                .apply(bound.measure().name())
+                .filter(all -> measured.filter(found -> found.samples().equals(all.samples()))
+                        .isEmpty())
+                .filter(all -> exceeds(all.mean().value(), bound))
+                .map(all -> Verdict.broken(
+                        bound.text(),
+                        (bound.measure().is(Traits.Kind.LATENCY) ? "more than " : "")
+                                + Quantities.format(
+                                        all.mean().value(), bound.measure().unit())
+                                + ", counting the requests that were never answered"));
+    }
+
+    /** Returns the verdict if the bound holds only for want of what the measure leaves out. */
+    private Optional<Verdict> unproven(Expect.Bound bound, MeasureSummary measured) {
+        Measure measure = bound.measure();
+        return LeftOut.all(measure, summaries)
+                .filter(out -> measure.is(Traits.Kind.LATENCY)
+                        ? out.share() > MOST_LEFT_OUT && !isLossBounded(measure)
+                        : exceeds(measured.mean().value() + out.share(), bound))
+                .map(out -> Verdict.notChecked(
+                        bound.text(), seen(measured.mean(), measure.unit()) + ", but " + out.clause()));
+    }
+
+    /** Returns true if the scenario says how many requests it accepts to lose. */
+    private boolean isLossBounded(Measure latency) {
+        return expects.stream()
+                .anyMatch(expect -> expect instanceof Expect.Bound other
+                        && other.measure().owner().equals(latency.owner())
+                        && (other.measure().is(Traits.Kind.LOSS)
+                                || other.measure().plainName().equals(Measures.ERRORS)));
+    }
+
+    private Verdict judge(Expect.Bound bound, MeasureSummary found) {
+        int values = found.samples().size();
         if (values < trials) {
-            return new Expectation(
+            return Verdict.notChecked(
                     bound.text(),
-                    Status.BROKEN,
                     values + " of " + trials + " trials had a value; "
                             + seen(found.mean(), bound.measure().unit()));
         }
         return found.hasLowerBounds() ? atLeast(bound, found) : plain(bound, found.mean());
     }
 
-    private static Expectation plain(Expect.Bound bound, Estimate mean) {
+    private Verdict decided(Expect.Bound bound, double value, String detail) {
+        return bound.comparison().holds(value, bound.bound())
+                ? Verdict.held(bound.text(), new Evidence(trials, "trial"), detail)
+                : Verdict.broken(bound.text(), detail);
+    }
+
+    private Verdict plain(Expect.Bound bound, Estimate mean) {
         Comparison comparison = bound.comparison();
-        boolean holds = comparison.holds(mean.value(), bound.bound());
         boolean straddles = mean.samples() > 1
                 && comparison != Comparison.EQUAL
                 && comparison != Comparison.OTHER
                 && comparison.holds(mean.low(), bound.bound()) != comparison.holds(mean.high(), bound.bound());
         String detail = seen(mean, bound.measure().unit());
-        return new Expectation(
-                bound.text(),
-                holds ? Status.HELD : Status.BROKEN,
+        return decided(
+                bound,
+                mean.value(),
                 straddles ? detail + "; the interval reaches across the bound, run more trials to be sure" : detail);
     }
 
-    private static Expectation atLeast(Expect.Bound bound, MeasureSummary found) {
+    private Verdict atLeast(Expect.Bound bound, MeasureSummary found) {
         double least = found.mean().value();
         boolean settled =
                 least > bound.bound() || (least == bound.bound() && bound.comparison() == Comparison.AT_LEAST);
-        Status status = !settled
-                ? Status.UNDECIDED
-                : bound.comparison().holds(least, bound.bound()) ? Status.HELD : Status.BROKEN;
-        int trials = found.samples().size();
         String open = trials == 1
                 ? "it was not over when the trial ended"
                 : "in " + found.censored().size() + " of " + trials + " trials it was not over at the end";
-        return new Expectation(
-                bound.text(),
-                status,
-                (trials == 1 ? "at least " : "mean at least ")
-                        + Quantities.value(found.mean(), bound.measure().unit()) + ": " + open);
+        String detail = (trials == 1 ? "at least " : "mean above ")
+                + Quantities.value(found.mean(), bound.measure().unit()) + ": " + open;
+        return settled ? decided(bound, least, detail) : Verdict.notChecked(bound.text(), detail);
     }
 
     private static String seen(Estimate mean, Unit unit) {

@@ -7,6 +7,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 
@@ -15,8 +16,13 @@ import org.HdrHistogram.Histogram;
  *
  * @param record with the verdict of every check; without its course if that is not kept
  * @param history of the clients; empty if it is not kept
+ * @param withUnanswered see {@link TrialOutcome#withUnanswered}
  */
-record CheckedTrial(TrialRecord record, History history, SortedMap<String, Histogram> latencies) {
+record CheckedTrial(
+        TrialRecord record,
+        History history,
+        SortedMap<String, Histogram> latencies,
+        Map<String, Double> withUnanswered) {
     private static final History NOTHING = new History(List.of());
 
     /** Checks the history of a trial, if it has clients. */
@@ -29,7 +35,7 @@ record CheckedTrial(TrialRecord record, History history, SortedMap<String, Histo
             record =
                     record.withVerdicts(verdicts).withConflict(result.conflict().orElse(null));
         }
-        return new CheckedTrial(record, outcome.history(), outcome.latencies());
+        return new CheckedTrial(record, outcome.history(), outcome.latencies(), outcome.withUnanswered());
     }
 
     /** True if a check failed. */
@@ -39,11 +45,11 @@ record CheckedTrial(TrialRecord record, History history, SortedMap<String, Histo
 
     /** The same trial without the operations of the clients. */
     CheckedTrial withoutHistory() {
-        return new CheckedTrial(record, NOTHING, latencies);
+        return new CheckedTrial(record, NOTHING, latencies, withUnanswered);
     }
 
     /** The same trial without its timeline, faults, series and loads. */
     CheckedTrial withoutCourse() {
-        return new CheckedTrial(record.withoutCourse(), history, latencies);
+        return new CheckedTrial(record.withoutCourse(), history, latencies, withUnanswered);
     }
 }

@@ -1,14 +1,14 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.Checks;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
-import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
-import dev.drydock.record.course.ClientProgress;
-import dev.drydock.record.course.Completeness;
 import dev.drydock.scenario.Expect;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Decides whether the expectations of a scenario are met.
@@ -18,19 +18,21 @@ import java.util.Optional;
  * decided by {@link BoundCheck}.
  */
 final class Judgement {
-    private static final List<String> NO_LAWS = List.of("linearizable", ClientProgress.NAME, Completeness.NAME);
-
     private Judgement() {}
 
-    static List<Expectation> of(
-            List<Expect> expects, List<MeasureSummary> summary, List<Verdict> verdicts, int trials) {
+    /** @param expects without conditions */
+    static List<Expectation> of(List<Expect> expects, BoundCheck bounds, List<Verdict> verdicts, int trials) {
+        Evidence evidence = new Evidence(trials, "trial");
         return expects.stream()
                 .map(expect -> switch (expect) {
-                    case Expect.Holds holds -> check(holds, verdicts);
-                    case Expect.Fails fails -> contrary(fails, verdicts);
-                    case Expect.Either either -> either(either, verdicts);
-                    case Expect.Bound bound -> BoundCheck.judge(bound, summary, trials);
+                    case Expect.Holds holds -> check(holds, meant(holds.check(), verdicts));
+                    case Expect.Fails fails -> contrary(fails, meant(fails.check(), verdicts), evidence);
+                    case Expect.Either either -> either(either, meant(either.check(), verdicts), evidence);
+                    case Expect.Bound bound -> bounds.judge(bound);
+                    case Expect.With with ->
+                        throw new IllegalArgumentException("still has a condition: " + with.text());
                 })
+                .map(Expectation::of)
                 .toList();
     }
 
@@ -38,63 +40,57 @@ final class Judgement {
     static List<Verdict> withoutExpected(List<Expect> expects, List<Verdict> verdicts) {
         return verdicts.stream()
                 .map(verdict -> verdict.status() == Status.BROKEN && isExpected(expects, verdict)
-                        ? new Verdict(verdict.name(), Status.HELD, "failed, as expected: " + verdict.detail())
+                        ? verdict.expected()
                         : verdict)
                 .toList();
     }
 
     private static boolean isExpected(List<Expect> expects, Verdict verdict) {
-        return expects.stream().anyMatch(expect -> switch (expect) {
-            case Expect.Fails fails -> isMeant(fails.check(), verdict);
-            case Expect.Either either -> isMeant(either.check(), verdict);
-            case Expect.Holds holds -> false;
-            case Expect.Bound bound -> false;
-        });
+        return expects.stream()
+                .anyMatch(expect -> (expect instanceof Expect.Fails fails
+                                && Checks.covers(fails.check(), verdict.name()))
+                        || (expect instanceof Expect.Either either && Checks.covers(either.check(), verdict.name())));
     }
 
-    private static boolean isMeant(String check, Verdict verdict) {
-        return check.equals("invariants")
-                ? !NO_LAWS.contains(verdict.name())
-                : verdict.name().equals(check);
-    }
-
-    private static Expectation contrary(Expect.Fails fails, List<Verdict> verdicts) {
+    private static List<Verdict> meant(String check, List<Verdict> verdicts) {
         return verdicts.stream()
-                .filter(verdict -> isMeant(fails.check(), verdict) && verdict.status() == Status.BROKEN)
-                .findFirst()
-                .map(verdict -> new Expectation(fails.text(), Status.HELD, verdict.detail()))
-                .orElseGet(() -> new Expectation(fails.text(), Status.BROKEN, fails.check() + " failed in no trial"));
-    }
-
-    private static Expectation either(Expect.Either either, List<Verdict> verdicts) {
-        String seen = verdicts.stream()
-                .filter(verdict -> isMeant(either.check(), verdict) && verdict.status() != Status.HELD)
-                .findFirst()
-                .map(Verdict::detail)
-                .orElse("it held");
-        return new Expectation(either.text(), Status.HELD, seen);
-    }
-
-    private static Expectation check(Expect.Holds holds, List<Verdict> verdicts) {
-        List<Verdict> meant = verdicts.stream()
-                .filter(verdict -> isMeant(holds.check(), verdict))
+                .filter(verdict -> Checks.covers(check, verdict.name()))
                 .toList();
-        for (Status status : List.of(Status.BROKEN, Status.UNDECIDED)) {
-            Optional<Verdict> first =
-                    meant.stream().filter(v -> v.status() == status).findFirst();
-            if (first.isPresent()) {
-                String name = meant.size() > 1 ? first.get().name() + ": " : "";
-                return new Expectation(holds.text(), status, name + first.get().detail());
-            }
-        }
+    }
+
+    private static Optional<Verdict> first(List<Verdict> verdicts, Status status) {
+        return verdicts.stream().filter(verdict -> verdict.status() == status).findFirst();
+    }
+
+    private static Verdict contrary(Expect.Fails fails, List<Verdict> meant, Evidence trials) {
+        return first(meant, Status.BROKEN)
+                .map(verdict -> Verdict.held(fails.text(), trials, verdict.detail()))
+                .orElseGet(() -> Verdict.broken(fails.text(), fails.check() + " failed in no trial"));
+    }
+
+    private static Verdict either(Expect.Either either, List<Verdict> meant, Evidence trials) {
+        String seen = first(meant, Status.BROKEN)
+                .or(() -> first(meant, Status.UNDECIDED))
+                .map(Verdict::detail)
+                .orElse(meant.isEmpty() ? "there was nothing to check" : "it held");
+        return Verdict.held(either.text(), trials, seen);
+    }
+
+    private static Verdict check(Expect.Holds holds, List<Verdict> meant) {
+        String text = holds.text();
+        Function<Verdict, String> detail =
+                verdict -> (meant.size() > 1 ? verdict.name() + ": " : "") + verdict.detail();
         if (meant.isEmpty()) {
-            return new Expectation(holds.text(), Status.UNDECIDED, "nothing to check: no trial has such a verdict");
+            return Verdict.notChecked(text, "nothing to check: no trial has such a verdict");
         }
-        return new Expectation(
-                holds.text(),
-                Status.HELD,
-                meant.size() > 1
-                        ? "all " + meant.size() + " laws held"
-                        : meant.get(0).detail());
+        Verdict any = meant.getFirst();
+        return first(meant, Status.BROKEN)
+                .map(verdict -> Verdict.broken(text, detail.apply(verdict)))
+                .or(() ->
+                        first(meant, Status.UNDECIDED).map(verdict -> Verdict.notChecked(text, detail.apply(verdict))))
+                .orElseGet(() -> Verdict.held(
+                        text,
+                        any.evidence() == null ? new Evidence(1, "trial") : any.evidence(),
+                        meant.size() > 1 ? "all " + meant.size() + " laws held, over %s" : any.detail()));
     }
 }

@@ -55,7 +55,7 @@ public abstract class Run {
         this.warmupNanos = measure.warmupNanos().orElse(0);
         for (Variant variant : variants) {
             specs.add(variant.scenario().trial(protocols));
-            tallies.add(new VariantTally(variant));
+            tallies.add(new VariantTally(variant, protocols.measures()));
         }
     }
 
@@ -122,8 +122,10 @@ public abstract class Run {
     }
 
     /** Checks a finished trial and drops what is not kept of it. */
-    static CheckedTrial checked(int number, TrialOutcome outcome) {
-        CheckedTrial trial = CheckedTrial.of(outcome);
+    final CheckedTrial checked(Planned planned, TrialOutcome outcome) {
+        int number = planned.number();
+        CheckedTrial trial = CheckedTrial.of(
+                ProvidedMeasures.added(outcome, planned.spec().measure(), protocols.measureProviders()));
         CheckedTrial slim = number == 1 ? trial : trial.withoutHistory();
         return number <= VariantTally.KEPT || trial.isBroken() ? slim : slim.withoutCourse();
     }

@@ -144,7 +144,7 @@ public final class Runner extends Run {
                 break;
             }
             try {
-                add(trial, checked(trial.number(), trialRunner.run(trial.spec(), trial.seed(), trial.number())));
+                add(trial, checked(trial, trialRunner.run(trial.spec(), trial.seed(), trial.number())));
             } catch (CancellationException e) {
                 stop();
             } catch (RuntimeException | Error e) {

@@ -1,12 +1,13 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureSummary;
-import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.stats.Summaries;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,80 +26,80 @@ import java.util.Optional;
  * </ul>
  */
 final class SampleTally {
+    private final MeasureCatalogue catalogue;
     private final double confidence;
     private final long durationNanos;
     private final Map<String, Samples> samples = new LinkedHashMap<>();
     private int trials;
 
     private static final class Samples {
+        private final Measure measure;
         private final List<Double> values = new ArrayList<>();
         private final List<Integer> censored = new ArrayList<>();
+
+        Samples(Measure measure) {
+            this.measure = measure;
+        }
+
+        /** Gives the trials so far that never sent such a message their 0. */
+        void fill(int trials) {
+            while (measure.is(Traits.Kind.MESSAGES) && values.size() < trials) {
+                values.add(0.0);
+            }
+        }
     }
 
     /** @param durationNanos of a trial */
-    SampleTally(double confidence, long durationNanos) {
+    SampleTally(MeasureCatalogue catalogue, double confidence, long durationNanos) {
+        this.catalogue = catalogue;
         this.confidence = confidence;
         this.durationNanos = durationNanos;
     }
 
-    void add(TrialRecord trial) {
-        trial.measures().forEach((name, value) -> {
-            if (!trial.censored().containsKey(name)) {
+    /** Adds the measures of a trial, and its times that had not ended. */
+    void add(Map<String, Double> measures, Map<String, Double> censored) {
+        measures.forEach((name, value) -> {
+            if (!censored.containsKey(name)) {
                 of(name).values.add(value);
             }
         });
-        trial.censored().forEach((name, value) -> {
+        censored.forEach((name, value) -> {
             Samples all = of(name);
             all.censored.add(all.values.size());
             all.values.add(value);
         });
         trials++;
-        samples.forEach((name, all) -> {
-            if (Measures.typeOf(name).isPresent() && all.values.size() < trials) {
-                all.values.add(0.0);
-            }
-        });
+        samples.values().forEach(all -> all.fill(trials));
     }
 
     private Samples of(String name) {
         return samples.computeIfAbsent(name, some -> {
-            Samples all = new Samples();
-            for (int before = 0; before < trials && Measures.typeOf(name).isPresent(); before++) {
-                all.values.add(0.0);
-            }
+            Samples all = new Samples(catalogue
+                    .named(name)
+                    .orElseThrow(
+                            () -> new InputException("a part must declare each measure that it gives a value, but '"
+                                    + name + "' is not declared; add it to measures()")));
+            all.fill(trials);
             return all;
         });
     }
 
     /** Summarises a measure over the trials so far; empty if none has a value. */
-    Optional<MeasureSummary> summary(Measure measure) {
-        return Optional.ofNullable(samples.get(measure.name()))
-                .map(all -> Summaries.summarise(measure, all.values, all.censored, most(measure), confidence));
+    Optional<MeasureSummary> summary(String name) {
+        return Optional.ofNullable(samples.get(name))
+                .map(all -> Summaries.summarise(all.measure, all.values, all.censored, most(all.measure), confidence));
     }
 
     private double most(Measure measure) {
-        return Measures.isWithinTrial(measure.name())
-                ? durationNanos
-                : measure.unit().most();
+        return measure.is(Traits.Kind.PERIOD) ? durationNanos : measure.unit().most();
     }
 
-    /**
-     * Summaries of all measures that any trial has: first those of the catalogue, then the types of messages by name,
-     * and the further services.
-     */
+    /** Summaries of all measures that any trial has, in the order of tables. */
     List<MeasureSummary> summaries() {
-        List<Measure> measures = new ArrayList<>(Measures.all());
-        samples.keySet().stream()
-                .filter(name -> Measures.typeOf(name).isPresent())
-                .sorted(Comparator.comparing(
-                                (String name) -> Measures.typeOf(name).orElseThrow())
-                        .thenComparing(Comparator.reverseOrder()))
-                .flatMap(name -> Measures.named(name).stream())
-                .forEach(measures::add);
-        samples.keySet().stream()
-                .filter(name -> Measures.serviceOf(name).isPresent())
-                .flatMap(name -> Measures.named(name).stream())
-                .forEach(measures::add);
-        return measures.stream().flatMap(measure -> summary(measure).stream()).toList();
+        return catalogue
+                .sorted(samples.values().stream().map(all -> all.measure).toList())
+                .stream()
+                .flatMap(measure -> summary(measure.name()).stream())
+                .toList();
     }
 }

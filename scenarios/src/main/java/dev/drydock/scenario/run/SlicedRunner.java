@@ -67,7 +67,7 @@ public final class SlicedRunner extends Run {
             Optional<TrialOutcome> outcome = trial.advance(EVENTS, planned.seed(), planned.number());
             if (outcome.isPresent()) {
                 trial = null;
-                merge(planned.index(), checked(planned.number(), outcome.get()), RunProgress.SILENT);
+                merge(planned.index(), checked(planned, outcome.get()), RunProgress.SILENT);
             }
         } catch (RuntimeException | Error e) {
             stop();

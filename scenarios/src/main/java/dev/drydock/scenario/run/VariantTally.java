@@ -2,8 +2,8 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.Expectation;
 import dev.drydock.record.History;
+import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureSummary;
-import dev.drydock.record.Measures;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -12,10 +12,12 @@ import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.theory.Theory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Accumulates the trials of one variant, in their order. */
@@ -25,6 +27,11 @@ final class VariantTally {
 
     private final Variant variant;
     private final SampleTally samples;
+
+    /** The measures that have bounds, with the requests that were never answered. */
+    private final SampleTally withUnanswered;
+
+    private final List<Expect> expects;
     private final SortedMap<String, Histogram> latencies = new TreeMap<>();
     private final VerdictTally verdicts = new VerdictTally();
     private final Digest hashes = new Digest();
@@ -35,10 +42,13 @@ final class VariantTally {
     private long events;
     private long simulatedNanos;
 
-    VariantTally(Variant variant) {
+    VariantTally(Variant variant, MeasureCatalogue measures) {
         this.variant = variant;
-        this.samples = new SampleTally(
-                variant.scenario().measure().confidence(), variant.scenario().durationNanos());
+        this.expects = variant.expectations();
+        double confidence = variant.scenario().measure().confidence();
+        this.samples = new SampleTally(measures, confidence, variant.scenario().durationNanos());
+        this.withUnanswered =
+                new SampleTally(measures, confidence, variant.scenario().durationNanos());
         long root = variant.scenario().seed();
         named(number -> "trial " + number + " (seed " + TrialSeeds.of(root, number) + ")");
     }
@@ -61,7 +71,8 @@ final class VariantTally {
         events += record.events();
         simulatedNanos += record.simulatedNanos();
         hashes.add(record.traceHash());
-        samples.add(record);
+        samples.add(record.measures(), record.censored());
+        withUnanswered.add(bounded(trial), Map.of());
         trial.latencies().forEach((kind, histogram) -> latencies.merge(kind, histogram, VariantTally::sum));
         verdicts.add(record);
         if (trials == 1) {
@@ -73,6 +84,19 @@ final class VariantTally {
             brokenKept++;
             kept.add(withFirstConflict(record));
         }
+    }
+
+    private Map<String, Double> bounded(CheckedTrial trial) {
+        Map<String, Double> values = new TreeMap<>();
+        for (Expect expect : expects) {
+            if (expect instanceof Expect.Bound bound) {
+                String name = bound.measure().name();
+                Stream.of(trial.record().measures(), trial.record().censored(), trial.withUnanswered())
+                        .filter(each -> each.containsKey(name))
+                        .forEach(each -> values.merge(name, each.get(name), Math::max));
+            }
+        }
+        return values;
     }
 
     /** Keeps the reason of the first violation only, because the others are usually alike. */
@@ -95,7 +119,7 @@ final class VariantTally {
 
     /** Summarises a measure over the trials so far; empty if none has a value. */
     Optional<MeasureSummary> summary(String measure) {
-        return samples.summary(Measures.named(measure).orElseThrow());
+        return samples.summary(measure);
     }
 
     long events() {
@@ -118,7 +142,6 @@ final class VariantTally {
 
     VariantRecord record() {
         List<MeasureSummary> summary = samples.summaries();
-        List<Expect> expects = variant.scenario().expect();
         List<Verdict> all = verdicts.verdicts();
         return new VariantRecord(
                 variant.settings(),
@@ -126,15 +149,22 @@ final class VariantTally {
                 trials,
                 summary,
                 Judgement.withoutExpected(expects, all),
-                trials == 0 ? unjudged() : Judgement.of(expects, summary, all, trials),
+                trials == 0
+                        ? unjudged()
+                        : Judgement.of(
+                                expects,
+                                new BoundCheck(expects, samples::summary, withUnanswered::summary, trials),
+                                all,
+                                trials),
                 kept,
                 latencies,
-                Theory.of(variant.scenario(), summary));
+                Theory.of(variant.scenario(), summary),
+                variant.scenario().durationNanos());
     }
 
     private List<Expectation> unjudged() {
-        return variant.scenario().expect().stream()
-                .map(expect -> new Expectation(expect.text(), Verdict.Status.UNDECIDED, "no trial was finished"))
+        return expects.stream()
+                .map(expect -> Expectation.of(Verdict.notChecked(expect.text(), "no trial was finished")))
                 .toList();
     }
 }

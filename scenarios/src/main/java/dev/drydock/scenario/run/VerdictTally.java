@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.Evidence;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
@@ -11,6 +12,8 @@ import java.util.function.IntFunction;
 
 /** Summarises each check over all trials. */
 final class VerdictTally {
+    private static final String TRIAL = "trial";
+
     private final Map<String, Check> checks = new LinkedHashMap<>();
     private IntFunction<String> names = Integer::toString;
     private int brokenTrials;
@@ -22,14 +25,18 @@ final class VerdictTally {
         private int undecided;
         private String firstBroken = "";
         private String firstUndecided = "";
-        private String onlyHeld = "";
+        private Verdict lastHeld;
+        private Evidence evidence;
 
         void add(TrialRecord trial, Verdict verdict) {
             String where = named(trial.number()) + ": " + verdict.detail();
             switch (verdict.status()) {
                 case HELD -> {
                     held++;
-                    onlyHeld = verdict.detail();
+                    lastHeld = verdict;
+                    // The verdict of a part from a plug-in may name none.
+                    Evidence more = verdict.evidence() == null ? new Evidence(1, TRIAL) : verdict.evidence();
+                    evidence = evidence == null ? more : evidence.plus(more);
                 }
                 case BROKEN -> {
                     broken++;
@@ -45,12 +52,17 @@ final class VerdictTally {
         Verdict verdict(String name) {
             int all = held + broken + undecided;
             if (broken > 0) {
-                return new Verdict(name, Status.BROKEN, count(broken, all) + ", first in " + firstBroken);
+                return Verdict.broken(name, count(broken, all) + ", first in " + firstBroken);
             }
             if (undecided > 0) {
-                return new Verdict(name, Status.UNDECIDED, count(undecided, all) + ", first in " + firstUndecided);
+                return Verdict.notChecked(name, count(undecided, all) + ", first in " + firstUndecided);
             }
-            return new Verdict(name, Status.HELD, all == 1 ? onlyHeld : "in all " + all + " trials");
+            return all == 1
+                    ? lastHeld
+                    : Verdict.held(
+                            name,
+                            evidence,
+                            "in all " + all + " trials" + (evidence.unit().equals(TRIAL) ? "" : ", with %s"));
         }
 
         private String count(int some, int all) {

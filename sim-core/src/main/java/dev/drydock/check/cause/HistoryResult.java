@@ -38,7 +38,7 @@ public record HistoryResult(Verdict verdict, Optional<Conflict> conflict) {
         Linearizability found = new LinearizabilityChecker(CheckOptions.of(Model.KV)).check(history);
         return found instanceof Linearizability.NotLinearizable wrong
                 ? explained(wrong, history)
-                : new HistoryResult(HistoryChecks.verdict(found), Optional.empty());
+                : new HistoryResult(HistoryChecks.verdict(found, history), Optional.empty());
     }
 
     private static HistoryResult explained(Linearizability.NotLinearizable wrong, History history) {
@@ -57,9 +57,8 @@ public record HistoryResult(Verdict verdict, Optional<Conflict> conflict) {
                 .toList();
         Cause cause = new CauseFinder(options).find(small, onKey, failed);
         CauseText words = new CauseText(Places.TIMES);
-        Verdict verdict = new Verdict(
+        Verdict verdict = Verdict.broken(
                 HistoryChecks.LINEARIZABLE,
-                Verdict.Status.BROKEN,
                 words.title(cause).toLowerCase(Locale.ROOT) + " on key " + ShortText.of(wrong.key(), LONGEST_VALUE)
                         + ": " + words.sentence(cause).replaceFirst("\\.$", ""));
         return new HistoryResult(verdict, Optional.of(conflict(small, cause)));

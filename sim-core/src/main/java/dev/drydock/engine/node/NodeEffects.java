@@ -232,4 +232,11 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
             haltReason = reason;
         }
     }
+
+    @Override
+    public void count(String name, long amount) {
+        if (haltReason == null) {
+            world.count(name, amount);
+        }
+    }
 }

@@ -66,4 +66,7 @@ public interface NodeWorld<M extends Message> {
 
     /** Records a note of the protocol. */
     void note(Note note);
+
+    /** Adds to a count; see {@link dev.drydock.protocol.Effects#count}. */
+    default void count(String name, long amount) {}
 }

@@ -277,7 +277,8 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
                                 "Longest update",
                                 "Time from the request for an update until it ended, successfully or not; the longest.")
                         .phrased("time of the longest update")
-                        .stated("the longest update took %s"),
+                        .stated("an update took %s")
+                        .with(traits -> traits.ifUnended("an update did not end within %s")),
                 Measure.count(
                                 Measures.ROLLOUTS_FAILED,
                                 "Failed updates",

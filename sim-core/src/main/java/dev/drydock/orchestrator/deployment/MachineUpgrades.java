@@ -67,12 +67,14 @@ final class MachineUpgrades {
                                 "Time from the request to upgrade machines until all of them were in use again.")
                         .phrased("time of the machine upgrade")
                         .stated("the upgrade of all machines took %s")
+                        .with(traits -> traits.ifUnended("the upgrade did not end within %s"))
                         .ranked(10),
                 Measure.time(
                                 Measures.UPGRADE_HELD,
                                 "Blocked drains",
                                 "Total time for which drains of machines to upgrade were blocked, for example by "
                                         + "disruption budgets.")
+                        .phrased("time for which drains were blocked")
                         .ranked(20));
     }
 }

@@ -198,15 +198,15 @@ final class ReplicaMeter implements RouteListener {
                                 Measures.DEPLOYED,
                                 "Time until all serve",
                                 "Time from the start of the trial until all wanted replicas first served.")
-                        .stated("all replicas served after %s"),
+                        .stated("all replicas served after %s")
+                        .with(traits -> traits.ifUnended("not all replicas served within %s")),
                 Measure.share(
                                 Measures.SERVING_LEAST,
                                 "Serving, minimum",
                                 "Smallest share of the wanted replicas that served, once all had served; a replica"
                                         + " serves if it gets requests and answers them.")
                         .preferring(Better.HIGHER)
-                        .phrased("minimum share of serving replicas")
-                        .stated("at least %s of the replicas served"),
+                        .phrased("lowest share of serving replicas"),
                 Measure.share(
                                 Measures.SERVING_MEAN,
                                 "Serving, mean",
@@ -222,11 +222,12 @@ final class ReplicaMeter implements RouteListener {
                                 Measures.DEGRADED_LONGEST,
                                 "Degraded, longest",
                                 "Longest period with fewer replicas serving than wanted, once all had served.")
-                        .phrased("maximum time with missing replicas"),
+                        .phrased("longest time with missing replicas"),
                 Measure.count(
                                 Measures.REPLICAS,
                                 "Replicas",
                                 "Mean number of replicas that served, once all wanted ones had served.")
+                        .phrased("mean number of serving replicas")
                         .preferring(Better.NEITHER));
     }
 }

@@ -63,4 +63,11 @@ public interface Context {
      * only composed when somebody watches; the last one counts.
      */
     default void explain(Supplier<String> sentence) {}
+
+    /**
+     * Adds to a count, for a measure of a {@code MeasureProvider}. It affects nothing else.
+     *
+     * @param amount at least 0
+     */
+    default void count(String name, long amount) {}
 }

@@ -2,7 +2,6 @@ package dev.drydock.record.course;
 
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Measure;
-import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import java.util.List;
 import java.util.Map;
@@ -12,21 +11,13 @@ import java.util.Map;
  * arrived between the end of the warm-up and the end of the load.
  */
 public final class CallStats {
-    /** The last tenth of the load decides whether the service has recovered. */
-    private static final int LAST = 10;
-    /** Minimum fraction of requests that a recovered service answers successfully. */
-    private static final double WELL = 0.9;
-
     private final long warmup;
     private final long end;
-    private final long lastPart;
     private long requests;
     private long attempts;
     private long extra;
     private long rejected;
     private long timedOut;
-    private long offeredLast;
-    private long okLast;
     private double wasted;
     private double busy;
     private long openings;
@@ -35,21 +26,10 @@ public final class CallStats {
     public CallStats(Window window) {
         this.warmup = window.warmupNanos();
         this.end = window.endNanos();
-        this.lastPart = end - end / LAST;
-    }
-
-    /** Records the arrival of a request. */
-    public void began(long now) {
-        if (now >= lastPart && now < end) {
-            offeredLast++;
-        }
     }
 
     /** Records the end of a request with its time of arrival and number of attempts. */
-    public void ended(long now, long arrived, int sent, Ended ended) {
-        if (ended == Ended.OK && now >= lastPart && now < end) {
-            okLast++;
-        }
+    public void ended(long arrived, int sent, Ended ended) {
         if (arrived < warmup || arrived >= end) {
             return;
         }
@@ -101,9 +81,6 @@ public final class CallStats {
             // Work that started before the end of the warm-up may end after it.
             measures.put(prefix + Measures.WASTED_WORK, Math.min(1, wasted / busy));
         }
-        if (offeredLast > 0) {
-            measures.put(prefix + Measures.RECOVERED, okLast >= WELL * offeredLast ? 1.0 : 0.0);
-        }
         measures.put(prefix + Measures.BREAKER_OPENINGS, (double) openings);
     }
 
@@ -112,11 +89,13 @@ public final class CallStats {
         return Measure.group(
                 "Calls",
                 Measure.count(Measures.ATTEMPTS, "Attempts per request", "Mean number of attempts per request.")
+                        .phrased("number of attempts per request")
                         .tolerating(0.1),
                 Measure.count(
                                 Measures.EXTRA_ATTEMPTS,
                                 "Extra attempts per request",
                                 "Mean number of retries and hedges per request.")
+                        .phrased("number of extra attempts per request")
                         .ranked(210),
                 Measure.share(
                                 Measures.REJECTED,
@@ -134,18 +113,12 @@ public final class CallStats {
                                 "Wasted work",
                                 "Share of the servers' working time spent on attempts whose answers were no longer "
                                         + "needed.")
+                        .phrased("share of wasted work")
                         .ranked(220),
                 Measure.count(
-                        Measures.BREAKER_OPENINGS,
-                        "Breaker openings",
-                        "Number of times that a circuit breaker opened."),
-                Measure.indicator(
-                                Measures.RECOVERED,
-                                "Recovered at the end",
-                                "1 if, in the last tenth of the load, successful answers were at least 90% of the "
-                                        + "arrivals; otherwise 0.")
-                        .preferring(Better.HIGHER)
-                        .phrased("share of trials that recovered")
-                        .ranked(230));
+                                Measures.BREAKER_OPENINGS,
+                                "Breaker openings",
+                                "Number of times that a circuit breaker opened.")
+                        .phrased("number of breaker openings"));
     }
 }

@@ -1,32 +1,47 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.Checks;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.Verdict.Status;
 
 /**
  * Checks that clients made progress again after the last fault. Without this check, a run in which nothing succeeds
  * would pass, because it violates no invariant.
  *
- * @param lastDisturbance when a fault last started or ended or the group last changed; -1 if never
+ * @param lastDisturbance when a fault last started or ended, a node halted, or the group changed; -1 if never
  * @param hindered true if too few nodes were running at the end or links were cut, so that no operation had to succeed
  * @param disturbance what disturbances are called in the verdict: {@code fault}, or {@code fault or change}
  */
 public record ClientProgress(long lastDisturbance, boolean hindered, String disturbance) {
     /** The name of the verdict. */
-    public static final String NAME = "progress";
+    public static final String NAME = Checks.PROGRESS;
+
+    /** If this many operations in a row are given up until the end, that is no longer bad luck. */
+    private static final int STALLED = 5;
 
     /**
      * Returns the verdict.
      *
-     * @param lastSuccess when an operation last succeeded; -1 if never
      * @param end the end of the load
      */
-    public Verdict verdict(long lastSuccess, long end) {
-        if (lastSuccess > lastDisturbance) {
-            return new Verdict(NAME, Status.HELD, "operations succeeded after the last " + disturbance);
+    public Verdict verdict(OperationStats operations, long end) {
+        Waiting waiting = operations.waiting();
+        long answered = waiting.answeredAfter(lastDisturbance);
+        long stalled = waiting.begunAfter(waiting.lastAnswer());
+        String since = lastDisturbance < 0 ? "" : " after the last " + disturbance;
+        if (answered > 0 && stalled < STALLED) {
+            return Verdict.held(NAME, new Evidence(answered, "answer"), "%s" + since);
+        } else if (hindered || lastDisturbance >= end) {
+            return Verdict.notChecked(NAME, "not checked: faults lasted until the end");
+        } else if (answered > 0) {
+            return Verdict.broken(
+                    NAME,
+                    "no operation was answered after "
+                            + Completeness.seconds(waiting.lastAnswer() / 1_000_000 * 1_000_000) + "; " + stalled
+                            + " more were given up");
         }
-        return hindered || lastDisturbance >= end
-                ? new Verdict(NAME, Status.UNDECIDED, "not checked: faults lasted until the end")
-                : new Verdict(NAME, Status.BROKEN, "no operation succeeded after the last " + disturbance);
+        return waiting.givenUpAfter(lastDisturbance) > 0
+                ? Verdict.broken(NAME, "no operation succeeded" + since)
+                : Verdict.notChecked(NAME, "not checked: no operation was waiting" + since);
     }
 }

@@ -1,7 +1,8 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.Checks;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.Verdict.Status;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -11,7 +12,7 @@ import java.util.List;
  */
 public final class Completeness {
     /** The name of the verdict. */
-    public static final String NAME = "complete";
+    public static final String NAME = Checks.COMPLETE;
 
     /** Maximum number of items listed in the verdict; others are only counted. */
     private static final int MOST_LISTED = 3;
@@ -25,11 +26,11 @@ public final class Completeness {
      */
     public static Verdict verdict(List<String> missing) {
         if (missing.isEmpty()) {
-            return new Verdict(NAME, Status.HELD, "everything that was planned happened");
+            return Verdict.held(NAME, new Evidence(1, "trial"), "everything that was planned happened");
         }
         String listed = String.join("; ", missing.subList(0, Math.min(MOST_LISTED, missing.size())));
         int more = missing.size() - MOST_LISTED;
-        return new Verdict(NAME, Status.BROKEN, more > 0 ? listed + "; and " + more + " more" : listed);
+        return Verdict.broken(NAME, more > 0 ? listed + "; and " + more + " more" : listed);
     }
 
     /** Describes an event that is planned for a time after the end of the trial. */

@@ -67,33 +67,40 @@ public record Cost(
     public static List<Measure> measures() {
         return Measure.group(
                 "Cost",
-                Measure.count(Measures.MESSAGES, "Messages", "Number of messages between nodes."),
-                Measure.bytes(Measures.BYTES_SENT, "Bytes", "Total size of the messages between nodes."),
+                Measure.count(Measures.MESSAGES, "Messages", "Number of messages between nodes.")
+                        .phrased("number of messages"),
+                Measure.bytes(Measures.BYTES_SENT, "Bytes", "Total size of the messages between nodes.")
+                        .phrased("size of all messages"),
                 Measure.count(
                                 Measures.MESSAGES_PER_OPERATION,
                                 "Messages per operation",
                                 "Number of messages between nodes per successful operation.")
+                        .phrased("number of messages per operation")
                         .ranked(390)
                         .tolerating(0.15),
                 Measure.bytes(
                                 Measures.BYTES_PER_OPERATION,
                                 "Bytes per operation",
                                 "Size of the messages between nodes per successful operation.")
+                        .phrased("size of the messages per operation")
                         .ranked(400)
                         .tolerating(0.25),
                 Measure.count(
                                 Measures.SYNCS_PER_OPERATION,
                                 "Disk syncs per operation",
                                 "Number of disk syncs of all nodes per successful operation.")
+                        .phrased("number of disk syncs per operation")
                         .ranked(410)
                         .tolerating(0.25),
                 Measure.bytes(
-                        Measures.JOURNAL_BYTES,
-                        "Bytes written to journals",
-                        "Amount of data that all nodes appended to their journals."),
+                                Measures.JOURNAL_BYTES,
+                                "Bytes written to journals",
+                                "Amount of data that all nodes appended to their journals.")
+                        .phrased("size of what was written to journals"),
                 Measure.bytes(
-                        Measures.CHECKPOINT_BYTES,
-                        "Checkpoint bytes",
-                        "Bytes of checkpoints, including snapshots, that all nodes wrote."));
+                                Measures.CHECKPOINT_BYTES,
+                                "Checkpoint bytes",
+                                "Bytes of checkpoints, including snapshots, that all nodes wrote.")
+                        .phrased("size of all checkpoints"));
     }
 }

@@ -35,8 +35,9 @@ final class LatencyFigures {
      * Declares these figures of a time.
      *
      * @param what the end of each definition, such as {@code latency of successful reads.}
+     * @param leavesOut the measure with the share of requests that have no such time
      */
-    static List<Measure> measures(String name, List<String> figures, String title, String what) {
+    static List<Measure> measures(String name, List<String> figures, String title, String what, String leavesOut) {
         String time = title.substring(0, 1).toLowerCase(Locale.ROOT) + title.substring(1);
         return figures.stream()
                 .map(figure -> Measure.time(
@@ -45,8 +46,10 @@ final class LatencyFigures {
                                 beginning(figure) + what)
                         .phrased(phrase(figure) + time)
                         .tolerating(TOLERANCES.getOrDefault(figure, 0.0))
-                        .with(traits ->
-                                traits.group(LATENCY).kind(Traits.Kind.LATENCY).quantile(quantile(figure))))
+                        .with(traits -> traits.group(LATENCY)
+                                .kind(Traits.Kind.LATENCY)
+                                .leavesOut(leavesOut)
+                                .quantile(quantile(figure))))
                 .toList();
     }
 

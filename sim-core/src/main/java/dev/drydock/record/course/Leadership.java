@@ -251,15 +251,16 @@ public final class Leadership {
                                                 "Leaderless time, total",
                                                 "Total time without a leader, which means that no running node led the"
                                                         + " highest term that ever had a leader.")
-                                        .phrased("total leaderless time")
-                                        .stated("the group had no leader for %s in total")
+                                        .phrased("total time without a leader")
+                                        .with(traits -> traits.ifZero("there was always a leader"))
                                         .tolerating(0.2),
                                 Measure.period(
                                                 Measures.LEADERLESS_LONGEST,
                                                 "Leaderless time, longest",
                                                 "Longest period without a leader.")
-                                        .phrased("maximum leaderless time")
-                                        .stated("the group had no leader for up to %s")
+                                        .phrased("longest time without a leader")
+                                        .with(traits -> traits.ifZero("there was always a leader")
+                                                .ifUnended("there was no leader at the end, for %s or more"))
                                         .ranked(310)
                                         .answering(60)
                                         .tolerating(0.2),
@@ -269,7 +270,7 @@ public final class Leadership {
                                                 "Mean time without a leader per loss of a leader, over the whole"
                                                         + " trial.")
                                         .phrased("mean leaderless time")
-                                        .stated("each loss of the leader left the group without one for %s")
+                                        .stated("each change of leader took %s")
                                         .ranked(320)
                                         .tolerating(0.2),
                                 Measure.count(
@@ -277,12 +278,14 @@ public final class Leadership {
                                                 "Messages without a leader",
                                                 "Number of messages between nodes without a leader, per loss of a"
                                                         + " leader, over the whole trial.")
+                                        .phrased("number of messages without a leader")
                                         .tolerating(0.5),
                                 Measure.bytes(
                                                 Measures.LEADERLESS_BYTES,
                                                 "Bytes without a leader",
                                                 "Size of messages between nodes without a leader, per loss of a"
                                                         + " leader, over the whole trial.")
+                                        .phrased("size of the messages without a leader")
                                         .ranked(330)
                                         .tolerating(0.5)),
                         Measure.group(
@@ -292,6 +295,7 @@ public final class Leadership {
                                                 "First election timeout",
                                                 "Time from the start of the trial until a node first stood for"
                                                         + " election.")
+                                        .phrased("time until the first election timeout")
                                         .preferring(Better.NEITHER)
                                         .ranked(340),
                                 Measure.period(
@@ -300,6 +304,7 @@ public final class Leadership {
                                                 "Time from the start of the trial until a node first became leader.")
                                         .phrased("time until the first leader")
                                         .stated("the first leader was elected after %s")
+                                        .with(traits -> traits.ifUnended("there was no leader within %s"))
                                         .ranked(350)
                                         .answering(100)
                                         .tolerating(0.3),
@@ -311,6 +316,7 @@ public final class Leadership {
                                                     + " of the load.")
                                         .phrased("time until the first lasting leader")
                                         .stated("the first lasting leader was elected after %s")
+                                        .with(traits -> traits.ifUnended("there was no lasting leader within %s"))
                                         .ranked(360),
                                 Measure.count(
                                                 Measures.ELECTIONS,
@@ -326,10 +332,11 @@ public final class Leadership {
                                         "Highest term",
                                         "Highest term, or ballot round, in the whole trial."),
                                 Measure.count(
-                                        Measures.SPLIT_VOTES,
-                                        "Split votes",
-                                        "Number of terms in which nodes stood but none became leader, over the whole"
-                                                + " trial."),
+                                                Measures.SPLIT_VOTES,
+                                                "Split votes",
+                                                "Number of terms in which nodes stood but none became leader, over the"
+                                                        + " whole trial.")
+                                        .phrased("number of split votes"),
                                 Measure.indicator(
                                                 Measures.SPLIT,
                                                 "Split first election",

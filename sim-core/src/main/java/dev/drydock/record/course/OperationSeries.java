@@ -1,10 +1,14 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.SeriesPoint;
+import dev.drydock.record.Track;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The clients' results in intervals of equal length; the last interval may be shorter. */
@@ -17,6 +21,8 @@ final class OperationSeries {
     private int ok;
     private long slowest;
     private String delay = "";
+    private final List<Double> refusals = new ArrayList<>();
+    private long refused;
     private long failed;
     private long unknown;
 
@@ -42,7 +48,10 @@ final class OperationSeries {
                     delay = why.get();
                 }
             }
-            case FAIL -> failed++;
+            case FAIL -> {
+                failed++;
+                refused += OperationStats.isRefused(operation) ? 1 : 0;
+            }
             case INFO -> unknown++;
         }
     }
@@ -54,6 +63,19 @@ final class OperationSeries {
             next();
         }
         return points;
+    }
+
+    /** Returns how many of the failed operations of each interval were refused compare-and-sets; empty if none was. */
+    Optional<Track> refused() {
+        return refusals.stream().allMatch(count -> count == 0)
+                ? Optional.empty()
+                : Optional.of(new Track(
+                        Measures.OPERATIONS_REFUSED,
+                        "Refused compare-and-sets",
+                        Measure.Unit.COUNT,
+                        "",
+                        interval,
+                        refusals));
     }
 
     private void advance(long now) {
@@ -74,6 +96,8 @@ final class OperationSeries {
                 slowest,
                 mean(),
                 delay.isEmpty() ? null : delay));
+        refusals.add((double) refused);
+        refused = 0;
         from += interval;
         ok = 0;
         slowest = 0;

@@ -7,6 +7,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.SeriesPoint;
+import dev.drydock.record.Traits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,11 @@ public final class OperationStats {
     private final long end;
     private final OperationSeries series;
     private final SortedMap<String, Histogram> latencies = new TreeMap<>();
+    private final Waiting waiting = new Waiting();
+    private final Map<String, Lost> lost = new TreeMap<>();
+    private final Unanswered unanswered = new Unanswered();
+    private long beforeWarmup;
+    private long refused;
     private long ok;
     private long failed;
     private long unknown;
@@ -36,6 +42,12 @@ public final class OperationStats {
     private long recovered;
     private long recoveries;
 
+    /** The operations of one kind that were given up. */
+    private static final class Lost {
+        private final Unanswered unanswered = new Unanswered();
+        private long count;
+    }
+
     /** Creates statistics for this part of the trial. */
     public OperationStats(Window window) {
         warmup = window.warmupNanos();
@@ -43,6 +55,7 @@ public final class OperationStats {
         series = new OperationSeries(window.intervalNanos(), end);
         for (String kind : Measures.OPERATION_KINDS.subList(1, Measures.OPERATION_KINDS.size())) {
             latencies.put(kind, new Histogram(SIGNIFICANT_DIGITS));
+            lost.put(kind, new Lost());
         }
     }
 
@@ -63,6 +76,8 @@ public final class OperationStats {
      */
     public void ended(long now, Operation operation, int attempts, Supplier<String> delay) {
         series.add(now, operation, delay);
+        boolean isRefused = isRefused(operation);
+        waiting.add(operation.intendedNanos(), now, isRefused || operation.outcome() == Outcome.OK);
         if (operation.intendedNanos() >= warmup) {
             retries += attempts - 1;
             switch (operation.outcome()) {
@@ -73,10 +88,57 @@ public final class OperationStats {
                 case FAIL -> failed++;
                 case INFO -> unknown++;
             }
+            if (isRefused) {
+                refused++;
+            } else if (operation.outcome() != Outcome.OK) {
+                lose(now, operation);
+            }
+        } else {
+            beforeWarmup++;
         }
         if (operation.outcome() == Outcome.OK) {
             recover(now, operation.invokedNanos());
             succeed(now);
+        }
+    }
+
+    /** Returns true for a compare-and-set that found another value, which is a correct answer. */
+    static boolean isRefused(Operation operation) {
+        return operation.outcome() == Outcome.FAIL && operation.action() instanceof Action.Cas;
+    }
+
+    private void lose(long now, Operation operation) {
+        Lost ofKind = lost.get(kind(operation.action()));
+        ofKind.count++;
+        if (operation.outcome() == Outcome.INFO) {
+            ofKind.unanswered.add(now - operation.intendedNanos());
+            unanswered.add(now - operation.intendedNanos());
+        }
+    }
+
+    Waiting waiting() {
+        return waiting;
+    }
+
+    /**
+     * Records what became of the operations, after the trial.
+     *
+     * @param offered number of operations that clients were to begin, also during the warm-up
+     * @param inFlight number of those that have not ended
+     */
+    public void record(long offered, long inFlight, Recording recording) {
+        recording.add(
+                new Accounting("the group", offered - beforeWarmup, ok, refused, failed - refused, unknown + inFlight));
+        series.refused().ifPresent(recording::add);
+        if (unanswered.count() > 0) {
+            Histogram all = new Histogram(SIGNIFICANT_DIGITS);
+            latencies.forEach((kind, histogram) -> {
+                all.add(histogram);
+                lost.get(kind)
+                        .unanswered
+                        .figures(kind, Measures.LATENCY_FIGURES, histogram, recording.withUnanswered());
+            });
+            unanswered.figures("all", Measures.LATENCY_FIGURES, all, recording.withUnanswered());
         }
     }
 
@@ -102,11 +164,6 @@ public final class OperationStats {
         return succeeded;
     }
 
-    /** Returns when an operation last succeeded, at any time in the trial; -1 if none did. */
-    public long lastSuccess() {
-        return lastSuccess;
-    }
-
     /** Returns the latencies of successful operations, in nanoseconds, by kind of operation. */
     public SortedMap<String, Histogram> latencies() {
         return latencies;
@@ -125,6 +182,18 @@ public final class OperationStats {
         measures.put(Measures.OPERATIONS_UNKNOWN, (double) unknown);
         measures.put(Measures.RETRIES, (double) retries);
         measures.put(Measures.UNAVAILABILITY, (double) Math.max(longestGap, until - Math.min(until, gapFrom())));
+        measures.put(Measures.OPERATIONS_REFUSED, (double) refused);
+        if (ok + failed + unknown > 0) {
+            measures.put(
+                    Measures.OUTAGE, (double) waiting.longest(warmup, until).nanos());
+            measures.put(Measures.LOST_OPERATIONS, (failed - refused + unknown) / (double) (ok + failed + unknown));
+        }
+        lost.forEach((kind, ofKind) -> {
+            long begun = ofKind.count + latencies.get(kind).getTotalCount() + (kind.equals("cas") ? refused : 0);
+            if (begun > 0) {
+                measures.put(lostOf(kind), ofKind.count / (double) begun);
+            }
+        });
         long waited = recovered;
         for (long disturbance : disturbances) {
             waited += Math.max(0, until - disturbance);
@@ -151,6 +220,10 @@ public final class OperationStats {
     public void censored(long until, Map<String, Double> measures, Map<String, Double> times) {
         if (!disturbances.isEmpty()) {
             times.put(Measures.RECOVERY, measures.get(Measures.RECOVERY));
+        }
+        if (measures.containsKey(Measures.OUTAGE)
+                && waiting.longest(warmup, until).open()) {
+            times.put(Measures.OUTAGE, measures.get(Measures.OUTAGE));
         }
         boolean stuck = !disturbances.isEmpty() || lastSuccess < 0;
         if (stuck && until - Math.min(until, gapFrom()) >= longestGap) {
@@ -184,6 +257,11 @@ public final class OperationStats {
         }
     }
 
+    /** Returns the name of the measure with the share of the operations of a kind that were given up. */
+    private static String lostOf(String kind) {
+        return kind.equals("all") ? Measures.LOST_OPERATIONS : "lost." + (kind.equals("cas") ? kind : kind + "s");
+    }
+
     private static String kind(Action action) {
         return switch (action) {
             case Action.Read read -> "read";
@@ -194,62 +272,93 @@ public final class OperationStats {
 
     /** Declares what this measures. */
     public static List<Measure> measures() {
-        return Stream.of(
-                        Measure.group(
-                                "Operations",
-                                Measure.rate(Measures.THROUGHPUT, "Throughput", "Successful operations per second.")
-                                        .ranked(30)
-                                        .answering(70)
-                                        .tolerating(0.05),
-                                Measure.count(
-                                                Measures.OPERATIONS_OK,
-                                                "Successful operations",
-                                                "Number of operations that started after the warm-up and succeeded.")
-                                        .preferring(Better.HIGHER),
-                                Measure.count(
-                                                Measures.OPERATIONS_FAILED,
-                                                "Failed operations",
-                                                "Number of operations that certainly did not take effect.")
-                                        .ranked(40),
-                                Measure.count(
-                                                Measures.OPERATIONS_UNKNOWN,
-                                                "Unknown outcomes",
-                                                "Number of operations that were given up and may have taken effect.")
-                                        .ranked(50),
-                                Measure.count(
-                                        Measures.RETRIES,
-                                        "Retries",
-                                        "Number of attempts after the first one of an operation.")),
-                        latencyMeasures(),
-                        Measure.group(
-                                "Availability",
-                                Measure.period(
-                                                Measures.UNAVAILABILITY,
-                                                "Unavailability",
-                                                "Longest period without a successful operation, up to the end of the"
-                                                        + " load.")
-                                        .stated("clients had no success for up to %s")
-                                        .ranked(290)
-                                        .answering(50)
-                                        .tolerating(0.25),
-                                Measure.period(
-                                                Measures.RECOVERY,
-                                                "Recovery from a fault",
-                                                "Mean time from the start of a fault to the first success of an"
-                                                    + " operation that started after it, or to the end of the load if"
-                                                    + " there was none.")
-                                        .phrased("time to recover from a fault")
-                                        .stated("clients succeeded again %s after a fault")
-                                        .ranked(300)
-                                        .tolerating(0.25)))
+        return Stream.of(countMeasures(), latencyMeasures(), availabilityMeasures())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private static List<Measure> countMeasures() {
+        return Measure.group(
+                "Operations",
+                Measure.rate(Measures.THROUGHPUT, "Throughput", "Successful operations per second.")
+                        .ranked(30)
+                        .answering(90)
+                        .tolerating(0.05),
+                Measure.count(
+                                Measures.OPERATIONS_OK,
+                                "Successful operations",
+                                "Number of operations that started after the warm-up and succeeded.")
+                        .preferring(Better.HIGHER)
+                        .phrased("number of successful operations"),
+                Measure.count(
+                                Measures.OPERATIONS_REFUSED,
+                                "Refused compare-and-sets",
+                                "Number of compare-and-sets that found another value, which is a correct answer.")
+                        .preferring(Better.NEITHER)
+                        .phrased("number of refused compare-and-sets"),
+                Measure.count(
+                                Measures.OPERATIONS_FAILED,
+                                "Failed or refused operations",
+                                "Number of operations that certainly did not take effect.")
+                        .phrased("number of failed or refused operations"),
+                Measure.count(
+                                Measures.OPERATIONS_UNKNOWN,
+                                "Unknown outcomes",
+                                "Number of operations that were given up and may have taken effect.")
+                        .phrased("number of unknown outcomes")
+                        .ranked(50),
+                lostMeasure("all", "operations").ranked(40).tolerating(0.02),
+                lostMeasure("read", "reads"),
+                lostMeasure("write", "writes"),
+                lostMeasure("cas", "compare-and-sets"),
+                Measure.count(Measures.RETRIES, "Retries", "Number of attempts after the first one of an operation.")
+                        .phrased("number of retries"));
+    }
+
+    private static Measure lostMeasure(String kind, String what) {
+        return Measure.share(
+                        lostOf(kind),
+                        "Given-up " + what,
+                        "Share of " + what + " that clients gave up without an answer.")
+                .phrased("share of " + what + " that were given up")
+                .stated("%s of the " + what + " were given up")
+                .with(traits -> traits.kind(Traits.Kind.LOSS).ifZero("no " + what + " were given up"));
+    }
+
+    private static List<Measure> availabilityMeasures() {
+        return Measure.group(
+                "Availability",
+                Measure.period(
+                                Measures.OUTAGE,
+                                "Longest outage",
+                                "Longest period in which operations were waiting and none was answered, up to the end"
+                                        + " of the load.")
+                        .ranked(290)
+                        .answering(50)
+                        .tolerating(0.25)
+                        .with(traits -> traits.ifUnended("an outage lasted to the end, for %s or more")),
+                Measure.period(
+                                Measures.UNAVAILABILITY,
+                                "Unavailability",
+                                "Longest period without a successful operation, up to the end of the load.")
+                        .phrased("longest gap between successes")
+                        .ranked(295)
+                        .answering(95)
+                        .tolerating(0.25),
+                Measure.period(
+                                Measures.RECOVERY,
+                                "Recovery from a fault",
+                                "Mean time from the start of a fault to the first success of an operation that started"
+                                        + " after it, or to the end of the load if there was none.")
+                        .phrased("time to recover from a fault")
+                        .ranked(300)
+                        .tolerating(0.25));
     }
 
     private static List<Measure> latencyMeasures() {
         Map<String, Integer> ranks =
                 Map.of("read.p50", 240, "read.p99", 250, "write.p50", 260, "write.p99", 270, "cas.p99", 280);
-        Map<String, Integer> answers = Map.of("write.p99", 80, "read.p99", 90);
+        Map<String, Integer> answers = Map.of("write.p99", 70, "read.p99", 80);
         return Stream.of(
                         figures("all", "Latency of all operations", "operations"),
                         figures("read", "Read latency", "reads"),
@@ -266,6 +375,7 @@ public final class OperationStats {
                 kind,
                 Measures.LATENCY_FIGURES,
                 title,
-                "latency of successful " + what + ", from their intended start.");
+                "latency of successful " + what + ", from their intended start.",
+                lostOf(kind));
     }
 }

@@ -5,6 +5,8 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.SeriesPoint;
+import dev.drydock.record.Track;
+import dev.drydock.record.Traits;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,11 +19,24 @@ import org.HdrHistogram.Histogram;
 public final class ServiceStats {
     private static final int SIGNIFICANT_DIGITS = 3;
 
+    /** The last tenth of the load decides whether the service has recovered. */
+    private static final int LAST = 10;
+
+    /** Minimum fraction of requests that a recovered service answers successfully. */
+    private static final double WELL = 0.9;
+
     private final long warmup;
     private final long end;
     private final Histogram sojourn = new Histogram(SIGNIFICANT_DIGITS);
     private final Histogram wait = new Histogram(SIGNIFICANT_DIGITS);
     private final ServiceSeries series;
+    private final long interval;
+    private final IntervalMeans inFlight;
+    private final Backlog backlog;
+    private final Unanswered unanswered = new Unanswered();
+    private final long lastPart;
+    private long offeredLast;
+    private long okLast;
     private double sojournSum;
     private double waitSum;
     private long measured;
@@ -40,6 +55,10 @@ public final class ServiceStats {
         this.warmup = window.warmupNanos();
         this.end = window.endNanos();
         this.series = new ServiceSeries(window.intervalNanos(), end);
+        this.interval = window.intervalNanos();
+        this.inFlight = new IntervalMeans(0, interval, end);
+        this.backlog = new Backlog(end);
+        this.lastPart = end - end / LAST;
     }
 
     /** Records the arrival of a request. */
@@ -49,6 +68,8 @@ public final class ServiceStats {
         if (now >= warmup && now < end) {
             measured++;
         }
+        offeredLast += now >= lastPart && now < end ? 1 : 0;
+        backlog.arrived(now);
     }
 
     /** Records the end of a request with its time of arrival and its waiting time at servers. */
@@ -70,6 +91,14 @@ public final class ServiceStats {
         if (ended == Ended.OK && now >= warmup && now < end) {
             okInTime++;
         }
+        okLast += ended == Ended.OK && now >= lastPart && now < end ? 1 : 0;
+    }
+
+    /** Records, after the trial, a request that has not ended, with how long it is known to have waited. */
+    public void unanswered(long arrived, long ageNanos) {
+        if (arrived >= warmup && arrived < end) {
+            unanswered.add(ageNanos);
+        }
     }
 
     private void succeeded(long span, long waited) {
@@ -81,6 +110,8 @@ public final class ServiceStats {
 
     /** Adds the time since the number of requests last changed to the integral. */
     private void note(long now) {
+        inFlight.advance(now, begun - over, changed, area);
+        backlog.inFlight().advance(now, begun - over, changed, area);
         area += (double) (begun - over) * (now - changed);
         changed = now;
     }
@@ -146,6 +177,8 @@ public final class ServiceStats {
         if (measured > 0) {
             measures.put(prefix + Measures.ERRORS, failed / (double) measured);
             measures.put(prefix + Measures.UNFINISHED, (measured - failed - ok) / (double) measured);
+            measures.put(prefix + Measures.LOST, (measured - ok) / (double) measured);
+            measures.put(prefix + Measures.OVERLOADED, backlog.grows(unanswered.overdue(sojourn)) ? 1.0 : 0.0);
         }
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
@@ -155,12 +188,40 @@ public final class ServiceStats {
         }
     }
 
+    /** Adds whether the service has recovered, which only services with callers or admission report. */
+    public void measureRecovery(String prefix, Map<String, Double> measures) {
+        if (offeredLast > 0) {
+            measures.put(prefix + Measures.RECOVERED, okLast >= WELL * offeredLast ? 1.0 : 0.0);
+        }
+    }
+
+    /**
+     * Records what became of the requests, once all that are {@link #unanswered} are known.
+     *
+     * @param prefix of the names of the service's measures
+     * @param offered number of requests that were to arrive, also during the warm-up
+     */
+    public void record(String service, String prefix, long offered, Recording recording) {
+        long ok = sojourn.getTotalCount();
+        recording.add(new Accounting(service, offered - (begun - measured), ok, 0, failed, unanswered.count()));
+        List<Double> rounded = inFlight.means().stream()
+                .map(mean -> Math.round(mean * 1e3) / 1e3)
+                .toList();
+        recording.add(new Track("inFlight", "Requests in flight", Measure.Unit.COUNT, service, interval, rounded));
+        unanswered.figures(prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, sojourn, recording.withUnanswered());
+        long overdue = unanswered.overdue(sojourn);
+        if (overdue > 0) {
+            recording.withUnanswered().put(prefix + Measures.ERRORS, (failed + overdue) / (double) measured);
+        }
+    }
+
     /** Declares what this measures. */
     public static List<Measure> measures() {
         return Measure.group(
                 "Service",
                 Measure.rate(Measures.ARRIVALS, "Arrivals", "Requests per second that arrived at the service.")
-                        .preferring(Better.NEITHER),
+                        .preferring(Better.NEITHER)
+                        .phrased("rate of arrivals"),
                 Measure.rate(Measures.GOODPUT, "Goodput", "Requests per second that were answered successfully.")
                         .ranked(60)
                         .answering(30)
@@ -172,15 +233,41 @@ public final class ServiceStats {
                         .phrased("share of errors")
                         .stated("%s of the requests failed")
                         .ranked(70)
-                        .tolerating(0.02),
+                        .tolerating(0.02)
+                        .with(traits -> traits.ifZero("no request failed").leavesOut(Measures.UNFINISHED)),
                 Measure.share(
                                 Measures.UNFINISHED,
-                                "Unfinished",
+                                "Never answered",
                                 "Share of requests that had not ended when the trial ended.")
-                        .phrased("share of unfinished requests"),
+                        .phrased("share of unanswered requests")
+                        .stated("%s of the requests were never answered")
+                        .ranked(72)
+                        .with(traits -> traits.kind(Traits.Kind.LOSS)),
+                Measure.share(Measures.LOST, "Lost requests", "Share of requests that failed or were never answered.")
+                        .phrased("share of lost requests")
+                        .stated("%s of the requests failed or were never answered")
+                        .tolerating(0.02)
+                        .with(traits -> traits.kind(Traits.Kind.LOSS).ifZero("every request succeeded")),
                 Measure.count(Measures.IN_SYSTEM, "Requests in progress", "Mean number of requests under way.")
                         .phrased("number of requests in progress")
-                        .tolerating(0.25));
+                        .tolerating(0.25),
+                Measure.indicator(
+                                Measures.OVERLOADED,
+                                "Trials with a growing backlog",
+                                "1 if the number of requests in flight kept growing in the second half of the load, so"
+                                        + " that latencies depend on its length; otherwise 0.")
+                        .phrased("share of trials with a growing backlog")
+                        .ranked(74)
+                        .with(traits -> traits.ifOne("the backlog kept growing")),
+                Measure.indicator(
+                                Measures.RECOVERED,
+                                "Recovered at the end",
+                                "1 if, in the last tenth of the load, successful answers were at least 90% of the"
+                                        + " arrivals; otherwise 0.")
+                        .preferring(Better.HIGHER)
+                        .phrased("share of trials that recovered")
+                        .ranked(230)
+                        .with(traits -> traits.ifOne("the service recovered")));
     }
 
     /** Declares the statistics of the times that this measures. */
@@ -193,12 +280,14 @@ public final class ServiceStats {
                                 Measures.SOJOURN,
                                 Measures.SERVICE_FIGURES,
                                 "Sojourn time",
-                                "sojourn time of successful requests, from arrival to answer."),
+                                "sojourn time of successful requests, from arrival to answer.",
+                                Measures.LOST),
                         LatencyFigures.measures(
                                 Measures.WAIT,
                                 Measures.SERVICE_FIGURES,
                                 "Waiting time",
-                                "waiting time of successful requests in servers' queues."))
+                                "waiting time of successful requests in servers' queues.",
+                                Measures.LOST))
                 .flatMap(List::stream)
                 .map(each ->
                         each.ranked(ranks.getOrDefault(each.name(), 0)).answering(answers.getOrDefault(each.name(), 0)))

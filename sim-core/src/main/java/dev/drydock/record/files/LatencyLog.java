@@ -143,7 +143,8 @@ final class LatencyLog {
                 variant.expectations(),
                 variant.trials(),
                 latencies,
-                variant.known());
+                variant.known(),
+                variant.durationNanos());
     }
 
     private static String tag(int variant, String operation) {

@@ -10,16 +10,21 @@ final class LaterComponents {
     /** @throws ClassCastException if the tree is not that of a run */
     static void fill(JsonNode run) {
         nulls(run, "comparing");
-        lists(run, "notes");
+        lists(run, "notes", "answer", "warnings");
         for (JsonNode variant : run.path("variants")) {
             lists(variant, "known");
+            if (!variant.has("durationNanos")) {
+                ((ObjectNode) variant).put("durationNanos", 0);
+            }
+            variant.path("verdicts").forEach(verdict -> nulls(verdict, "evidence"));
             for (JsonNode summary : variant.path("summary")) {
                 lists(summary, "censored");
                 nulls(summary.path("measure"), "owner", "traits");
             }
             for (JsonNode trial : variant.path("trials")) {
-                lists(trial, "loads", "replicas", "machines");
+                lists(trial, "loads", "replicas", "machines", "tracks");
                 nulls(trial, "conflict", "censored");
+                trial.path("verdicts").forEach(verdict -> nulls(verdict, "evidence"));
                 trial.path("series").forEach(point -> nulls(point, "delay"));
             }
         }

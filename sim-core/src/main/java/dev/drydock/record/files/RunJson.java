@@ -6,12 +6,14 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.drydock.record.Action;
 import dev.drydock.record.Conflict;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
@@ -42,6 +44,7 @@ final class RunJson {
             .addMixIn(TrialRecord.class, TrialWithMore.class)
             .addMixIn(SeriesPoint.class, PointWithDelay.class)
             .addModule(new SimpleModule("measures").addSerializer(Measure.class, new ShortMeasure()))
+            .addMixIn(Verdict.class, VerdictWithEvidence.class)
             .addMixIn(Action.class, ActionByName.class)
             .addModule(new SimpleModule().addSerializer(Double.class, new ShortestNumber()))
             .addModule(new SimpleModule("primitive").addSerializer(double.class, new ShortestNumber()))
@@ -66,6 +69,11 @@ final class RunJson {
     interface TrialWithMore {
         @JsonInclude(JsonInclude.Include.NON_NULL)
         Conflict conflict();
+    }
+
+    interface VerdictWithEvidence {
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        Evidence evidence();
     }
 
     interface PointWithDelay {

@@ -100,12 +100,12 @@ final class Cluster<S, M extends Message> {
     }
 
     /**
-     * Returns the time of the last disturbance: an event of a node's container, the start or end of a fault, or a
-     * request of the operator or its end; -1 if there was none.
+     * Returns the time of the last disturbance: an event of a node's container, a halt, the start or end of a fault,
+     * or a request of the operator or its end; -1 if there was none.
      */
     long lastDisturbance() {
         long planned = Math.max(faults == null ? -1 : faults.lastNanos(), operator == null ? -1 : operator.lastNanos());
-        return Math.max(planned, disturbedAt);
+        return Math.max(planned, Math.max(disturbedAt, recorder.lastHalt));
     }
 
     private static Endpoints endpoints(ClusterSpec spec, boolean registry) {

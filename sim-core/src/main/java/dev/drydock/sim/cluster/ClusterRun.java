@@ -13,6 +13,7 @@ import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Cost;
 import dev.drydock.record.course.Leadership;
 import dev.drydock.record.course.OperationStats;
+import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.network.Network;
@@ -162,6 +163,13 @@ public final class ClusterRun<S, M extends Message> implements Part {
     }
 
     @Override
+    public void record(Recording recording) {
+        if (cluster.clients != null && !isOver()) {
+            cluster.recorder.operations.record(cluster.clients.begun(), cluster.clients.outstanding(), recording);
+        }
+    }
+
+    @Override
     public List<String> missing() {
         return missing;
     }
@@ -224,7 +232,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
     private Verdict progress() {
         boolean hindered = !cluster.majorityRuns() || cluster.network.isPartitioned();
         return new ClientProgress(cluster.lastDisturbance(), hindered, disturbance())
-                .verdict(cluster.recorder.operations.lastSuccess(), end);
+                .verdict(cluster.recorder.operations, end);
     }
 
     private String disturbance() {

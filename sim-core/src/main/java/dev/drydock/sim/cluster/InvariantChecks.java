@@ -3,8 +3,8 @@ package dev.drydock.sim.cluster;
 import dev.drydock.engine.node.Witness;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.Verdict.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +18,7 @@ final class InvariantChecks<S> {
     private final List<NodeId> nodes;
     private final Witness witness;
     private final List<Checked<S>> all = new ArrayList<>();
-    private long states;
+    private long steps;
 
     private static final class Checked<S> {
         private final Invariant<S> invariant;
@@ -37,7 +37,6 @@ final class InvariantChecks<S> {
     }
 
     void started(long now, int node, S state) {
-        states++;
         for (Checked<S> each : all) {
             if (each.violation == null) {
                 note(each, now, node, each.invariant.started(nodes.get(node), state));
@@ -46,7 +45,7 @@ final class InvariantChecks<S> {
     }
 
     void stepped(long now, int node, S before, S after) {
-        states++;
+        steps++;
         for (Checked<S> each : all) {
             if (each.violation == null) {
                 note(each, now, node, each.invariant.stepped(nodes.get(node), before, after));
@@ -65,11 +64,11 @@ final class InvariantChecks<S> {
     List<Verdict> verdicts() {
         List<Verdict> verdicts = new ArrayList<>();
         for (Checked<S> each : all) {
-            boolean held = each.violation == null;
-            verdicts.add(new Verdict(
-                    each.invariant.name(),
-                    held ? Status.HELD : Status.BROKEN,
-                    held ? "looked at " + states + " states" : each.violation));
+            String name = each.invariant.name();
+            verdicts.add(
+                    each.violation == null
+                            ? Verdict.held(name, new Evidence(steps, "step"), "checked after %s")
+                            : Verdict.broken(name, each.violation));
         }
         return verdicts;
     }

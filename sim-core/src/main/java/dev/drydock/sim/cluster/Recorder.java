@@ -31,6 +31,9 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     private final int[] downBands;
     private final int[] pauseBands;
     private int operatorBand = -1;
+    /** When a node last halted; -1 if none did. */
+    long lastHalt = -1;
+
     final Leadership leadership;
     final OperationStats operations;
     final InvariantChecks<S> invariants;
@@ -101,7 +104,10 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
                 tracing.tell(What.START, name, "-", why);
             }
             case CRASHED -> goesDown(node, "crash " + name, What.CRASH, why);
-            case HALTED -> goesDown(node, "halt " + name, What.HALT, why);
+            case HALTED -> {
+                lastHalt = now;
+                goesDown(node, "halt " + name, What.HALT, why);
+            }
             case PAUSED -> {
                 disturbed();
                 pauseBands[node] = course.open(now, "pause " + name);

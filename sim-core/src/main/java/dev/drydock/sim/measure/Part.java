@@ -8,6 +8,7 @@ import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.Recording;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -49,6 +50,9 @@ public interface Part {
      */
     default void censored(Map<String, Double> measures, Map<String, Double> times) {}
 
+    /** Adds its tracks and what became of its requests, after {@link #measure} and {@link #series}. */
+    default void record(Recording recording) {}
+
     /** Returns what was planned but had not happened by the end of the load, each in a few words with the reason. */
     default List<String> missing() {
         return List.of();
@@ -63,10 +67,14 @@ public interface Part {
     }
 
     /** Returns the key events in order. */
-    List<TimelineEvent> timeline();
+    default List<TimelineEvent> timeline() {
+        return List.of();
+    }
 
     /** Returns faults and changes with their durations. */
-    List<FaultBand> bands();
+    default List<FaultBand> bands() {
+        return List.of();
+    }
 
     /** Returns what clients or callers measured, interval by interval. */
     default List<SeriesPoint> series() {

@@ -13,12 +13,14 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +34,7 @@ public final class TrialRun {
     private final Tracing tracing;
     private final MeasureSpec measure;
     private final List<Part> parts;
+    private Map<String, Long> counts = Map.of();
     private Stage stage = Stage.NEW;
 
     private enum Stage {
@@ -89,11 +92,15 @@ public final class TrialRun {
             case WARM_UP -> {
                 if (!endsEarly()) {
                     parts.forEach(Part::markWarmup);
+                    if (measure.warmupNanos() > 0) {
+                        simulation.counts().reset();
+                    }
                 }
                 stage = Stage.LOAD;
             }
             case LOAD, REST -> {
                 parts.forEach(Part::markEnd);
+                counts = simulation.counts().sums();
                 stage = Stage.REST;
             }
         }
@@ -184,6 +191,7 @@ public final class TrialRun {
         List<ReplicaPoint> replicas = new ArrayList<>();
         List<MachineReplicas> machines = new ArrayList<>();
         List<Operation> operations = new ArrayList<>();
+        Recording recording = new Recording();
         for (Part part : parts) {
             part.measure(measures);
             part.latencies(latencies);
@@ -192,6 +200,7 @@ public final class TrialRun {
             bands.addAll(part.bands());
             // The series of callers of services takes precedence over that of clients of their registry.
             series = part.series().isEmpty() ? series : part.series();
+            part.record(recording);
             loads.addAll(part.loads());
             replicas.addAll(part.replicas());
             machines.addAll(part.machines());
@@ -201,6 +210,7 @@ public final class TrialRun {
         if (!endsEarly()) {
             addCompleteness(verdicts);
         }
+        recording.accounted().ifPresent(verdicts::add);
         timeline.sort(Comparator.comparingLong(TimelineEvent::timeNanos));
         TrialRecord record = new TrialRecord(
                 number,
@@ -216,8 +226,10 @@ public final class TrialRun {
                 loads,
                 replicas,
                 censored,
-                machines);
-        return new TrialOutcome(record, new History(operations), latencies);
+                machines,
+                null,
+                recording.tracks());
+        return new TrialOutcome(record, new History(operations), latencies, counts, recording.withUnanswered());
     }
 
     /** Adds the verdict on completed operations, which comes last. */

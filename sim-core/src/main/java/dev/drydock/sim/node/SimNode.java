@@ -13,6 +13,7 @@ import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateMachine;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TraceEvent.What;
+import dev.drydock.record.course.Counts;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.disk.Disk;
@@ -420,5 +421,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private void forget() {
         timers.cancelAll();
         effects.reset(machines.apply(index()));
+    }
+
+    Counts counts() {
+        return simulation.counts();
     }
 }

@@ -98,4 +98,9 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     public void note(Note note) {
         node.events().noted(note);
     }
+
+    @Override
+    public void count(String name, long amount) {
+        node.counts().add(name, amount);
+    }
 }

@@ -127,6 +127,7 @@ final class Service {
         stats.measure(prefix, measures);
         if (balancers.callStats() != null) {
             balancers.callStats().measure(prefix, measures);
+            stats.measureRecovery(prefix, measures);
         }
         serverMeter.measure(prefix, measures);
         balancerMeter.measure(prefix, measures);

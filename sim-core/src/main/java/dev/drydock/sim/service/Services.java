@@ -9,6 +9,7 @@ import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.CallStats;
+import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.Part;
@@ -38,6 +39,7 @@ public final class Services implements Part {
     private final List<Service> services = new ArrayList<>();
     private final List<ServiceTraffic> traffic = new ArrayList<>();
     private final List<ServerFaults> faults = new ArrayList<>();
+    private boolean measured;
 
     /** Creates services whose balancers know all servers. */
     public Services(Simulation simulation, ServicesSpec spec) {
@@ -134,7 +136,7 @@ public final class Services implements Part {
     /** Returns true while requests are in progress, for at most as long again as the load lasted. */
     @Override
     public boolean isBusy() {
-        return underWay() > 0 && simulation.now() < 2 * spec.measure().durationNanos();
+        return underWay() > 0 && simulation.now() < horizon();
     }
 
     /** Returns the number of requests in progress. */
@@ -149,9 +151,30 @@ public final class Services implements Part {
     /** Adds all measures, after {@link #markEnd}. */
     @Override
     public void measure(Map<String, Double> measures) {
+        if (!measured) {
+            measured = true;
+            // If the trial ended earlier, it had no event left that could have answered them.
+            services.forEach(service -> service.bookkeeping()
+                    .arrivals()
+                    .forEach(arrived ->
+                            service.stats.unanswered(arrived, Math.max(horizon(), simulation.now()) - arrived)));
+        }
         for (int i = 0; i < services.size(); i++) {
             services.get(i).measure(prefix(i), measures);
         }
+    }
+
+    @Override
+    public void record(Recording recording) {
+        for (int i = 0; i < services.size(); i++) {
+            Service service = services.get(i);
+            service.stats.record(service.spec.name(), prefix(i), service.stats.begun(), recording);
+        }
+    }
+
+    /** Returns until when requests may still be answered. */
+    private long horizon() {
+        return 2 * spec.measure().durationNanos();
     }
 
     /** Adds the histograms of sojourn and waiting times, in nanoseconds. */

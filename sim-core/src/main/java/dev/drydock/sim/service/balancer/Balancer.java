@@ -309,7 +309,7 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
             watched.over(request, ended);
         }
         if (all.callStats != null) {
-            all.callStats.ended(now, request.arrived, request.attempts(), ended);
+            all.callStats.ended(request.arrived, request.attempts(), ended);
         }
         if (all.stats != null) {
             all.stats.ended(now, request.arrived, request.waited, ended);
@@ -360,5 +360,10 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
     @Override
     protected void sendProbe(int server) {
         prober.send(server);
+    }
+
+    @Override
+    public void count(String name, long amount) {
+        simulation.counts().add(name, amount);
     }
 }

@@ -23,6 +23,7 @@ import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** The balancers of one service and their requests in progress. Each request goes to one of them. */
 public final class Balancers implements RequestTarget {
@@ -111,9 +112,6 @@ public final class Balancers implements RequestTarget {
         if (stats != null) {
             stats.began(now);
         }
-        if (callStats != null) {
-            callStats.began(now);
-        }
         return request;
     }
 
@@ -162,13 +160,9 @@ public final class Balancers implements RequestTarget {
         return requests.size();
     }
 
-    /** Returns the sum of the ages of all requests in progress. */
-    public double ages() {
-        long now = simulation.now();
-        return requests.all()
-                .filter(request -> request.origin != null)
-                .mapToDouble(request -> now - request.arrived)
-                .sum();
+    /** Returns when each request in progress arrived. */
+    public LongStream arrivals() {
+        return requests.all().filter(request -> request.origin != null).mapToLong(request -> request.arrived);
     }
 
     /** Returns how often circuit breakers have opened. */

@@ -119,4 +119,9 @@ final class WatchedChoices implements Context {
     public void explain(Supplier<String> sentence) {
         decision.explain(sentence.get());
     }
+
+    @Override
+    public void count(String name, long amount) {
+        balancer.count(name, amount);
+    }
 }

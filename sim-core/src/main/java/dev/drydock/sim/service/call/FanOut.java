@@ -13,6 +13,7 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
 import dev.drydock.sim.service.traffic.RequestTarget;
+import java.util.stream.LongStream;
 
 /**
  * Requests of a service that ask several servers each. The part for one server is called a leg: a separate request to
@@ -148,12 +149,8 @@ public final class FanOut implements RequestTarget, RequestOrigin {
         return wholes.all().mapToInt(whole -> whole.out).sum();
     }
 
-    /** Returns the sum of the ages of all requests in progress. */
-    public double ages() {
-        long now = simulation.now();
-        return wholes.all()
-                .filter(whole -> whole.origin != null)
-                .mapToDouble(whole -> now - whole.arrived)
-                .sum();
+    /** Returns when each request in progress arrived. */
+    public LongStream arrivals() {
+        return wholes.all().filter(whole -> whole.origin != null).mapToLong(whole -> whole.arrived);
     }
 }

@@ -136,12 +136,14 @@ public final class BalancerMeter {
                                 Measures.EJECTIONS,
                                 "Ejections",
                                 "Number of times that a balancer ejected a server as unhealthy.")
+                        .phrased("number of ejections")
                         .preferring(Better.NEITHER)
                         .ranked(180),
                 Measure.share(
                                 Measures.PANIC,
                                 "Panic mode",
                                 "Share of time in which balancers ignored health because too few servers were healthy.")
+                        .phrased("share of time in panic mode")
                         .ranked(190),
                 Measure.share(
                                 Measures.STALE,
@@ -150,6 +152,7 @@ public final class BalancerMeter {
                         .phrased("share of time with a stale server list")
                         .ranked(200),
                 Measure.count(Measures.EXPIRED, "Expired leases", "Number of server leases that the registry ended.")
+                        .phrased("number of expired leases")
                         .preferring(Better.NEITHER),
                 Measure.count(
                                 Measures.PROBES,

@@ -1,8 +1,8 @@
 package dev.drydock.sim.service.measure;
 
 import dev.drydock.engine.balance.Dispatcher;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.Verdict.Status;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.balancer.Balancers;
@@ -13,6 +13,7 @@ import dev.drydock.sim.service.spec.ServerSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
  * Laws that hold in every run of every service, whatever its distributions; checked at the end of each run.
@@ -45,10 +46,11 @@ public record ServiceLaws(
         for (ServiceLaws each : services) {
             String wrong = check.apply(each);
             if (wrong != null) {
-                return new Verdict(law, Status.BROKEN, each.service + ": " + wrong);
+                return Verdict.broken(law, each.service + ": " + wrong);
             }
         }
-        return new Verdict(law, Status.HELD, held);
+        long requests = services.stream().mapToLong(each -> each.stats.begun()).sum();
+        return Verdict.held(law, new Evidence(requests, "request"), held + " (%s)");
     }
 
     /**
@@ -78,6 +80,11 @@ public record ServiceLaws(
         return null;
     }
 
+    /** Returns when each request in progress arrived. */
+    public LongStream arrivals() {
+        return fanOut == null ? balancers.arrivals() : fanOut.arrivals();
+    }
+
     /**
      * Checks that the integral of the number of requests in progress is the sum of the times for which they were in
      * progress (Little, "A Proof for the Queuing Formula: L = λW", Operations Research 9, 1961); this is exact if those
@@ -85,7 +92,8 @@ public record ServiceLaws(
      */
     private String againstLittlesLaw() {
         double number = stats.area(simulation.now());
-        double times = stats.overArea() + (fanOut == null ? balancers.ages() : fanOut.ages());
+        double times = stats.overArea()
+                + arrivals().mapToDouble(arrived -> simulation.now() - arrived).sum();
         return Math.abs(number - times) <= TOLERANCE * Math.max(1, number)
                 ? null
                 : String.format(Locale.ROOT, "the area under N(t) is %.0f, the sum of times is %.0f", number, times);

@@ -1,0 +1,73 @@
+package dev.drydock.report.answer;
+
+import dev.drydock.record.Checks;
+import dev.drydock.record.Evidence;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
+import dev.drydock.report.wording.SettingWords;
+import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** States the checks that answer a scenario, with what they looked at. */
+final class CheckAnswer {
+    private static final Map<String, String> HELD = Map.of(
+            Checks.LINEARIZABLE, "every history was linearizable",
+            Checks.INVARIANTS, "every invariant held",
+            Checks.PROGRESS, "clients made progress after the faults",
+            Checks.COMPLETE, "everything that was planned happened");
+
+    private CheckAnswer() {}
+
+    /** Returns a sentence without its capital letter and full stop; the run must have no failures. */
+    static String of(RunRecord run, List<String> checks) {
+        List<String> held = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        SettingWords words = new SettingWords(run);
+        Function<List<VariantRecord>, String> with =
+                some -> some.size() == run.variants().size() ? "" : " with " + words.of(some);
+        for (String check : checks) {
+            List<VariantRecord> failed = run.variants().stream()
+                    .filter(variant -> meant(variant, check).anyMatch(Verdict::failedAsExpected))
+                    .toList();
+            List<VariantRecord> open = run.variants().stream()
+                    .filter(variant -> meant(variant, check).findAny().isEmpty()
+                            || meant(variant, check).anyMatch(verdict -> verdict.status() != Verdict.Status.HELD))
+                    .toList();
+            if (!failed.isEmpty()) {
+                others.add("the check " + check + " failed" + with.apply(failed) + ", as the scenario allows");
+            } else if (!open.isEmpty()) {
+                others.add("the check " + check + " could not be decided" + with.apply(open));
+            } else {
+                held.add(HELD.get(check));
+            }
+        }
+        if (!held.isEmpty()) {
+            boolean history = held.contains(HELD.get(Checks.LINEARIZABLE));
+            others.add(Words.listed(held, "and")
+                    + (history && held.size() == 1 ? ", so no client saw a lost write or a stale read" : "") + " ("
+                    + (history ? operations(run) : "") + Words.counted(Variants.trialsDone(run), "trial") + ")");
+        }
+        return String.join("; ", others);
+    }
+
+    private static Stream<Verdict> meant(VariantRecord variant, String check) {
+        return variant.verdicts().stream().filter(verdict -> Checks.covers(check, verdict.name()));
+    }
+
+    private static String operations(RunRecord run) {
+        return run.variants().stream()
+                .flatMap(variant -> meant(variant, Checks.LINEARIZABLE))
+                .map(Verdict::evidence)
+                .filter(Objects::nonNull)
+                .reduce(Evidence::plus)
+                .map(all -> all.words() + " in ")
+                .orElse("");
+    }
+}

@@ -1,0 +1,58 @@
+package dev.drydock.report.answer;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.Variants;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** States the measures of a run without a sweep, after the requests that they leave out. */
+final class SingleAnswer {
+    private SingleAnswer() {}
+
+    /** Returns sentences without their capital letter and full stop. */
+    static List<String> of(VariantRecord variant, List<Measure> measures) {
+        Optional<LeftOut> lost = Stream.concat(
+                        measures.stream()
+                                .filter(measure -> measure.is(Traits.Kind.LATENCY))
+                                .flatMap(measure -> LeftOut.of(measure, variant).stream()),
+                        LeftOut.lost(variant)
+                                .filter(all -> all.share() > Caveats.MANY_LOST
+                                        || measures.stream().anyMatch(SingleAnswer::isOfLosses))
+                                .stream())
+                .max(Comparator.comparingDouble(LeftOut::share));
+        List<MeasureSummary> shown = measures.stream()
+                .filter(measure -> lost.isEmpty() || !isOfLosses(measure))
+                .flatMap(measure -> Variants.summary(variant, measure.name()).stream())
+                .sorted(Comparator.comparing(summary -> summary.max() == 0))
+                .toList();
+        List<String> sentences = new ArrayList<>();
+        boolean asked = measures.stream().anyMatch(SingleAnswer::isOfLosses);
+        lost.ifPresent(out -> sentences.add(asked ? Findings.clause(variant, out.summary(), true) : out.clause()));
+        List<String> clauses = new ArrayList<>();
+        for (MeasureSummary summary : shown) {
+            boolean others = lost.isPresent()
+                    && summary.measure().is(Traits.Kind.LATENCY)
+                    && clauses.stream().noneMatch(each -> each.startsWith("of the others"));
+            clauses.add((others ? "of the others, " : "")
+                    + Findings.clause(variant, summary, clauses.isEmpty() && (lost.isEmpty() || !asked)));
+        }
+        if (!clauses.isEmpty()) {
+            sentences.add(String.join("; ", clauses));
+        }
+        return sentences;
+    }
+
+    /** Returns true for a measure that the sentence about lost requests replaces. */
+    static boolean isOfLosses(Measure measure) {
+        return measure.owner().isEmpty()
+                && (measure.is(Traits.Kind.LOSS) || measure.name().equals(Measures.ERRORS));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.drydock.report.wording;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.stats.PairedDifference;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Compares variants by the share of requests that they lose, before any other measure: a variant can look good because it
+ * does not do the work.
+ *
+ * @param measure by which they are ranked after that
+ */
+public record Losses(Measure measure) {
+    /** A difference from which on a variant loses more, even if the trials are too few to call it significant. */
+    private static final double PLAIN = 0.01;
+
+    /** Returns the share that a variant loses; empty if it has no requests, or if the measure counts them itself. */
+    public Optional<MeasureSummary> of(VariantRecord variant) {
+        if (measure.unit() == Measure.Unit.PER_SECOND && measure.better() == Measure.Better.HIGHER) {
+            return Optional.empty();
+        }
+        // Records up to version 0.3.0 have only errors.
+        Stream<String> names = measure.traits().ownable()
+                ? Stream.of(measure.sibling(Measures.LOST), Measures.LOST, Measures.ERRORS)
+                : Stream.of(Measures.LOST_OPERATIONS, Measures.LOST, Measures.ERRORS);
+        return names.flatMap(name -> Variants.summary(variant, name).stream()).findFirst();
+    }
+
+    /** Returns the mean share that a variant loses. */
+    public double share(VariantRecord variant) {
+        return of(variant).map(summary -> summary.mean().value()).orElse(0.0);
+    }
+
+    /** Returns the variant that loses the least. */
+    public VariantRecord least(List<VariantRecord> variants) {
+        return variants.stream().min(Comparator.comparingDouble(this::share)).orElseThrow();
+    }
+
+    /** Returns true if one variant loses more than another, by enough to matter and not by chance. */
+    public boolean isMore(VariantRecord one, VariantRecord other) {
+        double more = share(one) - share(other);
+        if (more <= Math.min(LeftOut.notable(measure), PLAIN / 10)) {
+            return false;
+        }
+        Optional<MeasureSummary> ours = of(one);
+        List<Double> theirs = of(other).map(MeasureSummary::samples).orElse(List.of());
+        return more > PLAIN
+                || theirs.size() < 2
+                || theirs.size() != ours.orElseThrow().samples().size()
+                || PairedDifference.of(
+                                        numbers(ours.get().samples()),
+                                        numbers(theirs),
+                                        ours.get().mean().confidence())
+                                .mean()
+                                .low()
+                        > 0;
+    }
+
+    /** Returns samples as an array. */
+    public static double[] numbers(List<Double> samples) {
+        return samples.stream().mapToDouble(Double::doubleValue).toArray();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.drydock.report.wording;
+
+import dev.drydock.record.Estimate;
+import dev.drydock.record.Evidence;
+import dev.drydock.record.Measure;
+import java.util.List;
+
+/** Small pieces of English. */
+public final class Words {
+    private Words() {}
+
+    /** Joins items as in a sentence: {@code a, b and c} with the word {@code and}. */
+    public static String listed(List<String> items, String word) {
+        int last = items.size() - 1;
+        return last == 0
+                ? items.getFirst()
+                : String.join(", ", items.subList(0, last)) + " " + word + " " + items.get(last);
+    }
+
+    /** Returns a number with its noun, such as {@code 1 trial} or {@code 2,000 trials}. */
+    public static String counted(long count, String noun) {
+        return new Evidence(count, noun).words();
+    }
+
+    /** Returns what a range is, in brackets after a blank: {@code (95 % interval 1.8 to 2.3 s)}; nothing without one. */
+    public static String interval(Estimate mean, Measure.Unit unit) {
+        Estimate possible =
+                new Estimate(mean.value(), Math.max(0, mean.low()), mean.high(), mean.confidence(), mean.samples());
+        return mean.samples() < 2 || mean.low() == mean.high()
+                ? ""
+                : " (" + Quantities.percent(mean.confidence()) + " interval "
+                        + Quantities.interval(possible, unit).replace("–", "to") + ")";
+    }
+}

@@ -1,0 +1,29 @@
+package dev.drydock.record;
+
+import java.util.List;
+
+/** The names of the checks that a scenario can expect. Every other verdict of a trial is an invariant. */
+public final class Checks {
+    public static final String LINEARIZABLE = "linearizable";
+    public static final String PROGRESS = "progress";
+    public static final String COMPLETE = "complete";
+    public static final String INVARIANTS = "invariants";
+
+    /** The law that every request ends in exactly one way. */
+    public static final String ACCOUNTED = "accounted";
+
+    /** Of live runs: every key was read back after all nodes were killed. */
+    public static final String DURABLE = "durable";
+
+    /** Those that {@code expect} and {@code answer} accept. */
+    public static final List<String> EXPECTABLE = List.of(LINEARIZABLE, PROGRESS, COMPLETE, INVARIANTS);
+
+    private static final List<String> NO_INVARIANTS = List.of(LINEARIZABLE, PROGRESS, COMPLETE, ACCOUNTED, DURABLE);
+
+    private Checks() {}
+
+    /** Returns true if a check of a scenario means the verdict with this name. */
+    public static boolean covers(String check, String verdict) {
+        return check.equals(INVARIANTS) ? !NO_INVARIANTS.contains(verdict) : check.equals(verdict);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.drydock.record.course;
+
+import java.util.List;
+
+/**
+ * Decides whether a service has no steady state: the number of its requests in flight grows in each quarter of the second
+ * half of the load, by more than chance explains, and faster than the arrivals do.
+ */
+final class Backlog {
+    private static final int PARTS = 4;
+
+    /** Growth by fewer requests may be one slow request with a queue behind it. */
+    private static final int LEAST_GROWTH = 10;
+
+    /** Factor by which the time in the system must grow. A backlog that grows evenly from time 0 gives 1.67. */
+    private static final double SLOWER = 1.25;
+
+    private final long start;
+    private final long part;
+    private final IntervalMeans inFlight;
+    private final long[] arrivals = new long[PARTS];
+
+    Backlog(long end) {
+        this.part = Math.max(1, end / 2 / PARTS);
+        this.start = Math.max(0, end - PARTS * part);
+        this.inFlight = new IntervalMeans(start, part, end);
+    }
+
+    IntervalMeans inFlight() {
+        return inFlight;
+    }
+
+    void arrived(long now) {
+        if (now >= start && now - start < PARTS * part) {
+            arrivals[(int) ((now - start) / part)]++;
+        }
+    }
+
+    /** @param overdue number of requests that will never be answered; they are in flight, but in no queue that moves */
+    boolean grows(long overdue) {
+        List<Double> means = inFlight.means();
+        if (means.size() < PARTS) {
+            return false;
+        }
+        long all = arrivals[0];
+        for (int i = 1; i < PARTS; i++) {
+            if (means.get(i) <= means.get(i - 1)) {
+                return false;
+            }
+            all += arrivals[i];
+        }
+        double first = means.getFirst();
+        double last = means.getLast();
+        // By Little's law, the time in the system is the number in flight divided by the rate of arrivals.
+        return last - first > Math.max(LEAST_GROWTH, Math.sqrt((double) all))
+                && last * arrivals[0] > SLOWER * first * arrivals[PARTS - 1]
+                && 2 * overdue < last;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Track;
+import dev.drydock.record.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Collects from the parts of a finished trial their tracks, and what became of their requests. */
+public final class Recording {
+    private final List<Track> tracks = new ArrayList<>();
+    private final List<Accounting> accounts = new ArrayList<>();
+    private final Map<String, Double> withUnanswered = new TreeMap<>();
+
+    /** Adds a quantity over time. */
+    public void add(Track track) {
+        tracks.add(track);
+    }
+
+    /** Adds the requests that a part was offered. */
+    public void add(Accounting requests) {
+        accounts.add(requests);
+    }
+
+    /** Returns the tracks in the order in which they were added. */
+    public List<Track> tracks() {
+        return tracks;
+    }
+
+    /** Returns the map behind {@link dev.drydock.record.TrialOutcome#withUnanswered}, to be added to. */
+    public Map<String, Double> withUnanswered() {
+        return withUnanswered;
+    }
+
+    /** Returns whether all requests are accounted for; empty if the trial has neither clients nor traffic. */
+    public Optional<Verdict> accounted() {
+        return accounts.isEmpty() ? Optional.empty() : Optional.of(Accounting.verdict(accounts));
+    }
+}

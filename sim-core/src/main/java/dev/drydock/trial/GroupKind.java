@@ -1,0 +1,38 @@
+package dev.drydock.trial;
+
+import dev.drydock.orchestrator.deployment.DeploymentRun;
+import dev.drydock.record.Measure;
+import dev.drydock.sim.cluster.ClusterRun;
+import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.measure.Part;
+import dev.drydock.sim.node.Resident;
+import java.util.List;
+import java.util.Optional;
+
+/** A consensus group with its clients. It may be the registry of services, or the managers of an orchestrator. */
+enum GroupKind implements PartKind<ClusterSpec> {
+    INSTANCE;
+
+    @Override
+    public String key() {
+        return "nodes.group";
+    }
+
+    @Override
+    public List<Measure> measures() {
+        return ClusterRun.measures();
+    }
+
+    @Override
+    public Part create(ClusterSpec spec, Assembly trial) {
+        Resident resident = trial.part(DeploymentRun.class)
+                .flatMap(deployment -> deployment.orchestrator().resident())
+                .orElse(trial.directory());
+        return ClusterRun.of(spec, trial.simulation(), trial.tracing(), resident);
+    }
+
+    @Override
+    public Optional<String> whyNotLive() {
+        return Optional.empty();
+    }
+}
