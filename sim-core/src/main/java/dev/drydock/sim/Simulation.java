@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p>Events happen in the order of (time, sequence): among the events of one instant, the one scheduled first happens
  * first. A handler runs to completion; what it schedules for the current instant happens after everything already
- * scheduled for it.
+ * scheduled for it. If that never ends, the running loop throws an {@link dev.drydock.protocol.InputException}.
  */
 public final class Simulation implements World {
     private static final int KINDS = 256;
@@ -38,6 +38,7 @@ public final class Simulation implements World {
     private final Counts counts = new Counts();
     private final TimerTable timers = new TimerTable();
     private final Payloads payloads = new Payloads();
+    private final Standstill standstill = new Standstill();
     private Entity[] entities = new Entity[16];
     private int entityCount;
     private EventHook[] hooks = NO_HOOKS;
@@ -240,6 +241,14 @@ public final class Simulation implements World {
         unwanted = condition;
     }
 
+    /**
+     * Notes that a request of the load began or ended, so that the events so far do not count as an endless loop. The caller
+     * ensures that one instant has a limited number of requests.
+     */
+    public void progressed() {
+        standstill.reset();
+    }
+
     /** Makes the running loop return after the current event. */
     public void stop() {
         stopped = true;
@@ -267,8 +276,8 @@ public final class Simulation implements World {
                 }
             }
             now = time;
-            if ((++events & (LOOK_EVERY - 1)) == 0 && unwanted.getAsBoolean()) {
-                throw new IllegalStateException("the simulation was given up");
+            if ((++events & (LOOK_EVERY - 1)) == 0) {
+                checkAbort(taken.sequence);
             }
             Entity target = entities[(int) what >>> TARGET_SHIFT];
             int kind = (int) what & (KINDS - 1);
@@ -279,6 +288,13 @@ public final class Simulation implements World {
             return true;
         }
         return false;
+    }
+
+    private void checkAbort(long current) {
+        if (unwanted.getAsBoolean()) {
+            throw new IllegalStateException("the simulation was given up");
+        }
+        standstill.sample(now, current, sequence);
     }
 
     /** Returns whether the timer whose entry has been taken fires; otherwise puts the entry back or drops it. */

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.protocol.InputException;
 import dev.drydock.record.History;
 import dev.drydock.record.TrialCommand;
 import dev.drydock.record.TrialOutcome;
@@ -179,6 +180,9 @@ public abstract class Run {
     final RuntimeException explained(int index, Throwable problem) {
         if (problem instanceof EnvironmentException known) {
             return known;
+        }
+        if (problem instanceof InputException wrong) {
+            return new InputException(named(index) + ": " + wrong.getMessage(), wrong);
         }
         if (problem instanceof OutOfMemoryError full) {
             return TooLittleMemory.of(named(index), variants, measure.trials(), full);

@@ -61,9 +61,11 @@ public final class SlicedRunner extends Run {
     private void advance() {
         if (trial == null) {
             planned = next();
-            trial = Trials.of(planned.spec(), planned.seed(), null);
         }
         try {
+            if (trial == null) {
+                trial = Trials.of(planned.spec(), planned.seed(), null);
+            }
             Optional<TrialOutcome> outcome = trial.advance(EVENTS, planned.seed(), planned.number());
             if (outcome.isPresent()) {
                 trial = null;

@@ -1,5 +1,6 @@
 package dev.drydock.sim.measure;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.History;
 import dev.drydock.record.MachineReplicas;
@@ -125,7 +126,8 @@ public final class TrialRun {
      * @param seed the root seed of every random draw, for the record
      * @param number of the trial, from 1
      * @param aborted polled periodically; the trial is aborted once it returns true
-     * @throws IllegalStateException if a protocol or a policy throws, or the trial is aborted; the message contains the
+     * @throws InputException if the scenario turns out to be invalid; the message contains the time
+     * @throws IllegalStateException if a protocol or a policy throws anything else, or the trial is aborted; the message contains the
      *     time and the seed
      */
     public TrialOutcome run(long seed, int number, BooleanSupplier aborted) {
@@ -143,6 +145,7 @@ public final class TrialRun {
      *
      * @param events maximum number of events to process
      * @return the results; empty if the trial is not over
+     * @throws InputException as {@link #run}
      * @throws IllegalStateException as {@link #run}
      */
     public Optional<TrialOutcome> advance(int events, long seed, int number) {
@@ -160,6 +163,10 @@ public final class TrialRun {
     private <T> T located(long seed, int number, Supplier<T> part) {
         try {
             return part.get();
+        } catch (InputException wrong) {
+            throw new InputException(
+                    String.format(Locale.ROOT, "stopped at %.3f s: %s", simulation.now() / 1e9, wrong.getMessage()),
+                    wrong);
         } catch (RuntimeException e) {
             throw new IllegalStateException(
                     String.format(

@@ -42,7 +42,10 @@ public final class Clients extends Entity implements Network.Receiver {
     private final Arrivals arrivals;
     private final Distribution think;
     private final KeyPicker keys;
-    private final OperationSource.Known known;
+    private final KeyTexts known = new KeyTexts();
+    /** Null in an open loop. */
+    private final InstantLoop loop;
+
     private final OperationSource shared;
     private final List<ClientProcess> processes = new ArrayList<>();
     private final IdleClients<ClientProcess> idle;
@@ -69,13 +72,16 @@ public final class Clients extends Entity implements Network.Receiver {
         this.tracing = around.tracing();
         this.random = simulation.stream(Streams.CLIENTS);
         this.keys = new KeyPicker(spec.keys());
-        this.known = new OperationSource.Known();
+
         this.shared = source(Streams.OF_ALL);
         this.idle = new IdleClients<>(search.round(), () -> newProcess(shared));
         boolean closed = spec.arrivals() instanceof ArrivalSpec.Closed;
         this.arrivals = closed ? null : Arrivals.of(spec.arrivals(), simulation.stream(Streams.ARRIVALS));
-        this.think = spec.arrivals() instanceof ArrivalSpec.Closed loop
-                ? loop.think().orElse(null)
+        this.think = spec.arrivals() instanceof ArrivalSpec.Closed each
+                ? each.think().orElse(null)
+                : null;
+        this.loop = spec.arrivals() instanceof ArrivalSpec.Closed each
+                ? new InstantLoop(each.clients(), "workload", "network.latency")
                 : null;
     }
 
@@ -111,6 +117,7 @@ public final class Clients extends Entity implements Network.Receiver {
             begin(idle.next());
             scheduleArrival();
         } else if (simulation.now() < until) {
+            loop.starts((int) argument, simulation.now());
             begin(processes.get((int) argument));
         }
     }
@@ -145,6 +152,7 @@ public final class Clients extends Entity implements Network.Receiver {
     private void begin(ClientProcess process) {
         history.add(process.begin(history.size()));
         outstanding++;
+        simulation.progressed();
         process.ask();
     }
 
@@ -164,6 +172,7 @@ public final class Clients extends Entity implements Network.Receiver {
     /** Called when an operation has ended. */
     void ended(int position, Operation operation, int attempts, Supplier<String> delay) {
         outstanding--;
+        simulation.progressed();
         history.set(position, operation);
         observer.ended(operation, attempts, delay);
     }

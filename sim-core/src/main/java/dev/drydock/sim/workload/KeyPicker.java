@@ -2,8 +2,6 @@ package dev.drydock.sim.workload;
 
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.Zipf;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Picks keys; key 0 is the most popular, or the one that all clients share. */
 final class KeyPicker {
@@ -12,7 +10,7 @@ final class KeyPicker {
 
     private final KeySpec spec;
     private final Zipf zipf;
-    private final List<String> names = new ArrayList<>();
+    private final KeyTexts names = new KeyTexts();
 
     KeyPicker(KeySpec spec) {
         this.spec = spec;
@@ -34,9 +32,11 @@ final class KeyPicker {
     }
 
     String name(int key) {
-        while (names.size() <= key) {
-            names.add("k" + names.size());
+        String name = names.get(key);
+        if (name == null) {
+            name = "k" + key;
+            names.put(key, name);
         }
-        return names.get(key);
+        return name;
     }
 }

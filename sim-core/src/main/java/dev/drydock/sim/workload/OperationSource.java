@@ -2,7 +2,6 @@ package dev.drydock.sim.workload;
 
 import dev.drydock.record.Action;
 import dev.drydock.record.WrittenValue;
-import java.util.Arrays;
 import java.util.Optional;
 
 /** Turns draws into operations, with unique values to write and with the last known values for compare-and-set. */
@@ -10,25 +9,10 @@ final class OperationSource {
     private final OperationDraws draws;
     private final KeyPicker keys;
     private final int valueLength;
-    private final Known known;
+    /** The last values that clients saw; compare-and-set operations expect them. */
+    private final KeyTexts known;
 
-    /** The last values that clients saw, by key; compare-and-set operations expect them. */
-    static final class Known {
-        private String[] values = new String[16];
-
-        private String of(int key) {
-            return key < values.length ? values[key] : null;
-        }
-
-        private void learn(int key, String value) {
-            if (key >= values.length) {
-                values = Arrays.copyOf(values, Math.max(key + 1, 2 * values.length));
-            }
-            values[key] = value;
-        }
-    }
-
-    OperationSource(WorkloadSpec spec, OperationDraws draws, KeyPicker keys, Known known) {
+    OperationSource(WorkloadSpec spec, OperationDraws draws, KeyPicker keys, KeyTexts known) {
         this.draws = draws;
         this.keys = keys;
         this.valueLength = spec.valueBytes();
@@ -45,7 +29,7 @@ final class OperationSource {
             case READ -> new Action.Read(name, Optional.empty());
             case WRITE -> new Action.Write(name, uniqueValue(process));
             case CAS -> {
-                String expected = known.of(key);
+                String expected = known.get(key);
                 yield new Action.Cas(
                         name, expected == null ? WrittenValue.NEVER_WRITTEN : expected, uniqueValue(process));
             }
@@ -54,7 +38,7 @@ final class OperationSource {
 
     /** Records the last known value of a key. */
     void learn(int key, String value) {
-        known.learn(key, value);
+        known.put(key, value);
     }
 
     private String uniqueValue(ClientProcess process) {

@@ -5,6 +5,7 @@ import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.workload.Arrivals;
+import dev.drydock.sim.workload.InstantLoop;
 
 /** Traffic of one service: requests that arrive at random times, or when the previous one is over. */
 public final class ServiceTraffic extends Entity implements RequestOrigin {
@@ -17,6 +18,9 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
     private final boolean needsSeeds;
     /** Null in a closed loop. */
     private final Arrivals arrivals;
+
+    /** Null in an open loop. */
+    private final InstantLoop loop;
 
     private final long end;
 
@@ -34,6 +38,10 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
         this.needsSeeds = spec.drawsParts() || spec.drawsAttempts();
         this.demands = new RequestDraws(spec, simulation::stream);
         this.arrivals = demands.clients() > 0 ? null : demands.arrivals();
+        String section = "services." + spec.name();
+        this.loop = arrivals == null
+                ? new InstantLoop(demands.clients(), section + ".traffic", section + ".balancer.latency")
+                : null;
     }
 
     /** Starts the arrivals. */
@@ -64,13 +72,17 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
     protected void handle(int kind, long client, Object payload) {
         if (arrivals != null) {
             next();
+        } else {
+            loop.starts((int) client, simulation.now());
         }
+        simulation.progressed();
         demands.next(demand, needsSeeds);
         service.begin(demand, this, (int) client);
     }
 
     @Override
     public void done(int client, Ended ended, long waited) {
+        simulation.progressed();
         if (arrivals == null) {
             think(client);
         }
