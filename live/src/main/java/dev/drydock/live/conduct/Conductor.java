@@ -294,12 +294,13 @@ public final class Conductor {
                 @Override
                 public void asked(String what) {
                     logbook.log(What.ASKED, "-", what);
+                    generators.updateMembers(membership);
                 }
 
                 @Override
                 public void answered(String what, TimelineEvent.Kind how, String why) {
                     logbook.log(What.valueOf(how.name()), "-", why.isEmpty() ? what : what + ": " + why);
-                    generators.updateMembers(membership.known());
+                    generators.updateMembers(membership);
                 }
 
                 @Override

@@ -3,12 +3,12 @@ package dev.drydock.live.conduct;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.sim.node.Membership;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,6 +23,10 @@ final class Generators {
     private final Control control;
     private final RunLog runLog;
     private final List<Member> members;
+    /** Held while members are sent, so that an older list never arrives after a newer one. */
+    private final Object sending = new Object();
+
+    private volatile Map<String, Object> latest = Map.of();
 
     /**
      * @param members of the run, the generators among them
@@ -45,11 +49,16 @@ final class Generators {
     }
 
     /** Sends the group's current members to its clients, without waiting for them. */
-    void updateMembers(Collection<NodeId> members) {
-        List<Integer> numbers = members.stream().map(NodeId::number).toList();
-        storeClients()
-                .forEach(name -> processes.beside(
-                        () -> processes.command(name, "/control/members", Map.of("members", numbers))));
+    void updateMembers(Membership membership) {
+        List<Integer> numbers = membership.known().stream().map(NodeId::number).toList();
+        latest = Map.of("members", numbers, "changing", membership.isChanging());
+        storeClients().forEach(name -> processes.beside(() -> sendMembers(name)));
+    }
+
+    private void sendMembers(String generator) {
+        synchronized (sending) {
+            processes.command(generator, "/control/members", latest);
+        }
     }
 
     /** Returns true if no generator has an operation in progress or will start one. */

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  *   <li>{@code GET /control/progress}: returns a {@link Generator.Progress}
  *   <li>{@code GET /control/result}: returns lines for {@link LoadResults}
  *   <li>for clients of a store also {@code POST /control/final-reads}, which answers with a {@link StoreLoad.Read} when
- *     they are complete; {@code /control/members {"members":[1,2,3]}} when the group's members have changed; {@code
+ *     they are complete; {@code /control/members {"members":[1,2,3],"changing":false}} when a change of members begins or ends; {@code
  *     /control/cut {"to":[2,3]}} and {@code /control/impair {"loss","slower"}} for the network between clients and
  *     nodes
  * </ul>
@@ -36,7 +36,7 @@ public final class LoadProcesses {
         registerCommon(control, load);
         control.register("/control/final-reads", body -> load.finalReads());
         control.register("/control/members", body -> {
-            load.members(numbers(body, "members"));
+            load.members(numbers(body, "members"), body.path("changing").asBoolean(false));
             return null;
         });
         control.register("/control/cut", body -> {

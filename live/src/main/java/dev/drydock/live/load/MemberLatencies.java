@@ -13,6 +13,7 @@ import java.util.TreeSet;
 final class MemberLatencies implements LeaderSearch.Group {
     private final List<Map<Integer, Double>> latencies;
     private NavigableSet<Integer> members;
+    private boolean changing;
 
     MemberLatencies(StoreLoadPart part) {
         this.latencies = part.sites().stream().map(MemberLatencies::means).toList();
@@ -38,7 +39,8 @@ final class MemberLatencies implements LeaderSearch.Group {
     }
 
     /** Replaces the members; there must be at least one. */
-    void members(List<Integer> numbers) {
+    void members(List<Integer> numbers, boolean isChanging) {
+        changing = isChanging;
         members = new TreeSet<>(numbers);
     }
 
@@ -55,5 +57,10 @@ final class MemberLatencies implements LeaderSearch.Group {
     @Override
     public int[] members() {
         return members.stream().mapToInt(number -> number - 1).toArray();
+    }
+
+    @Override
+    public boolean isChanging() {
+        return changing;
     }
 }

@@ -58,12 +58,12 @@ public final class StoreLoad extends Generator {
     }
 
     /** Limits the clients to these nodes from now on. */
-    public void members(List<Integer> numbers) {
+    public void members(List<Integer> numbers, boolean changing) {
         if (numbers.isEmpty() || !part.nodes().keySet().containsAll(numbers)) {
             throw new IllegalArgumentException("members must not be empty, and each needs an address, not " + numbers);
         }
         loop.call(() -> {
-            clients.memberLatencies.members(numbers);
+            clients.memberLatencies.members(numbers, changing);
             return null;
         });
     }

@@ -34,6 +34,11 @@ public final class LeaderSearch {
 
         /** Returns the nodes that may currently be members, in ascending order; at least one. */
         int[] members();
+
+        /** Returns true while the outcome of a change is open, so that some of these nodes are not members. */
+        default boolean isChanging() {
+            return false;
+        }
     }
 
     /**
@@ -65,13 +70,13 @@ public final class LeaderSearch {
 
     /**
      * Returns the next node to try after one that did not help. If that was the leader, it is no longer considered to
-     * be.
+     * be. While the members change, all are tried in turn, because the nearest ones may have left the group.
      */
     public int after(long client, boolean near, int node, long now) {
         if (leader == node) {
             leader = NOBODY;
         }
-        if (near) {
+        if (near && !group.isChanging()) {
             int answering = answering(client, now);
             return answering == node ? following(node) : answering;
         }

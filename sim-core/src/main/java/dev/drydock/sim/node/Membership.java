@@ -41,14 +41,20 @@ public final class Membership {
         return least;
     }
 
-    /** Returns every node that may be a member, without regard to a change in progress. */
+    /** Returns the nodes that clients ask: while the outcome of a change is open, the old and the new members. */
     public NavigableSet<NodeId> known() {
-        if (settled.size() == 1) {
-            return Collections.unmodifiableNavigableSet(settled.getFirst());
+        List<NavigableSet<NodeId>> possible = possible();
+        if (possible.size() == 1) {
+            return Collections.unmodifiableNavigableSet(possible.getFirst());
         }
         NavigableSet<NodeId> known = new TreeSet<>();
-        settled.forEach(known::addAll);
+        possible.forEach(known::addAll);
         return known;
+    }
+
+    /** True while more than one membership is possible. */
+    public boolean isChanging() {
+        return possible().size() > 1;
     }
 
     /** Returns the index of the known member after a node, in the order of numbers; after the last comes the first. */

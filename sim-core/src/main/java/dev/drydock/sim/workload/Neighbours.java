@@ -22,4 +22,9 @@ record Neighbours(Network network, Membership membership) implements LeaderSearc
                 .mapToInt(member -> member.number() - 1)
                 .toArray();
     }
+
+    @Override
+    public boolean isChanging() {
+        return membership.isChanging();
+    }
 }
