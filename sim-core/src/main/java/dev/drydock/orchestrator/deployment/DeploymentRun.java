@@ -40,6 +40,8 @@ import java.util.stream.Stream;
 public final class DeploymentRun extends Entity implements Part, ContainerObserver {
     private static final int CHANGE = 0;
     private static final int LOOK = 1;
+    private static final long LOOK_NANOS = 500_000_000;
+    private static final int MOST_LOOKS = 7_200;
 
     private final DeploymentSpec spec;
     private final Simulation simulation;
@@ -126,7 +128,16 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
                 changes.tooLate(text(spec.changes().get(i).change()), at);
             }
         }
-        simulation.schedule(this, spec.measure().intervalNanos(), LOOK, 0);
+        lookLater();
+    }
+
+    /**
+     * Schedules the next poll of the orchestrator, for changes that no container or route reports. Its period is not the
+     * interval of the series, which must not affect any measure.
+     */
+    private void lookLater() {
+        long period = Math.max(LOOK_NANOS, spec.measure().durationNanos() / MOST_LOOKS);
+        simulation.schedule(this, period, LOOK, 0);
     }
 
     @Override
@@ -137,7 +148,7 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
             changes.asked(change, text(change), simulation.now());
             ask(change);
         } else if (simulation.now() < spec.measure().durationNanos()) {
-            simulation.schedule(this, spec.measure().intervalNanos(), LOOK, 0);
+            lookLater();
         }
         update();
     }

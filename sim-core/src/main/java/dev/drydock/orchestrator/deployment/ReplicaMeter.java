@@ -40,6 +40,7 @@ final class ReplicaMeter implements RouteListener {
     private int most;
     private int mostWanted;
     private boolean degradedAtEnd;
+    private boolean closed;
 
     ReplicaMeter(Simulation simulation, Orchestrator orchestrator, String workload) {
         this.simulation = simulation;
@@ -68,8 +69,11 @@ final class ReplicaMeter implements RouteListener {
         return counts;
     }
 
-    /** Updates the counts. */
+    /** Updates the counts, unless the load has ended. */
     void update() {
+        if (closed) {
+            return;
+        }
         int wantedNow = orchestrator.wanted(workload);
         int servingNow = 0;
         for (Container replica : routed) {
@@ -139,12 +143,12 @@ final class ReplicaMeter implements RouteListener {
     /** Closes the measurement at the end of the load. */
     void markEnd() {
         update();
+        closed = true;
         if (degradedSince >= 0) {
             long span = simulation.now() - degradedSince;
             degraded += span;
             degradedAtEnd = span >= degradedLongest;
             degradedLongest = Math.max(degradedLongest, span);
-            degradedSince = simulation.now();
         }
     }
 

@@ -116,6 +116,11 @@ public final class Kubernetes implements Orchestrator {
             api.rollout(workload, RolloutStatus.UPDATING);
         } else {
             world.course().remark(workload.name(), "the update changes nothing");
+            if (workload.rollout().completed() == workload.rollout()) {
+                // No earlier update is under way, so that there is nothing to wait for.
+                world.course().rollout(workload.name(), RolloutStatus.UPDATING);
+                world.course().rollout(workload.name(), RolloutStatus.COMPLETED);
+            }
         }
     }
 

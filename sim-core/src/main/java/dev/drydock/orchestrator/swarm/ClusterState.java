@@ -117,8 +117,18 @@ final class ClusterState {
 
     void status(SwarmService service, RolloutStatus now) {
         service.status = now;
+        service.unfinished = now.isUnderWay() ? now : RolloutStatus.NONE;
         course.rollout(service.name, now);
         changed(service);
+    }
+
+    /** Reports the end of an update that has no status in the store, because no task is left to replace. */
+    void finishWithoutStatus(SwarmService service) {
+        if (service.unfinished != RolloutStatus.NONE) {
+            course.rollout(service.name, service.unfinished);
+            course.rollout(service.name, service.unfinished.completed());
+            service.unfinished = RolloutStatus.NONE;
+        }
     }
 
     void changed(SwarmNode node) {

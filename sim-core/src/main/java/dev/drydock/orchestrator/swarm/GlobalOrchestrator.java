@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.swarm;
 
+import dev.drydock.sim.orchestration.RolloutStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -93,7 +94,7 @@ final class GlobalOrchestrator implements StateWatcher {
                 surplus.forEach(this::shutDown);
             });
         }
-        if (!slots.isEmpty()) {
+        if (!slots.isEmpty() || service.unfinished != RolloutStatus.NONE) {
             updates.update(service, slots);
         }
     }

@@ -143,11 +143,11 @@ public final class Swarm implements Orchestrator, Store.Leadership {
         switch (change) {
             case Change.Update(String name, var containers) -> {
                 require(name);
-                ask(() -> revise(name, running -> running.running(Derivation.container(containers))));
+                ask(() -> update(name, running -> running.running(Derivation.container(containers))));
             }
             case Change.Redeploy(WorkloadSpec to) -> {
                 require(to.name());
-                ask(() -> revise(to.name(), running -> Derivation.service(to)));
+                ask(() -> update(to.name(), running -> Derivation.service(to)));
             }
             case Change.Scale(String name, int replicas) -> {
                 if (Derivation.isGlobal(require(name))) {
@@ -171,6 +171,14 @@ public final class Swarm implements Orchestrator, Store.Leadership {
             throw new IllegalArgumentException("there is no workload " + name);
         }
         return workload;
+    }
+
+    private void update(String name, UnaryOperator<SwarmServiceSpec> how) {
+        SwarmService service = state.service(name);
+        if (service != null) {
+            service.unfinished = RolloutStatus.UPDATING;
+        }
+        revise(name, how);
     }
 
     private void revise(String name, UnaryOperator<SwarmServiceSpec> how) {

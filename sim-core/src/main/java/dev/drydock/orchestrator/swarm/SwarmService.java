@@ -15,6 +15,11 @@ final class SwarmService {
     private long previousVersion;
     private long versions;
     RolloutStatus status = RolloutStatus.NONE;
+    /**
+     * The update or rollback whose end has not been reported yet; {@code NONE} if there is none. It outlasts {@link #status},
+     * which every change resets, and which Swarm sets only if there are tasks to replace.
+     */
+    RolloutStatus unfinished = RolloutStatus.NONE;
 
     SwarmService(String name, boolean global, SwarmServiceSpec spec) {
         this.name = name;

@@ -107,6 +107,8 @@ final class Updater {
         if (dirty.isEmpty()) {
             if (statusBefore == RolloutStatus.UPDATING || statusBefore == RolloutStatus.ROLLBACK_STARTED) {
                 complete();
+            } else {
+                state.finishWithoutStatus(service);
             }
             over();
             return;
@@ -359,6 +361,8 @@ final class Updater {
             if (status != RolloutStatus.NONE && aimsAt(service.spec)) {
                 boolean back = status == RolloutStatus.ROLLBACK_STARTED;
                 state.status(service, back ? RolloutStatus.ROLLBACK_COMPLETED : RolloutStatus.COMPLETED);
+            } else if (aimsAt(service.spec)) {
+                state.finishWithoutStatus(service);
             }
         });
     }

@@ -72,6 +72,7 @@ class RolloutTest {
         cluster.update("web", container("v1", 500, 200, 1000));
         cluster.runFor(30);
         assertThat(cluster.kubernetes.rollout("web")).isEqualTo(RolloutStatus.NONE);
+        assertThat(cluster.reports).contains(new Cluster.Report(30 * SECOND, "web COMPLETED"));
     }
 
     @Test
