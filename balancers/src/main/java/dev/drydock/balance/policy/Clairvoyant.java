@@ -5,9 +5,9 @@ import dev.drydock.protocol.balance.Policy;
 
 /**
  * The oracle: it knows the speed and remaining work of every server and the size of the request, and chooses the server
- * that would finish the request first. Ties are broken at random.
+ * that would finish the request first. Ties are broken at random. What it knows is never out of date.
  *
- * <p>What it bounds: with equal FIFO servers of one core, one balancer and current information, requests start as in a
+ * <p>What it bounds: with equal FIFO servers of one core, one balancer and no latency, requests start as in a
  * single queue for all servers, and no policy that ignores the size of the arriving request has a lower mean wait, for
  * independent sizes (Daley, "Certain Optimality Properties of the First-Come First-Served Discipline for G/G/s Queues",
  * 1987). Elsewhere it is a yardstick and not a bound: for highly variable sizes {@link SizeInterval} can be better,
@@ -35,6 +35,11 @@ public final class Clairvoyant {
                     (options, setup) -> policy());
             weights(Policy.Weights.IGNORED);
             hears(Policy.Hears.WORK);
+        }
+
+        @Override
+        public boolean isOracle() {
+            return true;
         }
     }
 }

@@ -13,9 +13,11 @@ import dev.drydock.live.http.Loop;
 import dev.drydock.live.http.LoopWorld;
 import dev.drydock.live.http.WorkHeaders;
 import dev.drydock.live.plan.BalancerPart;
+import dev.drydock.live.plan.BalancerPart.BoardPlan;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Load;
 import dev.drydock.protocol.balance.Policy;
+import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.Setup;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +34,6 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     private final Roster roster;
     private final HealthChecks checks;
     private final Prober prober;
-    /** Null if servers do not report. */
     private final BulletinBoard board;
 
     private final BalancerMeasures measures;
@@ -43,6 +44,8 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
 
     private final ReportedState reported;
     private int inProgress;
+    /** True until the servers are first asked for reports, or this balancer is closed. */
+    private boolean boardWaits = true;
 
     /**
      * Creates a balancer without any measurements.
@@ -69,9 +72,7 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
         this.present = new int[upstreams.size()];
         this.measures = new BalancerMeasures(part, loop.now());
         this.prober = new Prober(loop, part, upstreams, this, seeds.split());
-        this.board = part.board()
-                .map(plan -> new LoadReports(world(), plan, upstreams).board())
-                .orElse(null);
+        this.board = new LoadReports(world(), part.board().orElse(BoardPlan.CURRENT), upstreams).board();
         this.checks = new HealthChecks(this, upstreams.size());
         List<Servers.Server> all = part.servers().stream()
                 .map(server -> new Servers.Server(server.name(), server.weight(), server.zone()))
@@ -79,10 +80,19 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
         this.roster = new Roster(world(), this, setup(), all, part.health().orElse(null), notes);
         roster.start();
         roster.listed(reported.listed());
-        if (board != null) {
-            board.start();
+        List<Hears> hears = Policies.neededEvents(part);
+        if (part.board().isPresent() && (hears.contains(Hears.REQUESTS) || hears.contains(Hears.WORK))) {
+            startBoard();
         }
         reported.idle().forEach(this::idle);
+    }
+
+    /** Starts the reports of servers; for a policy that does not declare that it reads them, with its first read. */
+    private void startBoard() {
+        if (boardWaits) {
+            boardWaits = false;
+            board.start(0);
+        }
     }
 
     @Override
@@ -261,12 +271,17 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
 
     @Override
     public int requestsAt(int server) {
-        return board == null ? present[server] : board.requestsAt(server);
+        if (part.board().isEmpty()) {
+            return present[server];
+        }
+        startBoard();
+        return board.requestsAt(server);
     }
 
     @Override
     public long workAt(int server) {
-        return board == null ? 0 : board.workAt(server);
+        startBoard();
+        return board.workAt(server);
     }
 
     @Override
@@ -283,9 +298,8 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     @Override
     public void close() {
         roster.close();
-        if (board != null) {
-            board.close();
-        }
+        boardWaits = false;
+        board.close();
     }
 
     @Override

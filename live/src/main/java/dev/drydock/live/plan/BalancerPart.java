@@ -20,8 +20,8 @@ import tools.jackson.databind.JsonNode;
  * @param servers to choose from, by number
  * @param caller time-outs, retries and hedges; if empty, each request is sent once and has no time-out
  * @param health how it detects unhealthy servers; if empty, all are considered healthy
- * @param board periodic load reports of servers; only for policies that need them and cannot get the information
- *     otherwise
+ * @param board periodic load reports of servers; empty if its own counts of requests are exact. Servers are only asked
+ *     if the policy reads the reports
  * @param probes cost of probes; only for policies that send them
  * @param limits for its network input
  * @param seed for its random numbers
@@ -86,6 +86,9 @@ public record BalancerPart(
     public record BoardPlan(long refreshNanos, boolean apart) {
         /** Shortest possible interval. */
         public static final long LEAST_NANOS = 1_000_000;
+
+        /** Takes the place of information that is always current. */
+        public static final BoardPlan CURRENT = new BoardPlan(5_000_000, false);
 
         public BoardPlan {
             if (refreshNanos < LEAST_NANOS) {

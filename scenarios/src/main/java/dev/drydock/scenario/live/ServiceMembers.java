@@ -38,7 +38,6 @@ import java.util.stream.IntStream;
 
 /** A balanced service as processes: its servers, its balancers, and its load generator. */
 final class ServiceMembers {
-    private static final long BOARD_NANOS = 5_000_000;
 
     private final ServiceSpec spec;
     private final ServiceLoad load;
@@ -192,21 +191,19 @@ final class ServiceMembers {
     }
 
     /**
-     * How often balancers poll the load of servers. What a simulated balancer knows without delay is polled at the
+     * How often balancers poll the load of servers, if their policy reads it. What a simulated balancer knows without delay is polled at the
      * shortest interval.
      */
     private Optional<BoardPlan> board() {
-        InformationSpec information = spec.balancer().signals().information();
-        boolean asks =
-                policy().hears().contains(Hears.REQUESTS) || policy().hears().contains(Hears.WORK);
+        InformationSpec information = policy().sees(spec.balancer().signals().information());
         boolean knows = spec.balancer().count() == 1
                 && information.refreshNanos().isEmpty()
                 && !policy().hears().contains(Hears.WORK);
-        return asks && !knows
+        return !knows
                 ? Optional.of(new BoardPlan(
                         Math.max(
                                 BoardPlan.LEAST_NANOS,
-                                information.refreshNanos().orElse(BOARD_NANOS)),
+                                information.refreshNanos().orElse(BoardPlan.CURRENT.refreshNanos())),
                         information.apart()))
                 : Optional.empty();
     }

@@ -9,6 +9,7 @@ import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart;
+import dev.drydock.live.plan.BalancerPart.BoardPlan;
 import dev.drydock.live.plan.NodePart;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ProcessPlan;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +82,19 @@ class LiveTrialPlanTest {
         assertThat(balancer.policy()).isEqualTo("two-choices");
         assertThat(balancer.number()).isEqualTo(1);
         assertThat(balancer.servers()).hasSize(3);
+    }
+
+    @Test
+    void everyPolicyButTheOracleGetsTheBoardOfTheScenario() {
+        assertThat(board("random")).contains(new BoardPlan(100_000_000, false));
+        assertThat(board("clairvoyant")).contains(BoardPlan.CURRENT);
+    }
+
+    private static Optional<BoardPlan> board(String policy) {
+        TrialSpec spec = LiveTrialPlans.spec(
+                "services: { api: { traffic: { arrivals: { poisson: 10/s } }, servers: { count: 3 },",
+                "  balancer: { policy: " + policy + ", information: { refresh: 100ms } } } }");
+        return ((BalancerPart) planned(spec).members().get(3).part()).board();
     }
 
     static Stream<Path> library() throws IOException {

@@ -52,19 +52,24 @@ public final class BulletinBoard {
         return work[server];
     }
 
-    /** Starts asking for reports. */
-    public void start() {
+    /**
+     * Starts asking for reports.
+     *
+     * @param lateNanos how long ago it should have started; the reports are due at the same times as if it had
+     */
+    public void start(long lateNanos) {
         if (refreshNanos > 0 && !apart) {
-            rounds.add(new Round(0, Integer.MAX_VALUE, refreshNanos));
+            rounds.add(new Round(0, Integer.MAX_VALUE, refreshNanos - lateNanos % refreshNanos));
         }
         for (int server = 0; server < sent.length; server++) {
-            askApart(server);
+            askApart(server, lateNanos);
         }
     }
 
-    private void askApart(int server) {
+    private void askApart(int server, long lateNanos) {
         if (refreshNanos > 0 && apart) {
-            rounds.add(new Round(server, server + 1, random.nextBetween(0, refreshNanos - 1)));
+            long first = random.nextBetween(0, refreshNanos - 1) - lateNanos % refreshNanos;
+            rounds.add(new Round(server, server + 1, first < 0 ? first + refreshNanos : first));
         }
     }
 
@@ -75,7 +80,7 @@ public final class BulletinBoard {
         work = Arrays.copyOf(work, server + 1);
         sent = Arrays.copyOf(sent, server + 1);
         sent[server] = world.now();
-        askApart(server);
+        askApart(server, 0);
     }
 
     /** Stores a report, unless a later one of the same server has already arrived. */

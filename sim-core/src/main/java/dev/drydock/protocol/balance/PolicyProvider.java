@@ -26,9 +26,19 @@ public interface PolicyProvider<O extends Record> {
 
     /**
      * Returns the information that the policy needs with these options, in addition to the results of its own attempts.
+     * If it reads requests or work, or sends probes, without declaring so, they are collected only from its first use on,
+     * and it breaks the {@code PolicyContract}. Load reports and idle servers reach only a policy that declares them.
      */
     default List<Hears> hears(O options) {
         return List.of();
+    }
+
+    /**
+     * Returns true if the policy is a yardstick that always sees the present state of the servers, however old the
+     * information of other policies is.
+     */
+    default boolean isOracle() {
+        return false;
     }
 
     /** Returns how the policy uses the weights of servers with these options. */

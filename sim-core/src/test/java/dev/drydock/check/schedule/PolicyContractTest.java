@@ -13,6 +13,7 @@ import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.balance.Request;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.Setup;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -118,6 +119,9 @@ class PolicyContractTest {
                                 return underWay[server];
                             }
                         })),
+                        new Case("Declares What It Hears", "requests", asking(context -> context.requestsAt(0))),
+                        new Case("Declares What It Hears", "work", asking(context -> context.workAt(0))),
+                        new Case("Declares What It Hears", "probes", asking(context -> context.probe(0))),
                         new Case("Deterministic", "instances share something", new Provider(() -> new Fewest() {
                             @Override
                             int cost(int server, Request request) {
@@ -131,6 +135,16 @@ class PolicyContractTest {
                             }
                         })))
                 .map(one -> DynamicTest.dynamicTest(one.check() + ": " + one.mistake(), () -> assertFound(one)));
+    }
+
+    private static Provider asking(Consumer<Context> question) {
+        return new Provider(() -> new Fewest() {
+            @Override
+            public int pick(Request request, Context context) {
+                question.accept(context);
+                return super.pick(request, context);
+            }
+        });
     }
 
     private static void assertFound(Case one) {

@@ -14,7 +14,7 @@ class BulletinBoardTest {
     private BulletinBoard board(long refreshNanos, boolean apart) {
         BulletinBoard board = new BulletinBoard(
                 world, 2, refreshNanos, apart, world.stream("board"), server -> asked.add(world.now() + " s" + server));
-        board.start();
+        board.start(0);
         return board;
     }
 

@@ -8,6 +8,7 @@ import static dev.drydock.sim.service.Worlds.run;
 import static dev.drydock.sim.service.Worlds.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.protocol.balance.Context;
@@ -15,9 +16,11 @@ import dev.drydock.protocol.balance.Load;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.Request;
+import dev.drydock.record.Measures;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.service.spec.Assignment;
+import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.InformationSpec;
 import dev.drydock.sim.service.spec.ProbeSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -35,6 +38,10 @@ class SignalsTest {
 
     /** Records the reported load of the only server at each arrival, one per second, each with 100 s of work. */
     private static List<Integer> seen(InformationSpec information) {
+        return seen(information, Hears.REQUESTS, Hears.WORK);
+    }
+
+    private static List<Integer> seen(InformationSpec information, Hears... declared) {
         List<Integer> seen = new ArrayList<>();
         List<Long> work = new ArrayList<>();
         Policy curious = new Seen() {
@@ -53,7 +60,7 @@ class SignalsTest {
                         ONE_A_SECOND,
                         Distribution.constant(100 * SECOND),
                         1,
-                        balancer(policy(setup -> curious, Hears.REQUESTS, Hears.WORK), 1)
+                        balancer(policy(setup -> curious, declared), 1)
                                 .withSignals(Signals.DEFAULTS.with(information))));
         if (information.equals(InformationSpec.LIVE)) {
             assertThat(work.subList(0, 3)).containsExactly(0L, 99 * SECOND, 198 * SECOND);
@@ -95,6 +102,49 @@ class SignalsTest {
 
         assertThat(seen).isSorted().isNotEqualTo(List.of(0, 1, 2, 3, 4, 5));
         assertThat(seen.get(5)).isPositive();
+    }
+
+    @Test
+    void aPolicyThatDoesNotDeclareWhatItReadsSeesTheSameOldState() {
+        for (InformationSpec old : List.of(
+                InformationSpec.board(2_600 * MILLI),
+                InformationSpec.aged(Distribution.constant(2_500 * MILLI)),
+                new InformationSpec(
+                        Optional.of(2_600 * MILLI),
+                        true,
+                        Optional.of(Distribution.constant(MILLI)),
+                        0,
+                        Optional.empty()))) {
+            assertThat(seen(old, new Hears[0])).isEqualTo(seen(old)).isNotEqualTo(seen(InformationSpec.LIVE));
+        }
+    }
+
+    @Test
+    void serversDoNotReportToAPolicyThatReadsNothing() {
+        BalancerSpec blind = balancer(Worlds.random(), 1);
+        BalancerSpec withBoard = blind.withSignals(Signals.DEFAULTS.with(InformationSpec.board(MILLI)));
+        Distribution work = Distribution.constant(MILLI);
+        assertThat(run(1, 0, 5 * SECOND, service(ONE_A_SECOND, work, 2, withBoard))
+                        .traceHash())
+                .isEqualTo(run(1, 0, 5 * SECOND, service(ONE_A_SECOND, work, 2, blind))
+                        .traceHash());
+    }
+
+    @Test
+    void aPolicyThatDoesNotDeclareItsProbesGetsTheSameAnswers() {
+        Probing declared = new Probing();
+        Probing undeclared = new Probing();
+        Distribution work = Distribution.constant(MILLI);
+        run(1, 0, 5 * SECOND, service(ONE_A_SECOND, work, 1, balancer(policy(setup -> declared, Hears.PROBES), 1)));
+        TrialRecord record =
+                run(1, 0, 5 * SECOND, service(ONE_A_SECOND, work, 1, balancer(policy(setup -> undeclared), 1)));
+        assertThat(undeclared.loads)
+                .hasSize(4)
+                .extracting(Load::requests, Load::utilisation)
+                .isEqualTo(declared.loads.stream()
+                        .map(load -> tuple(load.requests(), load.utilisation()))
+                        .toList());
+        assertThat(record.measures().get(Measures.PROBES)).isEqualTo(1);
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.drydock.protocol.About;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.balance.Setup;
+import java.util.List;
 
 /** Makes the policy available in scenario files. META-INF/services names this class. */
 public final class MyNameProvider implements PolicyProvider<MyNameProvider.Options> {
@@ -37,6 +38,16 @@ public final class MyNameProvider implements PolicyProvider<MyNameProvider.Optio
     @Override
     public Options defaults() {
         return new Options(2);
+    }
+
+    /**
+     * Lists what the policy needs to know besides its own attempts: REQUESTS for Context.requestsAt, WORK for
+     * Context.workAt, PROBES for Context.probe, LOAD for Policy.reported and IDLENESS for Policy.idle. This one only
+     * counts its own requests.
+     */
+    @Override
+    public List<Policy.Hears> hears(Options options) {
+        return List.of();
     }
 
     @Override

@@ -66,6 +66,11 @@ final class BalancerWalk {
         return picks;
     }
 
+    /** Returns the information that the policy has asked for without declaring it. */
+    List<Hears> undeclared() {
+        return context.used().stream().filter(used -> !hears.contains(used)).toList();
+    }
+
     private void request() {
         int avoid = retries && dice.below(3) == 0 ? dice.below(all.size()) : Policy.NOBODY;
         int picked = policy.pick(
@@ -103,7 +108,7 @@ final class BalancerWalk {
             policy.reported(server, context.load(server), context.now());
         }
         policy.finished(server, ended, context.now() - attempt.started(), context.now());
-        if (hears.contains(Hears.IDLENESS) && context.requestsAt(server) == 0) {
+        if (hears.contains(Hears.IDLENESS) && context.isIdle(server)) {
             policy.idle(server, context.now());
         }
     }

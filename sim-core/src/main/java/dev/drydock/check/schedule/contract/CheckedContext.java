@@ -2,9 +2,12 @@ package dev.drydock.check.schedule.contract;
 
 import dev.drydock.protocol.balance.Context;
 import dev.drydock.protocol.balance.Load;
+import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.Randomness;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** What a policy that is checked can find out while it picks: the time, and the requests under way at each server. */
 final class CheckedContext implements Context {
@@ -14,6 +17,7 @@ final class CheckedContext implements Context {
     private final Randomness random;
     private final int[] requests = new int[MOST_SERVERS];
     private final Deque<Integer> probes = new ArrayDeque<>();
+    private final Set<Hears> used = EnumSet.noneOf(Hears.class);
     private long now;
 
     CheckedContext(long seed) {
@@ -30,6 +34,15 @@ final class CheckedContext implements Context {
 
     void finished(int server) {
         requests[server]--;
+    }
+
+    boolean isIdle(int server) {
+        return requests[server] == 0;
+    }
+
+    /** Returns the information that the policy has asked for so far. */
+    Set<Hears> used() {
+        return used;
     }
 
     /** Returns what a server reports about itself. */
@@ -57,16 +70,19 @@ final class CheckedContext implements Context {
 
     @Override
     public int requestsAt(int server) {
+        used.add(Hears.REQUESTS);
         return requests[server];
     }
 
     @Override
     public long workAt(int server) {
+        used.add(Hears.WORK);
         return requests[server] * MILLISECOND;
     }
 
     @Override
     public void probe(int server) {
+        used.add(Hears.PROBES);
         probes.add(server);
     }
 }

@@ -1,10 +1,12 @@
 package dev.drydock.check.schedule.contract;
 
 import dev.drydock.protocol.balance.Policy;
+import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.balance.Setup;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What every balancing policy must do, as a list of named checks: the promises in the Javadoc of {@link Policy} and
@@ -70,6 +72,10 @@ public final class PolicyContract<O extends Record> {
                         "a request goes to another server than the one that it should avoid, if there is one",
                         () -> search(true)),
                 new ContractCheck(
+                        "Declares What It Hears",
+                        "the provider's hears() lists the information about servers that the policy asks for",
+                        this::undeclared),
+                new ContractCheck(
                         "Deterministic",
                         "the same calls and random numbers give the same picks, from any instance",
                         this::difference),
@@ -102,6 +108,20 @@ public final class PolicyContract<O extends Record> {
                 walk(seed, retries).run(STEPS);
             } catch (BrokenPromise broken) {
                 return Optional.of(broken.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> undeclared() {
+        for (long seed = 1; seed <= WALKS; seed++) {
+            BalancerWalk walk = walk(seed, true);
+            walk.run(STEPS);
+            List<Hears> missing = walk.undeclared();
+            if (!missing.isEmpty()) {
+                return Optional.of("hears() must list what the policy asks its Context for, but returns "
+                        + provider.hears(options) + ": add "
+                        + missing.stream().map(each -> "Hears." + each).collect(Collectors.joining(" and ")));
             }
         }
         return Optional.empty();

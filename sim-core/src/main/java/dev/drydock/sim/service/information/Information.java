@@ -13,7 +13,7 @@ public interface Information {
     /** Returns how long a server would need for the requests it holds, in nanoseconds, as far as known. */
     long workAt(int server);
 
-    /** Starts at time 0. */
+    /** Starts the reports. */
     default void start() {}
 
     /** Adds a server. */

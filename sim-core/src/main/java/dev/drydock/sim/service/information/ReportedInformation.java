@@ -42,7 +42,7 @@ final class ReportedInformation extends Entity implements Information {
 
     @Override
     public void start() {
-        board.start();
+        board.start(simulation.now());
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.drydock.sim.service.spec.InformationSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Reports of one service's servers to its balancers, besides answers, as far as the policy uses them. */
 public final class ServerReports implements ServerObserver {
@@ -22,7 +23,9 @@ public final class ServerReports implements ServerObserver {
     private final SimServers servers;
     private final BalancerSpec spec;
     private final Information information;
-    private final boolean measured;
+    /** True once servers measure their load: from the start if the policy declares it, else from its first probe. */
+    private boolean measured;
+
     private final List<LoadMeter> meters = new ArrayList<>();
     private final boolean loads;
     private final boolean idleness;
@@ -41,10 +44,12 @@ public final class ServerReports implements ServerObserver {
         this.idleChoices = Math.min(spec.signals().idleReports().choices(), spec.count());
         this.random = simulation.stream("service/" + service.name() + "/idle");
         this.measured = loads || hears.contains(Hears.PROBES);
-        servers.all().forEach(this::meter);
-        boolean asked = hears.contains(Hears.REQUESTS) || hears.contains(Hears.WORK);
-        InformationSpec known = asked ? spec.signals().information() : InformationSpec.LIVE;
-        this.information = Information.of(known, simulation, service.name(), servers);
+        servers.all().forEach(server -> meter(server, simulation.now()));
+        InformationSpec known = spec.policy().sees(spec.signals().information());
+        Supplier<Information> source = () -> Information.of(known, simulation, service.name(), servers);
+        this.information = spec.policy().readsServers() || known.equals(InformationSpec.LIVE)
+                ? source.get()
+                : new OnDemandInformation(servers, source);
         servers.observer(this);
     }
 
@@ -53,16 +58,16 @@ public final class ServerReports implements ServerObserver {
         balancers = listening;
     }
 
-    private void meter(SimServer server) {
+    private void meter(SimServer server, long since) {
         if (measured) {
             long window = spec.signals().loadWindowNanos();
-            meters.add(new LoadMeter(server.spec().cores(), window, simulation.now()));
+            meters.add(new LoadMeter(server.spec().cores(), window, since));
         }
     }
 
     @Override
     public void opened(SimServer server) {
-        meter(server);
+        meter(server, simulation.now());
         information.opened();
     }
 
@@ -116,6 +121,10 @@ public final class ServerReports implements ServerObserver {
 
     /** Returns a server's current report of its load. */
     public Load load(SimServer server) {
+        if (!measured) {
+            measured = true;
+            servers.all().forEach(each -> meter(each, 0));
+        }
         int number = server.number();
         return meters.get(number).load(servers.requestsAt(number), server.busyArea(), simulation.now());
     }

@@ -117,7 +117,8 @@ public final class BalancerMeter {
         if (directory != null) {
             measures.put(prefix + Measures.EXPIRED, sums.get(EXPIRED));
         }
-        if (balancer.policy().hears().contains(Hears.PROBES) && sums.get(REQUESTS) > 0) {
+        boolean probes = balancer.policy().hears().contains(Hears.PROBES) || sums.get(PROBES) > 0;
+        if (probes && sums.get(REQUESTS) > 0) {
             measures.put(prefix + Measures.PROBES, sums.get(PROBES) / sums.get(REQUESTS));
         }
         if (balancers.zones().areSeveral() && sums.get(SENT) > 0) {

@@ -21,6 +21,16 @@ public record PolicySpec<O extends Record>(PolicyProvider<O> provider, O options
         return provider.hears(options);
     }
 
+    /** Returns true if it declares that it reads the requests or the work at servers. */
+    public boolean readsServers() {
+        return hears().contains(Hears.REQUESTS) || hears().contains(Hears.WORK);
+    }
+
+    /** Returns the information that it gets from a balancer that has this information. */
+    public InformationSpec sees(InformationSpec ofBalancer) {
+        return provider.isOracle() ? InformationSpec.LIVE : ofBalancer;
+    }
+
     /** Returns how it uses the weights of servers. */
     public Weights weights() {
         return provider.weights(options);
