@@ -15,9 +15,14 @@ public final class Avoid {
         return avoid >= 0 && among.count() > 1 ? avoid : Policy.NOBODY;
     }
 
+    /** Returns true if the request avoids this server, and it is not the only choice. */
+    static boolean includes(Request request, Servers among, int server) {
+        return among.count() > 1 && request.avoids(server);
+    }
+
     /**
      * Returns the servers to avoid as nginx does: all at which the request was tried. If it was tried at every server,
-     * where nginx gives up, only the last is avoided.
+     * where nginx gives up, only the last and those with an attempt under way are avoided.
      */
     public static IntPredicate tried(Request request, Servers among) {
         int last = of(request, among);
@@ -29,6 +34,6 @@ public final class Avoid {
                 return request::wasTriedAt;
             }
         }
-        return server -> server == last;
+        return request::avoids;
     }
 }

@@ -62,7 +62,7 @@ public final class Least implements Policy {
         ties.begin();
         for (int i = 0; i < servers.count(); i++) {
             int server = servers.at(i);
-            if (server != avoid) {
+            if (avoid == NOBODY || !request.avoids(server)) {
                 double load = afterwards ? metric.afterwards(server, request, context) : metric.load(server, context);
                 ties.offer(server, load, weighted ? servers.weight(server) : 1);
             }
@@ -70,7 +70,7 @@ public final class Least implements Policy {
         int chosen = ties.choose(context.random());
         if (context.isWatched()) {
             IntFunction<String> best = afterwards ? among -> "the one that would finish it first" : metric::lowest;
-            Why.least(servers, avoid, ties.count(), metric, best, rule, context);
+            Why.least(servers, request, ties.count(), metric, best, rule, context);
         }
         return chosen;
     }

@@ -76,12 +76,24 @@ public final class PowerOfChoices implements Policy {
         int avoid = Avoid.of(request, servers);
         int count = choices.draw(avoid, context.random(), candidates);
         if (remembered.most() == 0) {
-            return leastLoaded(count, context);
+            return leastLoaded(avoid == NOBODY ? count : withoutAvoided(count, request), context);
         }
         count = remembered.addTo(candidates, count, avoid, servers);
+        count = avoid == NOBODY ? count : withoutAvoided(count, request);
         int chosen = leastLoaded(count, context);
         remembered.keep(candidates, count, chosen, request, context);
         return chosen;
+    }
+
+    /** Removes the candidates that the request avoids, unless it avoids all. Returns how many are left. */
+    private int withoutAvoided(int count, Request request) {
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            if (!request.avoids(candidates[i])) {
+                candidates[kept++] = candidates[i];
+            }
+        }
+        return kept == 0 ? count : kept;
     }
 
     private int leastLoaded(int count, Context context) {
@@ -143,9 +155,9 @@ public final class PowerOfChoices implements Policy {
             super(
                     "power-of-d",
                     "the least loaded of d random servers",
-                    "Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE Transactions on Parallel"
-                            + " and Distributed Systems 12(10), 2001, section 2; Mitzenmacher, Prabhakar and Shah, Load Balancing"
-                            + " with Memory, FOCS 2002, section 1",
+                    "Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE Transactions on"
+                            + " Parallel and Distributed Systems 12(10), 2001, section 2; Mitzenmacher, Prabhakar and"
+                            + " Shah, Load Balancing with Memory, FOCS 2002, section 1",
                     new Options(2, false, 0, Metric.OUTSTANDING, Duration.ofSeconds(10)),
                     (options, setup) -> {
                         LoadMetric metric = options.metric().measuring(options.decay());

@@ -22,12 +22,12 @@ public final class Random implements Policy {
         if (servers.isEmpty()) {
             return NOBODY;
         }
-        // Drawing among all but one is the same as drawing among all until the result is another one.
+        // Drawing among some is the same as drawing among all until the result is one of them.
         int avoid = Avoid.of(request, servers);
         int drawn;
         do {
             drawn = servers.at(context.random().nextInt(servers.count()));
-        } while (drawn == avoid);
+        } while (avoid != NOBODY && request.avoids(drawn));
         context.explain(() -> "took a random server, without looking at any");
         return drawn;
     }

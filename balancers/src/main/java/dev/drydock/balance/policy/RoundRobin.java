@@ -48,7 +48,7 @@ public final class RoundRobin implements Policy {
         }
         int avoid = Avoid.of(request, servers);
         context.explain(() -> "took the server whose turn it is (round robin)");
-        return avoid == NOBODY ? first.take(avoid) : again.take(avoid);
+        return avoid == NOBODY ? first.take() : again.takeFor(request);
     }
 
     /** One rotation over the servers. */
@@ -61,10 +61,14 @@ public final class RoundRobin implements Policy {
             next = last == NOBODY ? (int) (start * servers.count()) : firstBehind(last);
         }
 
-        int take(int avoid) {
-            if (servers.at(next) == avoid) {
+        int takeFor(Request request) {
+            while (request.avoids(servers.at(next))) {
                 advance();
             }
+            return take();
+        }
+
+        int take() {
             last = servers.at(next);
             advance();
             return last;

@@ -39,26 +39,32 @@ public final class SteadyLeast implements Policy {
             return NOBODY;
         }
         int avoid = Avoid.of(request, servers);
-        int chosen = servers.contains(avoid) ? chooseWithout(avoid, context) : tournament.choose(context.random());
+        int chosen = avoid == NOBODY ? tournament.choose(context.random()) : chooseWithout(avoid, request, context);
         if (context.isWatched()) {
-            Why.least(servers, avoid, tied(chosen, avoid), metric, metric::lowest, "", context);
+            Why.least(servers, request, tied(chosen, request), metric, metric::lowest, "", context);
         }
         return chosen;
     }
 
     /** Returns the number of servers with the load of the chosen one. */
-    private int tied(int chosen, int avoid) {
+    private int tied(int chosen, Request request) {
         int equal = 0;
         for (int i = 0; i < servers.count(); i++) {
             int server = servers.at(i);
-            equal += server != avoid && metric.load(server) == metric.load(chosen) ? 1 : 0;
+            equal += !Avoid.includes(request, servers, server) && metric.load(server) == metric.load(chosen) ? 1 : 0;
         }
         return equal;
     }
 
-    private int chooseWithout(int avoid, Context context) {
-        tournament.remove(avoid);
+    /** Leaves out a server, and then each further winner that the request avoids. */
+    private int chooseWithout(int avoid, Request request, Context context) {
+        if (servers.contains(avoid)) {
+            tournament.remove(avoid);
+        }
         int chosen = tournament.choose(context.random());
+        if (request.avoids(chosen)) {
+            chosen = chooseWithout(chosen, request, context);
+        }
         measure(avoid);
         return chosen;
     }

@@ -2,6 +2,7 @@ package dev.drydock.balance.policy;
 
 import dev.drydock.balance.metric.LoadMetric;
 import dev.drydock.protocol.balance.Context;
+import dev.drydock.protocol.balance.Request;
 import dev.drydock.protocol.balance.Servers;
 import java.util.function.IntFunction;
 
@@ -10,27 +11,28 @@ final class Why {
     private Why() {}
 
     /**
-     * Explains the choice of the least loaded server of all but one.
+     * Explains the choice of the least loaded server of all that a request does not avoid.
      *
-     * @param avoid the server that was left out, or a negative number
      * @param tied number of servers with the lowest load, of which one was drawn
      * @param best returns words for the server if there is only one, from the number of servers compared
      * @param rule with its source, in parentheses after a space; may be empty
      */
     static void least(
             Servers servers,
-            int avoid,
+            Request request,
             int tied,
             LoadMetric metric,
             IntFunction<String> best,
             String rule,
             Context context) {
+        int compared = 0;
         for (int i = 0; i < servers.count(); i++) {
-            if (servers.at(i) != avoid) {
+            if (!Avoid.includes(request, servers, servers.at(i))) {
+                compared++;
                 metric.show(servers.at(i), context);
             }
         }
-        int compared = servers.count() - (servers.contains(avoid) ? 1 : 0);
+
         String chosen = tied > 1 ? "one of the " + tied + " least loaded at random" : best.apply(compared);
         context.explain(() -> "took " + chosen + rule);
     }

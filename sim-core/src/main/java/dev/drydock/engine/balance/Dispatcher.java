@@ -109,7 +109,7 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
     }
 
     private void send(R request, int avoid, long deadline) {
-        request.avoid(avoid);
+        request.avoid(avoid, servers);
         int server = pick(request);
         if (server == Policy.NOBODY && caller == null) {
             request.unsent();
@@ -137,7 +137,18 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
 
     /** Lets the policy choose a server, reading this context. */
     protected final int pick(R request, Context context) {
-        return policy.pick(request, context);
+        int server = policy.pick(request, context);
+        return server != Policy.NOBODY && request.avoidsCopyAt(server) ? another(request, context) : server;
+    }
+
+    /** Draws one of the servers that a request does not avoid, all with equal probability. */
+    private int another(R request, Context context) {
+        int server;
+        do {
+            server = servers.at(random().nextInt(servers.count()));
+        } while (request.avoids(server));
+        context.explain(() -> "took another one at random, because its first choice already has a copy of the request");
+        return server;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.drydock.engine.balance;
 import dev.drydock.engine.Timer;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Request;
+import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.TriedServers;
 
 /**
@@ -21,6 +22,8 @@ public abstract class PendingRequest implements Request {
 
     private int attempts;
     private int avoid = Policy.NOBODY;
+    /** True if the next attempt avoids all servers at which one is under way, and another server is left. */
+    private boolean avoidsCopies;
     /** Servers to which it was sent; only tracked with a caller. */
     private final TriedServers tried = new TriedServers();
 
@@ -70,6 +73,25 @@ public abstract class PendingRequest implements Request {
     }
 
     @Override
+    public final boolean avoids(int server) {
+        return avoid != Policy.NOBODY && (server == avoid || avoidsCopyAt(server));
+    }
+
+    /** Returns true if the next attempt must not go to this server, because one is under way there. */
+    boolean avoidsCopyAt(int server) {
+        return avoidsCopies && hasCopyAt(server);
+    }
+
+    private boolean hasCopyAt(int server) {
+        for (Attempt attempt = latest; attempt != null; attempt = attempt.before) {
+            if (attempt.server() == server) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
     public final boolean wasTriedAt(int server) {
         return avoid != Policy.NOBODY && tried.contains(server);
     }
@@ -86,8 +108,32 @@ public abstract class PendingRequest implements Request {
         tried.clear();
     }
 
-    void avoid(int server) {
+    /**
+     * Sets what the next attempt avoids: a server, and then also those at which an attempt is under way, as far as another is
+     * left.
+     *
+     * @param server {@link Policy#NOBODY} to avoid none
+     */
+    void avoid(int server, Servers among) {
         avoid = server;
+        avoidsCopies = false;
+        if (server != Policy.NOBODY && latest != null) {
+            avoidCopies(among);
+        }
+    }
+
+    private void avoidCopies(Servers among) {
+        for (int i = 0; i < among.count(); i++) {
+            if (among.at(i) != avoid && !hasCopyAt(among.at(i))) {
+                avoidsCopies = true;
+                return;
+            }
+        }
+        if (among.count() > 1 && among.contains(avoid) && !hasCopyAt(avoid)) {
+            // Only the server that was tried last has no copy.
+            avoid = among.at(among.at(0) == avoid ? 1 : 0);
+            avoidsCopies = true;
+        }
     }
 
     /** Returns the server that was tried last; {@link Policy#NOBODY} if there is none. */

@@ -91,7 +91,7 @@ public final class C3Ranking extends CountingPolicy {
         for (int step = 0; step < servers.count(); step++) {
             int server = servers.at(from + step < servers.count() ? from + step : from + step - servers.count());
             double score = score(server, typical);
-            if (score < least && server != request.avoid()) {
+            if (score < least && !request.avoids(server)) {
                 best = server;
                 least = score;
             }
