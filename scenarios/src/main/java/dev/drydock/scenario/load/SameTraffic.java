@@ -51,13 +51,19 @@ final class SameTraffic {
         if (traffic.flatMap(TrafficSpec::load).isEmpty()) {
             return service;
         }
-        double slower =
-                service.offeredLoad().orElseThrow() / plain.offeredLoad().orElseThrow();
+        double slower = offered(service) / offered(plain);
         TrafficSpec same = new TrafficSpec(
                 traffic.get().arrivals(),
                 traffic.get().load().map(load -> load * slower),
                 traffic.get().keys(),
                 traffic.get().priorities());
         return service.withTraffic(Optional.of(same));
+    }
+
+    /** The offered load; for containers, whose number a model does not change, that of a single replica. */
+    private static double offered(ServiceSpec service) {
+        return service.withServers(service.servers().withContainers(Optional.empty()))
+                .offeredLoad()
+                .orElseThrow();
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.traffic;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.WeightedChoice;
@@ -43,13 +44,37 @@ public final class RequestDraws {
         this.priorities = traffic.priorities().isEmpty() ? null : new WeightedChoice(shares(traffic));
         this.thinking = streams.apply(name + "thinking");
         this.arriving = streams.apply(name + "arrivals");
-        this.spec = traffic.load().isPresent() ? scaled(service, traffic) : traffic.arrivals();
+        this.spec = arrivals(service, traffic);
         this.recorded = spec instanceof ArrivalSpec.Trace trace ? trace.workNanos() : List.of();
     }
 
-    private static ArrivalSpec scaled(ServiceSpec service, TrafficSpec traffic) {
-        double offered = service.offeredLoad().orElseThrow();
-        return traffic.arrivals().times(traffic.load().orElseThrow() / offered);
+    /**
+     * Returns the arrivals of a service's traffic, scaled to its load if it has one.
+     *
+     * @throws InputException if no rate gives that load
+     */
+    public static ArrivalSpec arrivals(ServiceSpec service, TrafficSpec traffic) {
+        if (traffic.load().isEmpty()) {
+            return traffic.arrivals();
+        }
+        String noRate = "no rate of requests gives " + service.name() + " this load: ";
+        double offered = service.offeredLoad()
+                .orElseThrow(() -> new InputException(
+                        noRate + "its servers have no capacity at the start; give it replicas, or remove load"));
+        if (!(offered > 0)) {
+            throw new InputException(noRate + "its requests take no work; set work above 0s, or remove load");
+        }
+        double factor = traffic.load().get() / offered;
+        String outOfRange =
+                noRate + "the rate must be above 0/s and at most 1000000000/s at all times; change load or work";
+        if (traffic.arrivals().meanPerSecond().orElseThrow() * factor > ArrivalSpec.MOST_PER_SECOND) {
+            throw new InputException(outOfRange);
+        }
+        try {
+            return traffic.arrivals().times(factor);
+        } catch (IllegalArgumentException e) {
+            throw new InputException(outOfRange, e);
+        }
     }
 
     private static double[] shares(TrafficSpec traffic) {
