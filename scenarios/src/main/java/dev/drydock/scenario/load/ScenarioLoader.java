@@ -20,7 +20,12 @@ import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.ServicesSpec;
+import dev.drydock.sim.service.traffic.RequestDraws;
+import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,8 +80,9 @@ public final class ScenarioLoader {
     private Loaded load(ScenarioText text, List<Setting> settings, Composing composing) throws Mistakes {
         Document document = composing.compose(text, settings);
         Scenario scenario = read(document, text, settings);
-        Remarks found = new Remarks(protocols);
-        List<Variant> variants = variants(text, settings, document, composing, found);
+        Remarks found = new Remarks(protocols, form);
+        List<Variant> variants = variants(text, settings, document, scenario, composing, found);
+        found.complain();
         List<Remark> remarks = new ArrayList<>(found.all(document, variants));
         if (document.isModelled() && scenario.equals(read(text.unmodelled(settings), text, settings))) {
             remarks.add(Remark.withoutEffect(
@@ -118,7 +124,10 @@ public final class ScenarioLoader {
         scenario.ifPresent(read -> checkInterval(read, document));
         if (scenario.isPresent() && !document.isWrong()) {
             try {
-                scenario.get().trial(protocols).deployment().ifPresent(ScenarioLoader::checkRunnable);
+                TrialSpec trial = scenario.get().trial(protocols);
+                trial.deployment().ifPresent(ScenarioLoader::checkRunnable);
+                trial.cluster().ifPresent(cluster -> checkInitialLog(cluster.group(), document));
+                trial.services().ifPresent(services -> checkLoads(services, document));
             } catch (IllegalArgumentException e) {
                 document.root().mistake(String.valueOf(e.getMessage()));
             }
@@ -133,6 +142,24 @@ public final class ScenarioLoader {
      */
     private static void checkRunnable(DeploymentSpec deployment) {
         new DeploymentRun(deployment, new Simulation(0), null);
+    }
+
+    private static void checkInitialLog(GroupSpec group, Document document) {
+        try {
+            group.initialLog().stream().distinct().forEach(group.protocol().provider()::journalHolding);
+        } catch (IllegalArgumentException e) {
+            document.at("nodes.group.initialLog").mistake(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void checkLoads(ServicesSpec services, Document document) {
+        for (ServiceSpec service : services.services()) {
+            try {
+                service.traffic().ifPresent(traffic -> RequestDraws.arrivals(service, traffic));
+            } catch (IllegalArgumentException e) {
+                document.at("services." + service.name() + ".traffic.load").mistake(String.valueOf(e.getMessage()));
+            }
+        }
     }
 
     private void checkAdministrable(Scenario scenario, Document document) {
@@ -161,7 +188,12 @@ public final class ScenarioLoader {
     }
 
     private List<Variant> variants(
-            ScenarioText text, List<Setting> settings, Document document, Composing composing, Remarks remarks)
+            ScenarioText text,
+            List<Setting> settings,
+            Document document,
+            Scenario whole,
+            Composing composing,
+            Remarks remarks)
             throws Mistakes {
         List<Variant> variants = new ArrayList<>();
         List<Mistake> mistakes = new ArrayList<>();
@@ -169,8 +201,8 @@ public final class ScenarioLoader {
             List<Setting> all = new ArrayList<>(settings);
             combination.forEach(choice -> all.add(choice.setting()));
             try {
-                Document composed = composing.compose(text, all);
-                Scenario scenario = read(composed, text, all);
+                Document composed = combination.isEmpty() ? document : composing.compose(text, all);
+                Scenario scenario = combination.isEmpty() ? whole : read(composed, text, all);
                 remarks.check(composed, scenario);
                 variants.add(new Variant(SweptValue.described(combination), scenario));
             } catch (Mistakes e) {

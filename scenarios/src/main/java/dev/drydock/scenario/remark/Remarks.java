@@ -3,28 +3,51 @@ package dev.drydock.scenario.remark;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.text.Document;
+import dev.drydock.scenario.text.Mistakes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * Finds settings that have no effect, and values that are easily misunderstood. With several variants, a setting is
- * only reported if it has no effect in any of them, because a sweep may include the others on purpose.
+ * only reported if it has no effect in any of them, because a sweep may include the others on purpose. A key that
+ * has its default is never reported.
  */
 public final class Remarks {
     private final Protocols protocols;
+    private final Form<Scenario> form;
     private final List<RemarkRule> rules;
     /** Easily misunderstood values of any variant, by key. */
     private final SortedMap<String, Remark> unclear = new TreeMap<>();
     /** Settings without effect in every variant so far, by key; null before the first variant. */
     private SortedMap<String, Remark> common;
 
-    /** Starts without any variants. */
-    public Remarks(Protocols protocols) {
+    /** Keys of {@link #common} whose value is not their default in at least one variant. */
+    private final Set<String> changed = new HashSet<>();
+
+    /** Errors in every variant so far, by key. */
+    private final SortedMap<String, String> refusals = new TreeMap<>();
+
+    /** The document of the first variant, in which errors are located. */
+    private Document first;
+
+    /**
+     * Starts without any variants.
+     *
+     * @param form reads a scenario
+     */
+    public Remarks(Protocols protocols, Form<Scenario> form) {
         this.protocols = protocols;
+        this.form = form;
         this.rules = List.of(
+                new WithoutGroup(),
+                new WithoutContainers(),
                 new AfterTheEnd(),
                 new OneServer(),
                 new NeverEjected(),
@@ -32,7 +55,12 @@ public final class Remarks {
                 new UnusedZones(),
                 new NeverRepeated(),
                 new UnusedOptions(protocols),
-                new IdlePrecision());
+                new IdlePrecision(),
+                new IdleFaults(),
+                new UnusedPlaces(),
+                new GroupNeeds(),
+                new ServiceNeeds(),
+                new ContainerNeeds(protocols));
     }
 
     /**
@@ -42,15 +70,38 @@ public final class Remarks {
      */
     public void check(Document document, Scenario variant) {
         document.unclear().forEach((key, value) -> unclear.put(key, new Remark(key, value.meaning(), value.clearer())));
-        if (common != null && common.isEmpty()) {
+        if (common != null && common.isEmpty() && refusals.isEmpty()) {
             return;
         }
-        VariantView view = new VariantView(variant, document.root());
+        VariantView view = new VariantView(variant, variant.trial(protocols), document);
         rules.forEach(rule -> rule.check(view));
         if (common == null) {
             common = new TreeMap<>(view.remarks());
+            refusals.putAll(view.refusals());
+            first = document;
         } else {
             common.keySet().retainAll(view.remarks().keySet());
+            refusals.keySet().retainAll(view.refusals().keySet());
+        }
+        for (String key : common.keySet()) {
+            if (!changed.contains(key) && (view.isDropped(key) || !isDefault(key, document, variant))) {
+                changed.add(key);
+            }
+        }
+    }
+
+    /** True if the scenario is the same without this key, as in a file that spells out every default. */
+    private boolean isDefault(String key, Document document, Scenario variant) {
+        Optional<Scenario> without = form.read(document.without(key).root());
+        return without.isPresent()
+                && without.equals(document.isModelled() ? form.read(document.root()) : Optional.of(variant));
+    }
+
+    /** Throws the errors that every variant has, if any: keys that cannot have been meant. */
+    public void complain() throws Mistakes {
+        if (!refusals.isEmpty()) {
+            refusals.forEach((key, message) -> first.at(key).mistake(message));
+            first.complain();
         }
     }
 
@@ -65,7 +116,7 @@ public final class Remarks {
         if (common != null) {
             // A remark about a key covers everything below it.
             common.forEach((key, remark) -> {
-                if (all.stream().noneMatch(above -> key.startsWith(above.key() + "."))) {
+                if (changed.contains(key) && all.stream().noneMatch(above -> isBelow(key, above.key()))) {
                     all.add(remark);
                 }
             });
@@ -78,5 +129,9 @@ public final class Remarks {
                         .forEach(all::add));
         all.addAll(unclear.values());
         return List.copyOf(all);
+    }
+
+    private static boolean isBelow(String key, String above) {
+        return key.startsWith(above + ".") || key.startsWith(above + "[");
     }
 }

@@ -1,13 +1,11 @@
 package dev.drydock.scenario.remark;
 
-import dev.drydock.paxos.multi.MultiPaxosOptions;
-import dev.drydock.raft.RaftOptions;
 import dev.drydock.scenario.NodeGroup;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import java.util.Optional;
 
-/** Finds options of protocols that the group does not use, and options of leases when no read uses them. */
+/** Finds options of protocols that the group does not use. */
 final class UnusedOptions implements RemarkRule {
     private final Protocols protocols;
 
@@ -20,7 +18,12 @@ final class UnusedOptions implements RemarkRule {
         Optional<Nodes> nodes = view.scenario().nodes();
         Optional<String> spoken = nodes.flatMap(Nodes::group).map(NodeGroup::protocol);
         for (String protocol : protocols.byName().keySet()) {
-            if (spoken.isPresent() && !spoken.get().equals(protocol)) {
+            if (spoken.isEmpty()) {
+                view.remark(
+                        "nodes." + protocol,
+                        "the scenario has no consensus group",
+                        "add nodes.group, or remove the key");
+            } else if (!spoken.get().equals(protocol)) {
                 view.remark(
                         "nodes." + protocol,
                         "the group uses the protocol " + spoken.get(),
@@ -28,19 +31,5 @@ final class UnusedOptions implements RemarkRule {
                                 + protocol);
             }
         }
-        spoken.ifPresent(protocol -> {
-            Record options = nodes.orElseThrow().options().get(protocol);
-            boolean leases = switch (options) {
-                case RaftOptions raft -> raft.reads() == dev.drydock.raft.read.ReadMode.LEASE;
-                case MultiPaxosOptions paxos -> paxos.reads() == dev.drydock.paxos.multi.ReadMode.LEASE;
-                case null, default -> true;
-            };
-            if (!leases) {
-                view.remark(
-                        "nodes." + protocol + ".clockErrorBound",
-                        "no read uses a lease",
-                        "set nodes." + protocol + ".reads to lease, or remove the key");
-            }
-        });
     }
 }

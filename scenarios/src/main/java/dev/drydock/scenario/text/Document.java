@@ -65,6 +65,46 @@ public final class Document {
         return !otherLines.isEmpty();
     }
 
+    boolean isFromModel(Node node) {
+        return node.getStartMark()
+                .map(Mark::getName)
+                .filter(otherLines::containsKey)
+                .isPresent();
+    }
+
+    /** Returns a copy without the value at a path such as {@code faults[0].torn}. */
+    public Document without(String path) {
+        return new Document(name, lines, without(root, "", path));
+    }
+
+    private static Node without(Node node, String at, String path) {
+        if (!path.startsWith(at)) {
+            return node;
+        }
+        if (node instanceof MappingNode map) {
+            List<NodeTuple> kept = new ArrayList<>();
+            for (NodeTuple tuple : map.getValue()) {
+                String below = YamlValue.join(at, tuple.getKeyNode() instanceof ScalarNode key ? key.getValue() : "");
+                if (!below.equals(path)) {
+                    kept.add(new NodeTuple(tuple.getKeyNode(), without(tuple.getValueNode(), below, path)));
+                }
+            }
+            return new MappingNode(map.getTag(), true, kept, map.getFlowStyle(), map.getStartMark(), map.getEndMark());
+        }
+        if (node instanceof SequenceNode list) {
+            List<Node> kept = new ArrayList<>();
+            for (int i = 0; i < list.getValue().size(); i++) {
+                String below = at + "[" + i + "]";
+                if (!below.equals(path)) {
+                    kept.add(without(list.getValue().get(i), below, path));
+                }
+            }
+            return new SequenceNode(
+                    list.getTag(), true, kept, list.getFlowStyle(), list.getStartMark(), list.getEndMark());
+        }
+        return node;
+    }
+
     public String name() {
         return name;
     }

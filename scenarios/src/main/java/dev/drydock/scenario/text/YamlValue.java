@@ -209,6 +209,11 @@ public final class YamlValue {
         return Inline.of(node);
     }
 
+    /** True if the value comes from the scenario's model file. */
+    public boolean isFromModel() {
+        return document.isFromModel(node);
+    }
+
     Node node() {
         return node;
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RemarksTest {
     private static final ScenarioLoader LOADER = new ScenarioLoader(Protocols.builtIn());
@@ -117,6 +118,48 @@ class RemarksTest {
     }
 
     @Test
+    void aDefaultIsOnlyRemarkedOnIfASweepChangesIt() throws Mistakes {
+        String text =
+                service("balancer: { policy: random, probes: { loss: 0% } }") + "network: { loss: 0% }\nfaults: []\n";
+
+        assertThat(remarks(text)).isEmpty();
+        assertThat(remarks(text + "sweep: { services.api.balancer.probes.loss: [0%, 5%] }"))
+                .extracting(Remark::key)
+                .containsExactly("services.api.balancer.probes");
+    }
+
+    @Test
+    void aModelKeepsTheRateOfALoadOnContainers(@TempDir Path folder) throws IOException, Mistakes {
+        Files.writeString(folder.resolve("model.yaml"), "services: { api: { work: 20ms } }\n");
+        String text = """
+            scenario: x
+            model: model.yaml
+            machines: {}
+            nodes: { orchestrator: swarm, containers: { web: {} } }
+            services: { api: { traffic: { load: 30% }, work: 10ms, servers: { containers: web } } }
+            """;
+
+        assertThat(LOADER.load(new ScenarioText(folder.resolve("x.yaml").toString(), text), List.of())
+                        .scenario()
+                        .services()
+                        .getFirst()
+                        .traffic()
+                        .orElseThrow()
+                        .load())
+                .contains(0.6);
+    }
+
+    @Test
+    void whatAModelSetsIsNotRemarkedOn(@TempDir Path folder) throws IOException, Mistakes {
+        Files.writeString(folder.resolve("model.yaml"), "network: { jitter: 1ms }\n");
+        String text = "scenario: x\nmodel: model.yaml\n" + service("balancer: { policy: random }");
+
+        assertThat(LOADER.load(new ScenarioText(folder.resolve("x.yaml").toString(), text), List.of())
+                        .remarks())
+                .isEmpty();
+    }
+
+    @Test
     void aSweepThatChangesNothingIsRemarkedOn() throws Mistakes {
         assertThat(remarks(group("sweep: { about: [a, b], duration: [10s, 20s] }")))
                 .extracting(Remark::key)
@@ -152,6 +195,7 @@ class RemarksTest {
 
     @ParameterizedTest
     @MethodSource("files")
+    @ValueSource(strings = {"reference.yaml", "reference-services.yaml", "reference-containers.yaml"})
     void readyMadeScenariosHaveNothingInVain(Path file) throws Mistakes {
         assertThat(LOADER.load(ScenarioText.read(file), List.of()).remarks()).isEmpty();
     }

@@ -1,0 +1,236 @@
+package dev.drydock.scenario.remark;
+
+import dev.drydock.manifest.Imported;
+import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.scenario.Deployed;
+import dev.drydock.scenario.Nodes;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import dev.drydock.sim.service.spec.ContainerServers;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What the keys of workloads and machines need, above all which orchestrator. */
+final class ContainerNeeds implements RemarkRule {
+    private static final String SWARM = "swarm";
+    private static final String KUBERNETES = "kubernetes";
+    private static final String COMPOSE = "compose";
+    private static final String ADD_SERVICE = "name a workload in servers.containers of a service";
+
+    private static final List<Need<Workload>> OF_WORKLOADS = List.of(
+            only("dependsOn", COMPOSE),
+            only("rollback replaced update.monitor update.onFailure update.maxFailureRatio", SWARM),
+            only("update rollout minReady constraints spread maxPerMachine", SWARM, KUBERNETES),
+            // Under Swarm these still select the defaults of Kubernetes for updates.
+            new Need<>(
+                    "autoscale budget preStop progressDeadline priority rollout.partition",
+                    part -> part.all().isUnder(KUBERNETES),
+                    "is ignored: only kubernetes has this feature",
+                    "change nodes.orchestrator"),
+            Need.of(
+                    "rollout minReady",
+                    part -> !part.all().isUnder(SWARM) || part.spec().swarm().isEmpty(),
+                    "the workload has settings for Swarm, which take precedence",
+                    "use update instead"),
+            Need.of(
+                    "update constraints maxPerMachine",
+                    part -> !part.all().isUnder(KUBERNETES) || !part.isFromManifest(),
+                    "the workload has a Kubernetes manifest, which takes precedence",
+                    "change the manifest"),
+            Need.of(
+                    "maxPerMachine",
+                    part -> !part.all().isUnder(KUBERNETES)
+                            || part.spec()
+                                    .swarm()
+                                    .filter(terms -> terms.maxReplicasPerNode() > 1)
+                                    .isEmpty(),
+                    "Kubernetes has no such limit above 1",
+                    "use spread instead"),
+            Need.of(
+                    "rollout.partition",
+                    part -> part.spec().kind() == WorkloadSpec.Kind.STATEFUL,
+                    "only a stateful workload has ordinals",
+                    "set kind to stateful"),
+            Need.of(
+                    "restart",
+                    part -> part.all().isUnder(COMPOSE)
+                            || (part.all().isUnder(KUBERNETES) && part.spec().kind() == WorkloadSpec.Kind.SINGLE),
+                    "this orchestrator replaces containers by its own rules",
+                    "use replaced under swarm"),
+            Need.of(
+                    "replicas",
+                    part -> part.spec().kind() != WorkloadSpec.Kind.GLOBAL,
+                    "a global workload has one replica on each machine",
+                    "change kind"),
+            Need.of(
+                    "health.delay health.successes",
+                    part -> false,
+                    "Docker's health checks have no such setting",
+                    "use health.startPeriod, or a probe in a Kubernetes manifest"),
+            Need.of(
+                    "health.startInterval",
+                    part -> !part.all().isUnder(KUBERNETES),
+                    "probes of Kubernetes have only one interval",
+                    "use health.interval instead"),
+            new Need<>(
+                    "autoscale",
+                    Workload::serves,
+                    "cannot follow any load: no service runs in this workload",
+                    ADD_SERVICE),
+            Need.of(
+                    "cpuLimit",
+                    part -> part.all().anyServes() || part.all().isUnder(KUBERNETES),
+                    "it only slows services, and none runs in containers",
+                    ADD_SERVICE),
+            Need.of(
+                    "idleCpu",
+                    part -> part.all().anyServes(),
+                    "it only affects services, and none runs in containers",
+                    ADD_SERVICE));
+
+    private static final List<Need<Deployment>> OF_DEPLOYMENT = List.of(
+            Need.of(
+                    "machines.count machines.groups[].count",
+                    all -> !all.isUnder(COMPOSE)
+                            || all.spec().machines().machines().size() == 1,
+                    "under Compose everything runs on the first machine",
+                    "change nodes.orchestrator"),
+            Need.of(
+                    "machines.registry " + ofMachines("bandwidth"),
+                    Deployment::pullsImages,
+                    "no image has a size, so nothing is pulled",
+                    "set image.size of a workload"),
+            Need.of(
+                    ofMachines("speed"),
+                    Deployment::anyServes,
+                    "it only affects services, and none runs in containers",
+                    ADD_SERVICE),
+            Need.of(
+                    ofMachines("taints"),
+                    all -> all.isUnder(KUBERNETES) || all.isPlacedBy(KUBERNETES),
+                    "only the scheduler of Kubernetes uses taints",
+                    "change nodes.orchestrator"),
+            Need.of(
+                    ofMachines("cost"),
+                    all -> all.isPlacedBy("min-cost-flow"),
+                    "only the placement policy min-cost-flow uses prices",
+                    "change nodes.orchestrator"),
+            Need.of(
+                    ofMachines("disk"),
+                    all -> all.anyWorkload(each -> each.requests().diskBytes() > 0),
+                    "no workload requests disk space, and images take none",
+                    "request ephemeral-storage in a Kubernetes manifest"));
+
+    private final Protocols protocols;
+
+    ContainerNeeds(Protocols protocols) {
+        this.protocols = protocols;
+    }
+
+    /** The containers of a scenario as they are written and as they are simulated. */
+    private record Deployment(Deployed written, DeploymentSpec spec, List<String> served) {
+        boolean isUnder(String orchestrator) {
+            return written.orchestrators().getFirst().name().equals(orchestrator);
+        }
+
+        boolean isPlacedBy(String policy) {
+            return written.orchestrators()
+                    .getFirst()
+                    .policy()
+                    .filter(policy::equals)
+                    .isPresent();
+        }
+
+        boolean isFrom(Imported.Origin origin) {
+            return written.files().filter(files -> files.origin() == origin).isPresent();
+        }
+
+        boolean anyServes() {
+            return !served.isEmpty();
+        }
+
+        boolean anyWorkload(Predicate<WorkloadSpec> condition) {
+            return spec.workloads().stream().anyMatch(condition)
+                    || updates()
+                            .anyMatch(update -> update.to().stream()
+                                    .flatMap(files -> files.imported().workloads().stream())
+                                    .anyMatch(condition));
+        }
+
+        boolean pullsImages() {
+            return anyWorkload(each -> each.containers().getFirst().image().bytes() > 0)
+                    || updates().anyMatch(update -> update.with().image().isPresent());
+        }
+
+        Stream<Deployed.What.Update> updates() {
+            return written.changes().stream()
+                    .map(Deployed.Asked::what)
+                    .filter(Deployed.What.Update.class::isInstance)
+                    .map(Deployed.What.Update.class::cast);
+        }
+    }
+
+    /** A revision of one workload. */
+    private record Workload(WorkloadSpec spec, Deployment all) {
+        boolean serves() {
+            return all.served().contains(spec.name());
+        }
+
+        boolean isFromManifest() {
+            return all.isFrom(Imported.Origin.KUBERNETES)
+                    && all.written().files().orElseThrow().imported().workloads().stream()
+                            .anyMatch(each -> each.name().equals(spec.name()));
+        }
+    }
+
+    private static Need<Workload> only(String keys, String... orchestrators) {
+        return Need.of(
+                keys,
+                part -> Stream.of(orchestrators).anyMatch(part.all()::isUnder),
+                "it is only used under " + String.join(" and ", orchestrators),
+                "change nodes.orchestrator");
+    }
+
+    private static String ofMachines(String key) {
+        return "machines." + key + " machines.groups[]." + key;
+    }
+
+    @Override
+    public void check(VariantView view) {
+        view.scenario().nodes().flatMap(Nodes::deployed).filter(this::isBuiltIn).ifPresent(written -> {
+            List<String> served = view.scenario().services().stream()
+                    .flatMap(service -> service.servers().containers().stream())
+                    .map(ContainerServers::workload)
+                    .toList();
+            Deployment all = new Deployment(written, view.trial().deployment().orElseThrow(), served);
+            OF_DEPLOYMENT.forEach(need -> need.check(all, "", view));
+            all.spec().workloads().forEach(workload -> check(view, workload, all));
+        });
+    }
+
+    private boolean isBuiltIn(Deployed written) {
+        Deployed.Chosen chosen = written.orchestrators().getFirst();
+        return Providers.isBuiltIn(chosen.policy()
+                .<Object>map(name -> protocols.placements().get(name))
+                .orElseGet(() -> protocols.orchestrators().get(chosen.name())));
+    }
+
+    private static void check(VariantView view, WorkloadSpec workload, Deployment all) {
+        check(view, "nodes.containers." + workload.name() + ".", new Workload(workload, all));
+        List<Deployed.Asked> changes = all.written().changes();
+        for (int i = 0; i < changes.size(); i++) {
+            if (changes.get(i).what() instanceof Deployed.What.Update update
+                    && update.workload().equals(workload.name())) {
+                check(
+                        view,
+                        "nodes.changes[" + i + "].with.",
+                        new Workload(update.with().applyTo(workload), all));
+            }
+        }
+    }
+
+    private static void check(VariantView view, String prefix, Workload part) {
+        OF_WORKLOADS.forEach(need -> need.check(part, prefix, view));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.drydock.scenario.remark;
+
+import dev.drydock.paxos.multi.MultiPaxosOptions;
+import dev.drydock.raft.RaftOptions;
+import dev.drydock.sim.cluster.ClusterSpec;
+import java.util.List;
+
+/** What the keys of a consensus group and its clients need. */
+final class GroupNeeds implements RemarkRule {
+    private static final List<Need<VariantView>> NEEDS = List.of(
+            Need.of(
+                    "nodes.raft.followerReads",
+                    view -> cluster(view).workload().isPresent() || isUsedByOthers(view),
+                    "there are no clients that read",
+                    "add a workload"),
+            leases("raft"),
+            leases("multi-paxos"),
+            Need.of(
+                    "nodes.cpu.perRequest",
+                    view -> cluster(view).workload().isPresent()
+                            || !cluster(view).operator().isEmpty()
+                            || isUsedByOthers(view),
+                    "there are no clients that send requests",
+                    "add a workload"),
+            Need.of(
+                    "nodes.raft.membership nodes.raft.catchUpRounds nodes.raft.catchUpTimeout",
+                    view -> !cluster(view).operator().isEmpty(),
+                    "no operator changes the members",
+                    "add tasks under operator"),
+            Need.of(
+                    "faults[].jump",
+                    view -> readsClocks(cluster(view)),
+                    "timers ignore what a clock shows, and no read uses a lease",
+                    "set reads to lease in the options of the protocol"));
+
+    private static Need<VariantView> leases(String protocol) {
+        return Need.of(
+                "nodes." + protocol + ".clockErrorBound",
+                view -> readsClocks(cluster(view)),
+                "no read uses a lease",
+                "set nodes." + protocol + ".reads to lease");
+    }
+
+    @Override
+    public void check(VariantView view) {
+        if (view.trial().cluster().isPresent()) {
+            NEEDS.forEach(need -> need.check(view, "", view));
+            requirePreferredLeaders(view, cluster(view));
+        }
+    }
+
+    private static void requirePreferredLeaders(VariantView view, ClusterSpec cluster) {
+        if (!(cluster.group().protocol().options() instanceof RaftOptions raft)) {
+            return;
+        }
+        List<String> nodes =
+                cluster.group().nodes().stream().map(Object::toString).toList();
+        for (String name : raft.preferredLeaders().trim().split(" +", -1)) {
+            if (!name.isEmpty() && !nodes.contains(name)) {
+                view.refuse(
+                        "nodes.raft.preferredLeaders",
+                        "there is no node " + name + "; the nodes are n1 to " + nodes.getLast());
+            }
+        }
+    }
+
+    private static boolean readsClocks(ClusterSpec cluster) {
+        return switch (cluster.group().protocol().options()) {
+            case RaftOptions raft -> raft.reads() == dev.drydock.raft.read.ReadMode.LEASE;
+            case MultiPaxosOptions paxos -> paxos.reads() == dev.drydock.paxos.multi.ReadMode.LEASE;
+            default -> !Providers.isBuiltIn(cluster.group().protocol().provider());
+        };
+    }
+
+    private static ClusterSpec cluster(VariantView view) {
+        return view.trial().cluster().orElseThrow();
+    }
+
+    /** True if services are discovered through the group. */
+    static boolean isRegistry(VariantView view) {
+        return view.scenario().services().stream()
+                .anyMatch(service -> service.balancer().discovery().isPresent());
+    }
+
+    private static boolean isUsedByOthers(VariantView view) {
+        return isRegistry(view)
+                || view.trial()
+                        .deployment()
+                        .filter(deployment -> deployment.orchestrator().needsGroup())
+                        .isPresent();
+    }
+}

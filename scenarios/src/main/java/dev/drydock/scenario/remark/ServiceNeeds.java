@@ -1,0 +1,175 @@
+package dev.drydock.scenario.remark;
+
+import dev.drydock.balance.caller.CallerOptions;
+import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.engine.server.Discipline;
+import dev.drydock.protocol.balance.Policy.Hears;
+import dev.drydock.protocol.balance.Policy.Weights;
+import dev.drydock.scenario.text.Nearest;
+import dev.drydock.sim.service.spec.Assignment;
+import dev.drydock.sim.service.spec.PolicySpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.ServicesSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What the keys of a service need. */
+final class ServiceNeeds implements RemarkRule {
+    private static final List<String> AVERAGES = List.of("latency", "response-time", "peak-ewma");
+
+    private static final List<Need<Part>> NEEDS = List.of(
+            Need.of(
+                    "balancer.information",
+                    part -> part.hears(Hears.REQUESTS)
+                            || part.hears(Hears.WORK)
+                            || !Providers.isBuiltIn(
+                                    part.service().balancer().policy().provider()),
+                    "the policy does not use the requests or the work that other balancers have at servers",
+                    "choose a policy that does, such as jsq"),
+            Need.of(
+                    "balancer.probes",
+                    part -> part.hears(Hears.PROBES),
+                    "the policy sends no probes",
+                    "choose a policy that does, such as prequal"),
+            Need.of(
+                    "balancer.idleReports",
+                    part -> part.hears(Hears.IDLENESS),
+                    "the policy does not use reports of idle servers",
+                    "choose a policy that does, such as jiq"),
+            Need.of(
+                    "balancer.loadWindow",
+                    part -> part.hears(Hears.LOAD) || part.hears(Hears.PROBES),
+                    "the policy does not use the load that servers report",
+                    "choose a policy that does, such as weighted-round-robin-by-load"),
+            Need.of(
+                    "balancer.assign balancer.idleReports",
+                    part -> part.service().balancer().count() > 1,
+                    "there is only one balancer",
+                    "raise balancer.count"),
+            Need.of(
+                    "balancer.health.panic",
+                    part -> part.health()
+                            .filter(all ->
+                                    all.active().isPresent() || all.outliers().isPresent())
+                            .isPresent(),
+                    "nothing finds servers unhealthy",
+                    "add health.active or health.outliers"),
+            Need.of(
+                    "balancer.health.outliers.checkUnejects",
+                    part -> part.health().flatMap(HealthOptions::active).isPresent(),
+                    "there are no active checks",
+                    "add health.active"),
+            Need.of(
+                    "traffic.keys",
+                    part -> part.reachesAny(ServiceNeeds::usesKeys),
+                    "no policy hashes keys",
+                    "choose a policy that does, such as ring-hash"),
+            Need.of(
+                    "traffic.priorities",
+                    part -> part.reachesAny(each -> each.servers().discipline() == Discipline.PRIORITY),
+                    "no server serves requests by priority",
+                    "set servers.discipline to priority"),
+            Need.of(
+                    "servers.admission.deadline",
+                    part -> part.all().stream().anyMatch(each -> each.caller().isPresent()),
+                    "requests have no deadline",
+                    "set caller.deadline or caller.timeout"),
+            Need.of(
+                    "servers.zone",
+                    part -> part.service().servers().containers().isEmpty(),
+                    "containers are in the zones of their machines",
+                    "use machines.zone instead"),
+            Need.of(
+                    "caller.tell",
+                    part -> part.caller()
+                            .filter(all -> all.timeoutNanos().isPresent()
+                                    || all.deadlineNanos().isPresent()
+                                    || all.hedge().isPresent())
+                            .isPresent(),
+                    "the caller never gives up an attempt",
+                    "add caller.timeout, caller.deadline or caller.hedge"),
+            Need.of(
+                    "holdsCore",
+                    part -> !part.service().calls().calls().isEmpty(),
+                    "the service calls no other",
+                    "add calls"),
+            Need.of(
+                    "callOrder",
+                    part -> part.service().calls().calls().size() > 1,
+                    "the service makes fewer than two calls",
+                    "add calls"));
+
+    /** A service among all those of its scenario. */
+    private record Part(ServiceSpec service, List<ServiceSpec> all) {
+        boolean hears(Hears signal) {
+            return service.balancer().policy().hears().contains(signal);
+        }
+
+        Optional<HealthOptions> health() {
+            return service.balancer()
+                    .health()
+                    .filter(HealthOptions.class::isInstance)
+                    .map(HealthOptions.class::cast);
+        }
+
+        Optional<CallerOptions> caller() {
+            return service.caller().filter(CallerOptions.class::isInstance).map(CallerOptions.class::cast);
+        }
+
+        /** True if this service, or one that it calls directly or through others, satisfies the condition. */
+        boolean reachesAny(Predicate<ServiceSpec> condition) {
+            return condition.test(service)
+                    || all.stream()
+                            .filter(other -> service.calls().calls().stream()
+                                    .anyMatch(call -> call.service().equals(other.name())))
+                            .anyMatch(callee -> new Part(callee, all).reachesAny(condition));
+        }
+    }
+
+    @Override
+    public void check(VariantView view) {
+        List<ServiceSpec> all =
+                view.trial().services().map(ServicesSpec::services).orElse(List.of());
+        for (ServiceSpec service : all) {
+            String key = "services." + service.name();
+            if (!getsRequests(service, all)) {
+                view.remark(
+                        key, "it has no traffic, and no service with traffic calls it", "add traffic, or a call to it");
+            }
+            NEEDS.forEach(need -> need.check(new Part(service, all), key + ".", view));
+            checkDecay(
+                    view,
+                    key + ".balancer.policy."
+                            + service.balancer().policy().provider().name());
+        }
+    }
+
+    /** Policies that take any metric have a decay for those that are moving averages. */
+    private static void checkDecay(VariantView view, String policy) {
+        boolean anyMetric = Stream.of(".least", ".power-of-d", ".two-choices").anyMatch(policy::endsWith);
+        if (anyMetric
+                && view.text(policy + ".metric").filter(AVERAGES::contains).isEmpty()) {
+            view.remark(
+                    policy + ".decay",
+                    "the metric is no moving average",
+                    "set metric to " + Nearest.oneOf(AVERAGES) + ", or remove the key");
+        }
+    }
+
+    private static boolean getsRequests(ServiceSpec service, List<ServiceSpec> all) {
+        return all.stream()
+                .filter(each -> each.traffic().isPresent())
+                .anyMatch(each ->
+                        new Part(each, all).reachesAny(other -> other.name().equals(service.name())));
+    }
+
+    /** Policies do not declare whether they use keys, so one of a plug-in is assumed to. */
+    private static boolean usesKeys(ServiceSpec service) {
+        PolicySpec<?> policy = service.balancer().policy();
+        return service.balancer().assignment() == Assignment.BY_KEY
+                || policy.weights() == Weights.CONFIGURED
+                || !Providers.isBuiltIn(policy.provider());
+    }
+}

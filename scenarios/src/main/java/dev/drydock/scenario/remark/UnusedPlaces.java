@@ -1,0 +1,134 @@
+package dev.drydock.scenario.remark;
+
+import dev.drydock.scenario.text.Nearest;
+import dev.drydock.scenario.text.Reference;
+import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.network.LinkSpec;
+import dev.drydock.sim.network.Place;
+import dev.drydock.sim.network.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/** Finds links and latencies between places at which nothing is, and places that change no latency. */
+final class UnusedPlaces implements RemarkRule {
+
+    /**
+     * A node or a client.
+     *
+     * @param node its name; empty for a client
+     */
+    private record End(String node, Place place) {
+        boolean isAt(String name) {
+            return node.equals(name) || place.isIn(Place.parse(name));
+        }
+    }
+
+    @Override
+    public void check(VariantView view) {
+        view.trial().cluster().ifPresent(cluster -> {
+            List<End> ends = ends(view, cluster);
+            for (int i = 0; i < cluster.network().links().size(); i++) {
+                link(view, "network.links[" + i + "]", cluster.network().links().get(i), ends);
+            }
+            if (cluster.network().topology() instanceof Topology.Regions) {
+                regions(view, ends);
+            } else {
+                places(view, ends);
+            }
+        });
+    }
+
+    private static List<End> ends(VariantView view, ClusterSpec cluster) {
+        List<End> ends = new ArrayList<>();
+        List<Place> places = cluster.group().places();
+        places.forEach(place -> ends.add(new End("n" + (ends.size() + 1), place)));
+        List<Place> clients = new ArrayList<>();
+        cluster.workload()
+                .map(workload -> workload.clients().places())
+                .ifPresent(own -> clients.addAll(own.isEmpty() ? places : own));
+        if (!cluster.operator().isEmpty()) {
+            clients.add(places.getFirst());
+        }
+        if (GroupNeeds.isRegistry(view)) {
+            clients.addAll(places);
+        }
+        clients.forEach(place -> ends.add(new End("", place)));
+        return ends;
+    }
+
+    /** True if messages travel between any two ends that satisfy the condition. */
+    private static boolean anyWay(List<End> ends, BiPredicate<End, End> condition) {
+        return ends.stream()
+                .anyMatch(from ->
+                        ends.stream().anyMatch(to -> !from.node().equals(to.node()) && condition.test(from, to)));
+    }
+
+    private static void link(VariantView view, String key, LinkSpec link, List<End> ends) {
+        if (view.scenario().network().topology() instanceof Topology.Anywhere) {
+            requireEnd(view, key + ".from", link.from(), ends);
+            requireEnd(view, key + ".to", link.to(), ends);
+        }
+        if (!anyWay(ends, (from, to) -> from.isAt(link.from()) && to.isAt(link.to()))) {
+            view.remark(
+                    key,
+                    "no message travels from " + link.from() + " to " + link.to(),
+                    "name two different nodes, or places of nodes or clients");
+        } else if (link.oneWay().isEmpty()
+                && link.loss().isEmpty()
+                && link.bitsPerSecond().isEmpty()) {
+            view.remark(key, "it sets no property of the link", "add latency, loss or bandwidth");
+        }
+    }
+
+    /** Without regions, the only places that exist are those of nodes and clients. */
+    private static void requireEnd(VariantView view, String key, String name, List<End> ends) {
+        if (ends.stream().anyMatch(end -> end.isAt(name))) {
+            return;
+        }
+        Set<String> known = new TreeSet<>();
+        for (End end : ends) {
+            known.add(end.place().region());
+            known.add(end.place().toString());
+        }
+        view.refuse(
+                key,
+                "no node or client is at '" + name + "'"
+                        + (view.isSet("nodes.group.place") || view.isSet("workload.clients.place")
+                                ? Nearest.hint(name, known)
+                                : "; name a node such as n1, or give the nodes places in nodes.group.place"));
+    }
+
+    private static void regions(VariantView view, List<End> ends) {
+        BiPredicate<End, End> sameRegion =
+                (from, to) -> from.place().region().equals(to.place().region());
+        BiPredicate<End, End> sameZone = sameRegion.and(
+                (from, to) -> from.place().zone().equals(to.place().zone()));
+        BiPredicate<End, End> sameRack = (from, to) -> from.place().equals(to.place());
+        String change = "write places as region/zone/rack in nodes.group.place, or remove the key";
+        if (!anyWay(ends, sameRegion.and(sameZone.negate()))) {
+            view.remark("network.regions.betweenZones", "no message travels between two zones of a region", change);
+        }
+        if (!anyWay(ends, sameZone.and(sameRack.negate()))) {
+            view.remark("network.regions.betweenRacks", "no message travels between two racks of a zone", change);
+        }
+        if (!anyWay(ends, sameRack)) {
+            view.remark("network.regions.withinRack", "no message travels inside a rack", change);
+        }
+    }
+
+    private static void places(VariantView view, List<End> ends) {
+        boolean named = view.references().stream()
+                .filter(each -> each.kind() == Reference.Kind.NODE_OR_PLACE || each.kind() == Reference.Kind.NODES)
+                .anyMatch(each -> !each.name().matches("n[0-9]+"));
+        if (named || ends.stream().map(End::place).distinct().count() == 1) {
+            return;
+        }
+        String what = "changes no latency: the network has no regions, so all places are equally far apart";
+        String change = "set network.regions, or a network.topology with regions";
+        view.remark(new Remark("nodes.group.place", what, change));
+        view.remark(new Remark("workload.clients.place", what, change));
+    }
+}
