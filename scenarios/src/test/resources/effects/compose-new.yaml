@@ -1,0 +1,2 @@
+services:
+  db: { image: "db:2", deploy: { replicas: 2 } }

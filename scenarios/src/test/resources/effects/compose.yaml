@@ -1,0 +1,3 @@
+services:
+  db: { image: db, deploy: { replicas: "${COUNT:-1}" } }
+  debug: { image: debug, profiles: [debug] }

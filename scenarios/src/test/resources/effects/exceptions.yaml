@@ -1,0 +1,96 @@
+# Keys that EveryKeyTest accepts although another value changes no result of a trial and gives no warning.
+# in: names of settings; by default all. "none" is for keys that no setting accepts.
+- reason: They describe the scenario.
+  keys: [scenario, about]
+- reason: They are used after or between trials, which RunnerTest and SequentialTest check.
+  keys: [expect, measure.trials, measure.confidence, measure.precision]
+- reason: They are for live runs, and the same file is also simulated.
+  keys: [live.cpu, live.memory]
+- reason: The schema is shared with another key, which accepts them.
+  in: [none]
+  keys:
+    - services.api.traffic.keys.conflicts
+    - workload.arrivals.trace.works
+    - workload.arrivals.trace.work.columns
+    - workload.arrivals.trace.work.perUnit
+    - workload.arrivals.trace.work.plus
+- reason: Containers with fixed times and no faults draw no random numbers.
+  in: [swarm, compose, placement]
+  keys: [seed]
+- reason: A model describes an environment, of which a scenario may use any part.
+  in: [swarm, kubernetes, compose, placement]
+  keys: [model]
+- reason: Without clients there is no curve.
+  in: [group]
+  keys: [measure.interval]
+- reason: They limit or repeat the work for operations, and without clients there are none to measure.
+  in: [group]
+  keys:
+    - nodes.raft.maxInflightAppends
+    - nodes.raft.maxPending
+    - nodes.raft.maxInflightBytes
+    - nodes.raft.clockErrorBound
+    - nodes.raft.maxEntriesPerAppend
+    - nodes.raft.maxBytesPerAppend
+    - nodes.raft.snapshotChunk
+    - nodes.multi-paxos.window
+    - nodes.multi-paxos.reads
+    - nodes.multi-paxos.maxValuesPerMessage
+    - nodes.multi-paxos.maxBytesPerMessage
+    - nodes.multi-paxos.maxInflightAccepts
+    - nodes.multi-paxos.maxPending
+    - nodes.multi-paxos.snapshotEvery
+    - nodes.multi-paxos.clockErrorBound
+    - nodes.epaxos.maxPending
+    - nodes.epaxos.checkpointEvery
+    - nodes.epaxos.maxRetained
+    - nodes.fast-paxos.fastQuorum
+    - nodes.fast-paxos.retransmit
+    - nodes.fast-paxos.pipeline
+    - nodes.fast-paxos.maxPending
+    - nodes.fast-paxos.checkpointEvery
+    - nodes.synod.backoff
+    - nodes.synod.backoffDoublings
+    - nodes.synod.retransmit
+    - nodes.synod.pipeline
+    - nodes.synod.maxPending
+    - nodes.synod.checkpointEvery
+- reason: A jump only shortens leases, and no client reads under one.
+  in: [group, registry]
+  keys: [faults.jump]
+- reason: Kubernetes has other labels for them, so that a constraint never matches and the check complete fails.
+  in: [kubernetes]
+  keys: [machines.region, machines.zone, machines.rack]
+- reason: Kubernetes takes it for the request where there is none, which matters once machines are full.
+  in: [kubernetes]
+  keys: [nodes.containers.web.cpuLimit]
+- reason: A correct protocol recovers from a torn record as from one that was never written.
+  in: [group, clients, side-by-side, registry]
+  keys: [faults.torn]
+- reason: A weight or a zone that all servers share distinguishes none of them.
+  in: [service, side-by-side, registry]
+  keys: [services.api.servers.weight, services.api.servers.zone]
+- reason: A weight that all servers share distinguishes none of them.
+  in: [service-in-containers]
+  keys: [services.api.servers.weight]
+- reason: Only manifests refer to them, by requests and tolerations; a pod that then fits nowhere fails the check complete.
+  in: [swarm, kubernetes, compose, placement, side-by-side, service-in-containers, group-in-containers]
+  keys: [machines.others, machines.groups.others]
+- reason: Only tolerations in manifests refer to them.
+  in: [kubernetes]
+  keys: [machines.taints.key, machines.taints.value, machines.groups.taints.key, machines.groups.taints.value]
+- reason: They only name machines, and the constraints that refer to them get the warning.
+  in: [compose, placement]
+  keys: [machines.labels, machines.groups.labels, machines.region, machines.zone, machines.rack]
+- reason: Compose reserves nothing, like the real one; they matter once containers use more than the machine has.
+  in: [compose]
+  keys: [machines.cpu, machines.memory, machines.groups.cpu, machines.groups.memory, nodes.containers.web.cpu, nodes.containers.web.memory]
+- reason: Under Compose health only matters to dependents, like under the real one.
+  in: [compose]
+  keys: [nodes.containers.web.health.retries, nodes.containers.web.health.startPeriod]
+- reason: These orchestrators replace a container whatever its exit code.
+  in: [kubernetes, placement]
+  keys: [nodes.containers.web.exits.code]
+- reason: It only names the image.
+  in: [swarm, kubernetes, compose, placement, side-by-side, service-in-containers, group-in-containers]
+  keys: [nodes.containers.web.image.name]

@@ -1,0 +1,4 @@
+apiVersion: v1
+kind: Pod
+metadata: { name: db }
+spec: { containers: [{ name: db, image: db }] }

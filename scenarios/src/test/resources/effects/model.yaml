@@ -1,0 +1,2 @@
+network: { latency: 7ms }
+services: { api: { balancer: { latency: 7ms } } }
