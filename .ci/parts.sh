@@ -17,10 +17,12 @@ part() {
   # Not as a condition, in which bash would ignore the failures of all but the last command of a function.
   set +e
   local TIMEFORMAT='%0U + %0S'
-  { time (
-    set -e
-    "$@"
-  ) </dev/null >"$log" 2>&1; } 2>"$log.processor"
+  {
+    time { (
+      set -e
+      "$@"
+    ) </dev/null >"$log" 2>&1; }
+  } 2>"$log.processor"
   status=$?
   set -e
   [ "$status" = 0 ] || word=FAILED
@@ -43,15 +45,6 @@ lane() {
   "$@" &
   lanes+=($!)
   set +m
-}
-
-# await_lane PID ...: waits for these lanes, and ends the run if a part has failed so far.
-await_lane() {
-  local each
-  for each in "$@"; do
-    wait "$each"
-  done
-  require_passed
 }
 
 await_lanes() {

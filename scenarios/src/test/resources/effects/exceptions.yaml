@@ -1,7 +1,7 @@
 # Keys that EveryKeyTest accepts although another value changes no result of a trial and gives no warning.
 # in: names of settings; by default all. "none" is for keys that no setting accepts.
 - reason: They describe the scenario.
-  keys: [scenario, about]
+  keys: [scenario, about, answer]
 - reason: They are used after or between trials, which RunnerTest and SequentialTest check.
   keys: [expect, measure.trials, measure.confidence, measure.precision]
 - reason: They are for live runs, and the same file is also simulated.

@@ -1,6 +1,7 @@
 # The cases of EveryKeyTest for the top level and for groups. KeyCase describes the format.
 - cases:
     - { scenario: a -> b, about: -> b, seed: -> 2, duration: 2s -> 3s, model: -> model.yaml, expect: '-> [complete]' }
+    - answer: -> linearizable
     - live: { cpu: -> 1, memory: -> 1GiB }
     - measure: { warmup: -> 1s, trials: -> 3, interval: -> 1s, confidence: -> 90%, until: -> leader, maxTrials: -> 50 }
     - measure.precision: '-> { errors: 1% }'

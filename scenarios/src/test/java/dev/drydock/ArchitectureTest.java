@@ -8,6 +8,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -31,6 +32,8 @@ import com.tngtech.archunit.library.cycle_detection.CycleDetector;
 import com.tngtech.archunit.library.cycle_detection.Edge;
 import dev.drydock.SourceUses.Use;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.record.Expectation;
+import dev.drydock.record.Verdict;
 import dev.drydock.sim.node.Membership;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -262,6 +265,15 @@ class ArchitectureTest {
             .should()
             .beFreeOfCycles()
             .ignoreDependency(assignableTo(ProtocolProvider.class), alwaysTrue());
+
+    /** Their constructors are public for released programs, but would let a check hold without evidence. */
+    @ArchTest
+    static final ArchRule verdictsAreMadeWithEvidenceOrAReason = noClasses()
+            .that()
+            .doNotBelongToAnyOf(Verdict.class, Expectation.class)
+            .should()
+            .callConstructorWhere(target(owner(type(Verdict.class).or(type(Expectation.class)))))
+            .because("nothing holds without evidence: use Verdict.held, broken or notChecked, and Expectation.of");
 
     /** The last bit of these depends on the platform; what else {@link Math} has is exact. */
     private static final String INEXACT = "java.lang.(StrictMath.*|Math.("

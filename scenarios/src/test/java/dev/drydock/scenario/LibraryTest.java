@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.drydock.cli.run.RunRecords;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.answer.Answer;
 import dev.drydock.scenario.keys.ScenarioKeys;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.run.RunProgress;
@@ -94,6 +96,9 @@ class LibraryTest {
 
         assertThat(scenario.about()).contains("?").contains("Look at").hasSizeGreaterThan(200);
         assertThat(scenario.expect()).isNotEmpty();
+        assertThat(scenario.answer())
+                .as("the measures or checks that answer it")
+                .isNotEmpty();
     }
 
     static Stream<Path> filesThatPass() throws IOException {
@@ -115,6 +120,11 @@ class LibraryTest {
         Runner runner = new Runner(loaded.variants(), PROTOCOLS, 3, Trials::run, RunProgress.SILENT);
         runner.run(2);
 
+        assertThat(Answer.of(new RunRecords(ScenarioText.read(file), loaded, PROTOCOLS, "drydock run").of(runner))
+                        .orElseThrow())
+                .doesNotContain(
+                        "up to", "at most", "at least", "Not checked", "has a value for", "could not be decided")
+                .hasSizeLessThan(450);
         for (VariantRecord variant : runner.records()) {
             assertThat(variant.verdicts())
                     .as(file + " " + variant.settings())

@@ -91,8 +91,7 @@ public final class Answer {
     }
 
     private static boolean countsLosses(Measure measure) {
-        return SingleAnswer.isOfLosses(measure)
-                || List.of(Measures.GOODPUT, Measures.RECOVERED).contains(measure.name());
+        return SingleAnswer.isOfLosses(measure) || measure.name().equals(Measures.RECOVERED);
     }
 
     private static List<Measure> measures(RunRecord run) {

@@ -36,7 +36,8 @@ final class Caveats {
                 .max(Comparator.comparingDouble(
                         variant -> LeftOut.lost(variant).orElseThrow().share()))
                 .flatMap(variant -> LeftOut.lost(variant)
-                        .filter(lost -> !(" " + answer).contains(" " + Quantities.format(lost.share(), Measure.Unit.SHARE)))
+                        .filter(lost ->
+                                !(" " + answer).contains(" " + Quantities.format(lost.share(), Measure.Unit.SHARE)))
                         .map(lost -> with(run, List.of(variant)) + lost.clause()));
     }
 

@@ -166,8 +166,9 @@ public record Contest(
                         .thenComparingDouble(each ->
                                 drawbacks.get(each.variant()) == Drawback.LOSES_MORE ? lost(each.variant()) : 0))
                 .toList();
-        Optional<Standing> best =
-                standings.stream().filter(each -> !isReference(each.variant())).findFirst();
+        Optional<Standing> best = standings.stream()
+                .filter(each -> !isReference(each.variant()) && drawbacks.get(each.variant()) == Drawback.NONE)
+                .findFirst();
         List<Row> rows = new ArrayList<>();
         int ranked = 0;
         Standing before = null;

@@ -21,7 +21,6 @@ import java.util.function.Predicate;
 
 /** Finds faults that happen as planned, and so count as complete, but cannot change anything. */
 final class IdleFaults implements RemarkRule {
-    private static final int MANY_KINDS = 10;
     private static final String NO_FACTOR = "its factor is 1";
 
     @Override
@@ -87,9 +86,8 @@ final class IdleFaults implements RemarkRule {
         }
     }
 
-    /** One idle kind among many only makes the other faults a little rarer, which is not worth a remark. */
     private static void ofKinds(VariantView view, String key, List<RandomFault> kinds, ClusterSpec cluster) {
-        for (int i = 0; i < kinds.size() && kinds.size() <= MANY_KINDS; i++) {
+        for (int i = 0; i < kinds.size(); i++) {
             String element = key + ".random[" + i + "]";
             String kind = view.isSet(element) ? element : key + ".random";
             if (kinds.get(i) == RandomFault.SLOW && !processorTakesTime(cluster)) {

@@ -104,7 +104,11 @@ final class ServiceNeeds implements RemarkRule {
     /** A service among all those of its scenario. */
     private record Part(ServiceSpec service, List<ServiceSpec> all) {
         boolean hears(Hears signal) {
-            return service.balancer().policy().hears().contains(signal);
+            PolicySpec<?> policy = service.balancer().policy();
+            // A plug-in that declares nothing may still use it.
+            return policy.hears().contains(signal)
+                    || (policy.hears().isEmpty()
+                            && !policy.provider().getClass().getName().startsWith("dev.drydock."));
         }
 
         Optional<HealthOptions> health() {

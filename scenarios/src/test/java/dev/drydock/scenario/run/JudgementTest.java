@@ -17,7 +17,7 @@ class JudgementTest {
     private static final Verdict LAW = new Verdict("Election Safety", Status.BROKEN, "two leaders");
 
     private static Expectation judged(String expect, Verdict verdict) {
-        return Judgement.of(List.of(ExpectParser.parse(expect)), List.of(), List.of(verdict), 3)
+        return Judgement.of(List.of(ExpectParser.parse(expect)), null, List.of(verdict), 3)
                 .getFirst();
     }
 

@@ -1,0 +1,306 @@
+package dev.drydock.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.cli.Done;
+import dev.drydock.record.Measures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** The first lines of a run say no more than its numbers, and name what those leave out. */
+class HeadlineTest {
+    private static final String RAFT = "nodes: { group: { protocol: raft, count: 3 } }\n";
+
+    @TempDir
+    Path folder;
+
+    private Answered run(String scenario, Object... options) {
+        return Answered.by(folder, "run", scenario, options);
+    }
+
+    private static String service(String rate, String rest) {
+        return "services: { api: { traffic: { arrivals: { poisson: " + rate + " } }, " + rest + " } }\n";
+    }
+
+    @Test
+    void noDeclaredClausePutsAnExtremeBeforeAMean() {
+        assertThat(Measures.all())
+                .noneMatch(measure -> (measure.traits().clause() + " " + measure.phrase())
+                        .matches("(?i).*(up to|at most|at least).*"));
+    }
+
+    @Test
+    void requestsThatAreNeverAnsweredCountAgainstBounds() {
+        Answered run = run("duration: 6s\nmeasure: { trials: 2 }\nexpect: [ errors < 1%, sojourn.p99 < 200ms ]\n"
+                + service(
+                        "50/s",
+                        "balancer: { policy: random }, servers: { count: 2, faults: [ { at: 1s, blackHole: all } ] }"));
+
+        assertThat(run.expectations())
+                .containsExactly(
+                        "BROKEN 82.5 %, counting the requests that were never answered",
+                        "BROKEN more than 10.9 s, counting the requests that were never answered");
+        assertThat(run.mean("errors")).as("keeps its definition").isZero();
+        assertThat(run.text()).containsPattern("Never answered +82.5 %");
+    }
+
+    @Test
+    void requestsInFlightAtTheEndCountAgainstNothing() {
+        Answered run = run("duration: 2s\nmeasure: { trials: 2 }\nexpect: [ errors = 0, lost = 0, overloaded = 0 ]\n"
+                + service("50/s", "work: 200ms, balancer: { policy: jsq }, servers: { count: 30 }"));
+
+        assertThat(run.status()).isZero();
+    }
+
+    @Test
+    void aLatencyComesAfterTheShareThatItLeavesOut() {
+        String scenario = "duration: 10s\nmeasure: { trials: 2 }\n"
+                + service(
+                        "200/s",
+                        "servers: { count: 1 }, balancer: { policy: random }, caller: { timeout: 250ms, tell: false }");
+
+        Answered alone = run(scenario + "expect: [sojourn.p99 < 300ms]");
+        Answered accepted = run(scenario + "expect: [sojourn.p99 < 300ms, errors > 90%]");
+
+        assertThat(alone.answer())
+                .matches("9\\d.\\d % of the requests failed\\. Of the others, the 99th .* Not checked: sojourn.p99 <"
+                        + " 300ms.");
+        assertThat(alone.measure("sojourn.p99").path("leftOut").doubleValue()).isGreaterThan(0.9);
+        assertThat(alone.status()).isEqualTo(1);
+        assertThat(accepted.expectations().findFirst().orElseThrow())
+                .startsWith("HELD")
+                .endsWith("% of the requests failed");
+    }
+
+    @Test
+    void aPolicyThatLosesMoreGetsNoStar() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 10s\nmeasure: { trials: 4 }\n"
+                        + service(
+                                "150/s",
+                                "balancer: { policy: [round-robin, least-outstanding] }, servers: { count: 3, faults:"
+                                        + " [ { at: 0s, sinkhole: s1 } ] }"));
+
+        assertThat(run.answer())
+                .matches("least-outstanding loses 5\\d.\\d % of the requests and round-robin 33.3 %\\..*")
+                .doesNotContain("lowest", "worse");
+        assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
+        assertThat(run.json().at("/comparisons/0/ranking/0/name").asString()).isEqualTo("round-robin");
+        assertThat(run.text())
+                .contains("loses more")
+                .doesNotContain("gap closed", "1 ★")
+                .doesNotContainPattern("least-outstanding.*★");
+        assertThat(run.page()).contains("Lost requests", "loses more").doesNotContain("Gap closed");
+    }
+
+    @Test
+    void aPolicyThatIsSignificantlyBetterAndLosesNothingGetsIt() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 10s\nmeasure: { trials: 6 }\n"
+                        + service("300/s", "balancer: { policy: [random, jsq] }, servers: { count: 4 }"));
+
+        assertThat(run.answer())
+                .startsWith("jsq has the lowest 99th percentile")
+                .contains("(95 % interval ");
+        assertThat(run.text()).contains("1 ★ jsq", "gap closed");
+    }
+
+    @Test
+    void aBacklogThatKeepsGrowingIsNamedAndNotRanked() {
+        String servers = "servers: { groups: [ { count: 1 }, { count: 1, speed: 4 } ] }, ";
+
+        Answered swept = run("measure: { trials: 2 }\nsweep: { duration: [5s, 10s] }\n"
+                + service("300/s", servers + "balancer: { policy: random }"));
+        Answered compared = Answered.by(
+                folder,
+                "compare",
+                "duration: 5s\nmeasure: { trials: 3 }\n"
+                        + service("300/s", servers + "balancer: { policy: [random, round-robin] }"));
+
+        assertThat(swept.answer())
+                .endsWith("The backlog kept growing: there is no steady state, and latencies measure the length of the"
+                        + " run.");
+        assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
+        assertThat(compared.answer()).contains("have no steady state").doesNotContain("lowest");
+        assertThat(compared.text()).doesNotContain("p = ", "1 ★");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{ poisson: 360/s }", "{ profile: [ { at: 0s, rate: 1/s }, { at: 20s, rate: 300/s } ] }"})
+    void aBusyServiceOrARampHasNoGrowingBacklog(String arrivals) {
+        Answered run = run("duration: 20s\nmeasure: { trials: 10 }\nservices: { api: { traffic: { arrivals: " + arrivals
+                + " }, work: { exponential: 1s }, servers: { count: 1, cores: 400 }, balancer: { policy: random } } }");
+
+        assertThat(run.mean("overloaded")).isZero();
+    }
+
+    @Test
+    void aMeanIsCalledAMeanAndTheWorstTrialIsNamed() {
+        Answered run =
+                run("duration: 6s\nmeasure: { warmup: 1s, trials: 8 }\n" + RAFT + "answer: [outage, linearizable]\n"
+                        + "workload: { arrivals: { poisson: 100/s"
+                        + " }, timeout: 100ms }\n"
+                        + "faults: [ { at: 3s, crash: leader } ]");
+
+        assertThat(run.answer())
+                .matches("The longest outage was \\d+ ms on average \\(95 % interval \\d+ to \\d+ ms\\) and "
+                        + Math.round(run.measure("outage").path("max").doubleValue() / 1e6)
+                        + " ms in the worst of 8 trials\\. Every history was linearizable.* operations in 8"
+                        + " trials\\)\\.");
+    }
+
+    @Test
+    void pausesBetweenArrivalsAreNoOutageAndRefusedComparesNoFailures() {
+        Answered run = run("duration: 60s\nnetwork: { latency: 1ms }\nmeasure: { warmup: 2s, trials: 3 }\n" + RAFT
+                + "workload: { arrivals: { poisson: 1/s }, operations: { write: 50%, cas: 50% }, keys: {"
+                + " uniform: 2 } }");
+
+        assertThat(run.mean("unavailability")).isGreaterThan(2e9);
+        assertThat(run.mean("outage")).isLessThan(1e7);
+        assertThat(run.answer()).endsWith("; there was always a leader.").doesNotContain("outage");
+        assertThat(run.mean("operations.refused")).isPositive().isEqualTo(run.mean("operations.failed"));
+        assertThat(run.mean("lost.operations")).isZero();
+        assertThat(run.text()).doesNotContain("Failed");
+        assertThat(run.page()).contains("\"refused\":[").doesNotContain("\"failed\":[");
+    }
+
+    @Test
+    void onlyKeysThatChangeTheValueAreNamedAsCauses() {
+        Answered run = run("duration: 3s\nmeasure: { warmup: 2s, trials: 2 }\nexpect: [ p99(write) < 1s ]\n" + RAFT
+                + "workload: { arrivals: { poisson: 50/s }, operations: { write: 100% } }\n"
+                + "sweep: { network.latency: [5ms, 50ms], nodes.raft.maxPending: [5000, 9000] }");
+
+        assertThat(run.answer())
+                .isEqualTo(
+                        "On average over 2 trials, the 99th percentile of the write latency was 20.0 ms with latency ="
+                                + " 5ms and 200 ms with 50ms; maxPending does not change it.");
+    }
+
+    @Test
+    void anOutageThatIsTheClientsOwnTimeoutSaysSo() {
+        Answered run =
+                run("duration: 14s\nmeasure: { warmup: 3s, trials: 3 }\n" + RAFT + "faults: [ { at: 5s, crash: leader }"
+                        + " ]\n"
+                        + "workload: { arrivals: { poisson: 50/s"
+                        + " }, operations: { write: 100% } }\n"
+                        + "sweep: { nodes.raft.electionTimeout:"
+                        + " [150ms..300ms, 1s..1200ms],"
+                        + " network.latency: [1ms, 2ms] }");
+
+        assertThat(run.text())
+                .containsPattern(
+                        "recovers in 2\\.\\d+ s .*no leader for \\d+ ms; clients waited for their timeout of 2 s");
+        assertThat(run.answer()).containsIgnoringCase("clients waited for their own timeout of 2 s");
+    }
+
+    @Test
+    void aTimeThatNeverEndedIsNoMean() {
+        Answered run = run("""
+            duration: 3s
+            measure: { trials: 2, until: leader }
+            answer: firstLeader
+            network: { latency: 5ms }
+            nodes: { group: { protocol: raft, count: 5 }, raft: { preVote: false } }
+            sweep: { nodes.raft.electionTimeout: [150ms, 150ms..300ms] }
+            """);
+
+        assertThat(run.answer()).endsWith("; with electionTimeout = 150ms, there was no leader within 3 s.");
+    }
+
+    @Test
+    void aGroupWhoseNodesHaltMakesNoProgress() {
+        Answered run = run("""
+            duration: 20s
+            measure: { trials: 2 }
+            expect: [ progress ]
+            workload: { arrivals: { poisson: 20/s } }
+            nodes: { group: { protocol: raft, count: 3 }, disk: { capacity: 4KiB } }
+            """);
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.answer())
+                .contains("of the operations were given up", "An outage lasted to the end", "Not checked: progress.");
+    }
+
+    @Test
+    void clientsWithNothingToDoAreNoFailure() {
+        Answered run = run("duration: 10s\nmeasure: { trials: 20 }\n" + RAFT
+                + "workload: { arrivals: { poisson: 1/s } }\nfaults: [ { at: 5s, crash: follower, for: 4s } ]");
+
+        assertThat(run.status()).isZero();
+        assertThat(run.text()).contains("5 of 20 trials", "not checked: no operation was waiting after the last fault");
+    }
+
+    @Test
+    void cancelledLegsDoNotKeepAServiceFromRecovering() {
+        Answered run = run("duration: 5s\nmeasure: { trials: 2 }\nanswer: recovered\n"
+                + service(
+                        "100/s",
+                        "work: 1ms, servers: { count: 10 }, balancer: { policy: random }, fanOut: { count: 2,"
+                                + " need: 1, cancel: true }"));
+
+        assertThat(run.answer()).isEqualTo("The service recovered in 2 of 2 trials.");
+    }
+
+    @Test
+    void whatIsIgnoredStandsBesideTheAnswerEverywhere() {
+        Answered run = run("duration: 1s\nnetwork: { loss: 50% }\n"
+                + service("50/s", "servers: { count: 2 }, balancer: { policy: random }"));
+        JsonNode warning = run.json().at("/warnings/0");
+
+        assertThat(warning.asString()).startsWith("network");
+        assertThat(run.text().lines().skip(2).findFirst()).contains("Warning: " + warning.asString());
+        assertThat(run.page().substring(0, run.page().indexOf("</header>"))).contains("Warning: ");
+        assertThat(run.junit()).contains("warning: network");
+    }
+
+    @Test
+    void anExpectationCanBeAboutSomeVariants() throws IOException {
+        String scenario = "duration: 2s\nmeasure: { trials: 2 }\nsweep: { services.api.servers.count: [2, 4] }\n"
+                + service("50/s", "servers: { count: 2 }, balancer: { policy: [random, jsq] }");
+        String expect = "expect: [ goodput > 1/s, goodput > 1000/s with jsq and count = 4 ]\n";
+
+        Answered whole = run(scenario + expect);
+        Answered part = run(scenario + expect, "--set", "services.api.balancer.policy=random");
+        Done mistyped = Done.drydock(
+                "run",
+                Files.writeString(
+                        folder.resolve("typo.yaml"), "scenario: a\n" + scenario + expect.replace("jsq", "jsp")),
+                "--trials",
+                1);
+
+        assertThat(whole.json().path("failures"))
+                .singleElement()
+                .satisfies(failure ->
+                        assertThat(failure.path("sentence").asString()).startsWith("With jsq, count = 4, the goodput"));
+        assertThat(part.status()).isZero();
+        assertThat(part.json().at("/warnings/0").asString()).contains("not checked", "with jsq and count = 4");
+        assertThat(part.run().scenario()).as("can be read again").doesNotContain("with jsq");
+        assertThat(mistyped.status()).isEqualTo(2);
+        assertThat(mistyped.err()).contains("typo.yaml:6:", "none has 'jsp and count = 4'; the values are random; 2");
+    }
+
+    @Test
+    void aServiceMayBeNamedLikeAKindOfMeasure() {
+        Answered run = run("""
+            duration: 2s
+            expect: [ messages.sojourn.p99 < 100ms ]
+            services:
+              api: { traffic: { arrivals: { poisson: 20/s } }, servers: { count: 2 }, balancer: { policy: random }, calls: [ { service: messages } ] }
+              messages: { work: 1ms, servers: { count: 2 }, balancer: { policy: random } }
+            """);
+
+        assertThat(run.status()).isZero();
+        assertThat(run.answer()).startsWith("The 99th percentile of the sojourn time in messages was 1.");
+    }
+}
