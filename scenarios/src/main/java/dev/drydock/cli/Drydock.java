@@ -4,6 +4,7 @@ import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
+import dev.drydock.cli.terminal.StandardOutput;
 import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.cli.terminal.Version;
 import dev.drydock.scenario.run.TooLittleMemory;
@@ -57,8 +58,10 @@ public final class Drydock implements Runnable {
     public static void main(String[] arguments) {
         // Picocli would search every jar for Groovy.
         System.setProperty("picocli.disable.closures", "true");
-        int status = execute(arguments);
+        StandardOutput output = StandardOutput.install();
+        int result = execute(arguments);
         System.out.flush();
+        int status = output.exitStatus(result, System.err);
         // Without System.exit, threads that still work can finish.
         if (status != Exit.OK) {
             System.exit(status);
