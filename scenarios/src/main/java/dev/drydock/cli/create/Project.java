@@ -2,6 +2,7 @@ package dev.drydock.cli.create;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.NewFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -39,12 +40,10 @@ record Project(Kind kind, ProjectName name) {
             throw new InputException(
                     "'" + folder + "' already exists, and nothing was changed; choose another folder with" + " --out");
         }
+        Map<String, String> files = files();
+        files.replaceAll((path, template) -> name.in(template));
         try {
-            for (Map.Entry<String, String> file : files().entrySet()) {
-                Path path = folder.resolve(file.getKey());
-                Files.createDirectories(path.getParent());
-                Files.writeString(path, name.in(file.getValue()));
-            }
+            NewFiles.folder(folder, files);
         } catch (IOException e) {
             throw new EnvironmentException("cannot write '" + folder + "': " + e.getMessage(), e);
         }

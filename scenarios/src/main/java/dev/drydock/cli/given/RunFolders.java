@@ -1,6 +1,7 @@
 package dev.drydock.cli.given;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FullDisk;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
@@ -16,6 +17,7 @@ public final class RunFolders {
         try (PendingRun probe = PendingRun.in(folder)) {
             probe.files().write("probe", out -> out.write(new byte[PROBE]));
         } catch (RecordFileException e) {
+            FullDisk.check(folder.path(), e.getCause());
             throw new InputException(e.getMessage() + "; choose another folder with --out");
         }
     }

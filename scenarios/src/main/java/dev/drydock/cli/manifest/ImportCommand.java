@@ -6,12 +6,11 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.scenario.ImportedScenario;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.NewFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -89,7 +88,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private void write(String text) {
         try {
-            Files.writeString(scenario, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            NewFiles.file(scenario, text);
         } catch (FileAlreadyExistsException e) {
             throw new InputException(scenario + " already exists; choose another name with --scenario");
         } catch (IOException e) {

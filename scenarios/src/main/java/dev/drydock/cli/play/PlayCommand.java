@@ -8,6 +8,7 @@ import dev.drydock.cli.terminal.Exit;
 import dev.drydock.player.Player;
 import dev.drydock.player.Situation;
 import dev.drydock.player.scene.Landmarks;
+import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
@@ -32,9 +33,9 @@ import picocli.CommandLine.Spec;
         header = "Step through a protocol, and decide what happens.",
         description = {
             "",
-            "Starts a group of three nodes in which nothing happens by itself: you deliver messages, let timers run out,"
-                    + " crash nodes, and see what each node does and why. Stories ask a question before each answer. A"
-                    + " moment of a simulated trial can be looked at in the same way, and continued by hand.",
+            "Starts a group of three nodes in which nothing happens by itself: you deliver messages, let timers run"
+                + " out, crash nodes, and see what each node does and why. Stories ask a question before each answer."
+                + " A moment of a simulated trial can be looked at in the same way, and continued by hand.",
             "",
             "Commands are read from standard input; 'help' lists them."
         },
@@ -56,9 +57,9 @@ public final class PlayCommand implements Callable<Integer> {
             paramLabel = "PROTOCOL|STORY|SCENARIO",
             arity = "0..1",
             completionCandidates = Names.Playable.class,
-            description =
-                    "Name of a protocol or a story, file of a story or script (.txt, or - for standard"
-                            + " input), scenario file, name of a ready-made scenario, or folder of a run. Default: shows what there is.")
+            description = "Name of a protocol or a story, file of a story or script (.txt, or - for standard input),"
+                    + " scenario file, name of a ready-made scenario, or folder of a run. Default: shows what"
+                    + " there is.")
     private String source;
 
     @Option(names = "--trial", paramLabel = "N", defaultValue = "1", description = "Number of the trial. Default: 1.")
@@ -185,6 +186,13 @@ public final class PlayCommand implements Callable<Integer> {
                     throw new InputException("line " + lines.number() + ": " + line + ": " + wrong.getMessage(), wrong);
                 }
                 out.println(wrong.getMessage());
+                out.flush();
+            } catch (EnvironmentException full) {
+                if (lines.number() > 0) {
+                    throw full;
+                }
+                // Ending the session would lose the play that could not be saved.
+                out.println(full.getMessage());
                 out.flush();
             }
         }

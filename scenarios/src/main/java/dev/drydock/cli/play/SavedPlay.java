@@ -3,13 +3,13 @@ package dev.drydock.cli.play;
 import dev.drydock.player.Player;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.files.NewFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +24,7 @@ final class SavedPlay {
         }
         String file = Opening.isScript(name) ? name : name + ".txt";
         try {
-            Files.writeString(Path.of(file), player.script(), StandardOpenOption.CREATE_NEW);
+            NewFiles.file(Path.of(file), player.script());
         } catch (FileAlreadyExistsException e) {
             throw new InputException(file + " exists already; choose another name", e);
         } catch (NoSuchFileException e) {

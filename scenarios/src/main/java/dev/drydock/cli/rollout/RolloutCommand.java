@@ -12,7 +12,9 @@ import dev.drydock.manifest.rollout.ChangedFiles;
 import dev.drydock.manifest.rollout.RolloutScenario;
 import dev.drydock.manifest.rollout.UpdatedFiles;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.PendingFile;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.text.PrettyJson;
@@ -27,7 +29,9 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -177,7 +181,7 @@ public final class RolloutCommand implements Callable<Integer> {
             throw scenario == null ? ofOptions(e) : e;
         }
         if (scenario != null) {
-            Files.writeString(scenario, text.text());
+            writeScenario(text.text());
             spec.commandLine().getOut().println("Scenario: " + scenario);
             return Exit.OK;
         }
@@ -234,8 +238,8 @@ public final class RolloutCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(json ? PrettyJson.of(ChangeForecast.tree(all)) + "\n" : ChangeForecast.text(all, Console.style()));
         if (!json && orchestrators == null && all.size() == 1 && all.getFirst().target() == Target.COMPOSE) {
-            out.println("docker stack deploy does not accept these files: drydock lint " + after.getFirst()
-                    + " --target swarm explains why.");
+            out.println("docker stack deploy does not accept these files: drydock lint "
+                    + CommandLineText.quoted(after.getFirst().toString()) + " --target swarm explains why.");
         }
         out.flush();
         return Exit.OK;
@@ -297,5 +301,15 @@ public final class RolloutCommand implements Callable<Integer> {
         return scenario != null
                 ? scenario.toAbsolutePath()
                 : Path.of("rollout.yaml").toAbsolutePath();
+    }
+
+    /** Replaces a file in one step. A link or a device, such as /dev/stdout, stays and is written to. */
+    private void writeScenario(String text) throws IOException {
+        if (Files.exists(scenario, LinkOption.NOFOLLOW_LINKS)
+                && !Files.isRegularFile(scenario, LinkOption.NOFOLLOW_LINKS)) {
+            Files.writeString(scenario, text);
+        } else {
+            PendingFile.write(scenario, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.drydock.record.files;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,18 @@ record MissingFolders(List<Path> paths) {
             if (!removeIfEmpty(each)) {
                 return;
             }
+        }
+    }
+
+    /** Deletes the empty folders that a failed write has created; a further error is added to that of the write. */
+    void removeAfter(Exception failure) {
+        try {
+            new MissingFolders(paths.stream()
+                            .filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS))
+                            .toList())
+                    .removeIfEmpty();
+        } catch (IOException problem) {
+            failure.addSuppressed(problem);
         }
     }
 

@@ -54,6 +54,7 @@ public final class PendingRun implements AutoCloseable {
             removeAbandoned(path);
             return new PendingRun(path, Files.createTempDirectory(path, HIDDEN), missing);
         } catch (IOException problem) {
+            missing.removeAfter(problem);
             throw RecordFileException.writing(path, problem);
         }
     }

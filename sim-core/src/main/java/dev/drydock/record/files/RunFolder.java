@@ -42,9 +42,11 @@ public record RunFolder(Path path) {
      * @throws RecordFileException if it cannot be created or is not writable
      */
     public static RunFolder create(Path path) {
+        MissingFolders missing = MissingFolders.of(path);
         try {
             Files.createDirectories(path);
         } catch (IOException problem) {
+            missing.removeAfter(problem);
             throw RecordFileException.writing(path, problem);
         }
         if (!Files.isWritable(path)) {

@@ -1,6 +1,7 @@
 package dev.drydock.regression.history;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FullDisk;
 import dev.drydock.regression.ComparedBenchmark;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -64,6 +65,7 @@ public final class ResultFile {
                 Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                         .close();
             } catch (IOException problem) {
+                FullDisk.check(path, problem);
                 throw new InputException("cannot save results to " + path + ": " + reason(problem));
             }
         }

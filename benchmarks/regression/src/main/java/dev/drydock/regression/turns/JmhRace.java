@@ -1,6 +1,7 @@
 package dev.drydock.regression.turns;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FullDisk;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.ProcessTurn;
@@ -84,6 +85,7 @@ public final class JmhRace implements Race {
             try {
                 transcript.to(Path.of(first.output()));
             } catch (IOException e) {
+                FullDisk.check(Path.of(first.output()), e);
                 throw new InputException("-o " + first.output() + " cannot be written: " + e.getMessage());
             }
         }

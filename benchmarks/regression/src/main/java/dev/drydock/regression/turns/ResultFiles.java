@@ -1,6 +1,7 @@
 package dev.drydock.regression.turns;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FullDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ final class ResultFiles {
                 Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                         .close();
             } catch (IOException e) {
+                FullDisk.check(file, e);
                 throw new InputException("JMH's results cannot be written to " + file + ": " + e.getMessage());
             }
             files.add(file);
