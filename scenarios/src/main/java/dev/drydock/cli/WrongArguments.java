@@ -2,6 +2,7 @@ package dev.drydock.cli;
 
 import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.record.CommandLineText;
 import dev.drydock.scenario.text.Nearest;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ final class WrongArguments implements IParameterExceptionHandler {
         boolean scenario = word.endsWith(".yaml") || word.endsWith(".yml") || word.endsWith(".json");
         return "unknown command '" + word + "'"
                 + (scenario
-                        ? "; did you mean 'drydock run " + word + "'?"
+                        ? "; did you mean 'drydock run " + CommandLineText.quoted(word) + "'?"
                         : Nearest.to(word, commands)
                                 .map(near -> "; did you mean '" + near + "'?")
                                 .orElse("; valid commands are " + String.join(", ", commands)));

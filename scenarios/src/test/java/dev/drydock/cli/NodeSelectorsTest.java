@@ -45,8 +45,8 @@ class NodeSelectorsTest {
                 "affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [ { topologyKey:"
                         + " topology.kubernetes.io/zone, labelSelector: { matchLabels: { app: cart } } } ] } }",
                 "affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [ {"
-                        + " matchExpressions: [ { key: kubernetes.io/arch, operator: In, values: [ amd64, arm64 ] } ] } ]"
-                        + " } } }"
+                    + " matchExpressions: [ { key: kubernetes.io/arch, operator: In, values: [ amd64, arm64 ] } ] } ]"
+                    + " } } }"
             })
     void whatEveryNodeHasIsFound(String selector) throws IOException {
         String file = selecting(selector);
@@ -109,5 +109,24 @@ class NodeSelectorsTest {
                         + " kubernetes.io/hostname, labelSelector: { matchLabels: { app: redis } } } ] } }");
         assertThat(Done.drydock("place", file, "--policy", "kubernetes").out().replaceAll("\\s+", " "))
                 .contains("Not placed: cart. It must run beside pods with app=redis, but the files deploy none");
+    }
+
+    @Test
+    void aLabelIsQuotedInCommands() throws IOException {
+        String command = "kubectl label nodes --all 'tier=a;b c'";
+        Path scenario = Files.writeString(folder.resolve("label.yaml"), """
+            scenario: A label that needs quotes
+            duration: 10s
+            machines: { count: 2 }
+            nodes:
+              orchestrator: kubernetes
+              containers: { web: { replicas: 2, constraints: [ "node.labels.tier==a;b c" ] } }
+            measure: { trials: 1 }
+            """);
+        Done run = Done.drydock("run", scenario, "--no-report", "--out", folder.resolve("run"));
+        Done linted = Done.drydock("lint", selecting("nodeSelector: { tier: 'a;b c' }"), "--machines", "3,4,8GiB");
+
+        assertThat(run.out()).containsIgnoringWhitespaces(command);
+        assertThat(linted.out()).containsIgnoringWhitespaces(command);
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.lab;
 
 import dev.drydock.lab.json.JsonObject;
+import dev.drydock.record.CommandLineText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,7 @@ record Choices(JsonObject given) {
     /** The command that runs the same on the command line. */
     String command(String file) {
         return "drydock " + (compares() ? "compare " : "run ")
-                + given.text("name").orElse(file)
+                + CommandLineText.quoted(given.text("name").orElse(file))
                 + given.text("seed").map(seed -> " --seed " + seed).orElse("")
                 + given.text("trials").map(trials -> " --trials " + trials).orElse("");
     }

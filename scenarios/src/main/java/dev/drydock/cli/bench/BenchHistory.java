@@ -3,6 +3,7 @@ package dev.drydock.cli.bench;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.CommandLineText;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.regression.Benchmark;
@@ -39,8 +40,8 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         if (history.curves().isEmpty()) {
             throw new InputException(Visible.of(
                     patterns.isEmpty()
-                            ? file + " has no results yet: 'drydock bench --against BASELINE --save " + file
-                                    + "' adds some"
+                            ? file + " has no results yet: 'drydock bench --against BASELINE --save "
+                                    + CommandLineText.quoted(file.toString()) + "' adds some"
                             : file + " has no results for benchmarks whose name matches "
                                     + String.join(" or ", patterns)));
         }

@@ -1,6 +1,7 @@
 package dev.drydock.manifest.change;
 
 import dev.drydock.manifest.Definition;
+import dev.drydock.record.CommandLineText;
 import java.util.Locale;
 import java.util.Set;
 
@@ -84,7 +85,9 @@ final class KubectlApply implements DeployRules {
     public String note(Definition workload, DeployEffect effect) {
         return switch (effect) {
             case LEFT ->
-                "kubectl delete " + workload.kind().toLowerCase(Locale.ROOT) + "/" + workload.name() + " removes it";
+                "kubectl delete "
+                        + CommandLineText.quoted(workload.kind().toLowerCase(Locale.ROOT) + "/" + workload.name())
+                        + " removes it";
             case REFUSED ->
                 "this is immutable: delete the object first"
                         + (workload.kind().equals("StatefulSet") ? ", with --cascade=orphan to keep its pods" : "");

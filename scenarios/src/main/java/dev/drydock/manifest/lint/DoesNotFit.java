@@ -1,6 +1,7 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
+import dev.drydock.record.CommandLineText;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 
@@ -13,8 +14,8 @@ final class DoesNotFit implements LintRule {
 
     @Override
     public String source() {
-        return "swarmkit, manager/scheduler/filter.go; kubernetes, pkg/scheduler/framework/plugins: the filters that reject"
-                + " machines";
+        return "swarmkit, manager/scheduler/filter.go; kubernetes, pkg/scheduler/framework/plugins: the filters that"
+                + " reject machines";
     }
 
     @Override
@@ -52,8 +53,8 @@ final class DoesNotFit implements LintRule {
     private static String remedy(WorkloadSpec workload, Project project) {
         return workload.kube()
                 .flatMap(terms -> NodeDemands.missing(terms, project.machines()))
-                .map(label -> "label the machines with " + label + " (kubectl label nodes --all " + label.assigned()
-                        + "), or remove it from the manifest")
+                .map(label -> "label the machines with " + label + " (kubectl label nodes --all "
+                        + CommandLineText.quoted(label.assigned()) + "), or remove it from the manifest")
                 .orElse("fewer replicas, smaller requests, or more machines");
     }
 

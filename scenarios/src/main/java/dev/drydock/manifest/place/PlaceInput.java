@@ -6,6 +6,7 @@ import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.scenario.ImportedScenario;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.CommandLineText;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.scenario.Protocols;
@@ -26,12 +27,14 @@ import java.util.regex.Pattern;
  * Containers to place, and the policies that place them.
  *
  * @param name for tables
+ * @param arguments its files as a command line names them
  * @param cases one for each policy or orchestrator
  * @param lacking workloads without stated CPU and memory needs
  * @param needs keys with which the input would state them
  * @param isForOneMachine whether these are Compose files that {@code docker compose} runs on one machine
  */
-public record PlaceInput(String name, List<Case> cases, List<String> lacking, String needs, boolean isForOneMachine) {
+public record PlaceInput(
+        String name, String arguments, List<Case> cases, List<String> lacking, String needs, boolean isForOneMachine) {
     private static final String REQUESTS = "resources.requests";
     private static final String DEFAULT_MACHINES = "count: 3, cpu: 4, memory: 16GiB";
     private static final Pattern SCENARIO = Pattern.compile("(?m)^['\"]?(scenario|nodes)['\"]?\\s*:");
@@ -102,7 +105,7 @@ public record PlaceInput(String name, List<Case> cases, List<String> lacking, St
         List<Case> assumed = cases.stream()
                 .map(each -> new Case(each.chosen(), amounts.in(each.deployment()), each.limitsAsRequests()))
                 .toList();
-        return new PlaceInput(name, assumed, lacking, needs, isForOneMachine);
+        return new PlaceInput(name, arguments, assumed, lacking, needs, isForOneMachine);
     }
 
     /**
@@ -139,7 +142,13 @@ public record PlaceInput(String name, List<Case> cases, List<String> lacking, St
                 .flatMap(each -> AssumedNeeds.lacking(each.deployment()).stream())
                 .distinct()
                 .toList();
-        return new PlaceInput(text.name(), cases, lacking, "cpu and memory under nodes.containers", false);
+        return new PlaceInput(
+                text.name(),
+                CommandLineText.quoted(text.name()),
+                cases,
+                lacking,
+                "cpu and memory under nodes.containers",
+                false);
     }
 
     /** Reads Compose files or manifests that belong together. */
@@ -170,6 +179,11 @@ public record PlaceInput(String name, List<Case> cases, List<String> lacking, St
                 : ofScenario(scenario, machines, Optional.of(orchestrators), protocols);
         return new PlaceInput(
                 input.name(),
+                String.join(
+                        " ",
+                        files.stream()
+                                .map(file -> CommandLineText.quoted(file.toString()))
+                                .toList()),
                 input.cases(),
                 input.lacking(),
                 kubernetes ? REQUESTS : "deploy.resources.reservations",

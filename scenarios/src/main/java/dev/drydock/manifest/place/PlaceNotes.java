@@ -155,7 +155,7 @@ public final class PlaceNotes {
             text.append('\n').append(TextStyle.wrap(one, width, "")).append('\n');
         }
         return text + "\nTo compare policies, assume an amount for each container, such as\n  drydock place "
-                + input.name() + " " + EXAMPLE + "\nor write " + input.needs() + " into the file.\n";
+                + input.arguments() + " " + EXAMPLE + "\nor write " + input.needs() + " into the file.\n";
     }
 
     private static String counted(int count, String thing) {

@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.kube;
 
+import static dev.drydock.record.CommandLineText.quoted;
+
 import dev.drydock.orchestrator.kube.api.ApiServer;
 import dev.drydock.orchestrator.kube.api.KubeNode;
 import dev.drydock.orchestrator.kube.api.Pod;
@@ -43,10 +45,10 @@ final class Obstacles {
                 .findFirst()
                 .map(pod -> new Obstacle(
                         workload.kind() == Kind.REPLICATED
-                                ? "only a Deployment replaces existing pods; a ReplicaSet or ReplicationController uses the"
-                                        + " new template for new pods only"
+                                ? "only a Deployment replaces existing pods; a ReplicaSet or ReplicationController"
+                                        + " uses the new template for new pods only"
                                 : "pods are only replaced after they are deleted (updateStrategy OnDelete)",
-                        "kubectl delete pod " + pod.name()));
+                        "kubectl delete pod " + quoted(pod.name())));
     }
 
     private Optional<Obstacle> of(Workload workload, Pod pod) {
@@ -65,20 +67,21 @@ final class Obstacles {
                         "pod " + pod.name() + " is pending: no machine has the label " + label.get()
                                 + " (add it with machines: { labels: "
                                 + label.get().inBraces() + " })",
-                        "kubectl label nodes --all " + label.get().assigned()));
+                        "kubectl label nodes --all " + quoted(label.get().assigned())));
             }
             return Optional.of(new Obstacle(
                     "pod " + pod.name() + " is pending"
                             + (pod.refusal().isEmpty()
                                     ? ""
                                     : ": " + pod.refusal().replaceFirst("\\.$", "")),
-                    "kubectl describe pod " + pod.name()));
+                    "kubectl describe pod " + quoted(pod.name())));
         }
         if (workload.kind() == Kind.STATEFUL && !workload.terms().parallel() && pod.revision() != workload.revision()) {
             return Optional.of(new Obstacle(
                     "pod " + pod.name()
-                            + " of another revision is not ready, and a StatefulSet only replaces pods while all are ready",
-                    "kubectl delete pod " + pod.name()));
+                            + " of another revision is not ready, and a StatefulSet only replaces pods while all are"
+                            + " ready",
+                    "kubectl delete pod " + quoted(pod.name())));
         }
         return Optional.of(unready(pod));
     }
@@ -91,13 +94,13 @@ final class Obstacles {
         return new Obstacle(
                 "pod " + pod.name() + " is on " + node.spec().name()
                         + ", which is unreachable, and a StatefulSet does not replace it until it is gone",
-                "kubectl taint nodes " + node.spec().name()
+                "kubectl taint nodes " + quoted(node.spec().name())
                         + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
     }
 
     private static Obstacle unready(Pod pod) {
         if (pod.status().restarts() == 0) {
-            return new Obstacle("pod " + pod.name() + " is not ready", "kubectl describe pod " + pod.name());
+            return new Obstacle("pod " + pod.name() + " is not ready", "kubectl describe pod " + quoted(pod.name()));
         }
         // The container started last is the one that keeps failing.
         String container = pod.status().containers().stream()
@@ -107,7 +110,7 @@ final class Obstacles {
         return new Obstacle(
                 "container " + container + " of pod " + pod.name() + " keeps failing, "
                         + pod.status().restarts() + " restarts so far",
-                "kubectl logs " + pod.name() + " -c " + container + " --previous");
+                "kubectl logs " + quoted(pod.name()) + " -c " + quoted(container) + " --previous");
     }
 
     /** Returns what keeps pods on a drained node: the first disruption budget that allows no eviction. */

@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.swarm;
 
+import static dev.drydock.record.CommandLineText.quoted;
+
 import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.RolloutStatus;
 import dev.drydock.sim.orchestration.SwarmTerms.Order;
@@ -45,7 +47,7 @@ final class Obstacles {
                 .orElse("");
         return new Obstacle(
                 "the " + (back ? "rollback" : "update") + " is paused" + why,
-                "docker service " + (back ? "ps --no-trunc " : "rollback ") + service.name);
+                "docker service " + (back ? "ps --no-trunc " : "rollback ") + quoted(service.name));
     }
 
     private static boolean hasFailed(SwarmTask task) {
@@ -73,7 +75,7 @@ final class Obstacles {
         if (ended.isPresent() && ended.get().version == task.version) {
             return Optional.of(new Obstacle(
                     "task " + name(task) + " keeps failing: " + ended.get().message,
-                    "docker service logs " + task.service));
+                    "docker service logs " + quoted(task.service)));
         }
         if (task.state == TaskState.STARTING && task.spec.container().health().isPresent()) {
             return Optional.of(new Obstacle(
@@ -89,7 +91,8 @@ final class Obstacles {
                 task.state != TaskState.COMPLETE && task.spec.restart().maxAttempts() > 0;
         String why = limited ? " has used up its restart attempts" : " is not replaced under its restart condition";
         return new Obstacle(
-                "task " + name(task) + why + ": " + task.message, "docker service update --force " + task.service);
+                "task " + name(task) + why + ": " + task.message,
+                "docker service update --force " + quoted(task.service));
     }
 
     /** Explains why a task has no node. */
@@ -108,7 +111,8 @@ final class Obstacles {
         if (inTheWay) {
             return new Obstacle(
                     what + ", because the old one stays until the new one runs (start-first)",
-                    "docker service update --" + (back ? "rollback" : "update") + "-order stop-first " + service.name);
+                    "docker service update --" + (back ? "rollback" : "update") + "-order stop-first "
+                            + quoted(service.name));
         }
         List<SwarmNode> suited = managers.state().nodes().stream()
                 .filter(node -> managers.admits(service, node.number))
@@ -116,14 +120,15 @@ final class Obstacles {
         Optional<SwarmNode> drained =
                 suited.stream().filter(node -> node.drained).findFirst();
         if (drained.isPresent()) {
-            return new Obstacle(what, "docker node update --availability active " + drained.get().name);
+            return new Obstacle(what, "docker node update --availability active " + quoted(drained.get().name));
         }
         long open = suited.stream().filter(SwarmNode::isOpen).count();
         int most = service.spec.task().maxReplicas();
         if (!service.global && most > 0 && open > 0 && service.spec.replicas() > most * open) {
             long needed = Math.ceilDiv((long) service.spec.replicas(), open);
-            return new Obstacle(what, "docker service update --replicas-max-per-node " + needed + " " + service.name);
+            return new Obstacle(
+                    what, "docker service update --replicas-max-per-node " + needed + " " + quoted(service.name));
         }
-        return new Obstacle(what, "docker service ps --no-trunc " + service.name);
+        return new Obstacle(what, "docker service ps --no-trunc " + quoted(service.name));
     }
 }

@@ -45,7 +45,7 @@ public final class NodeDemands {
         public String inBraces() {
             boolean plain =
                     value.matches("[A-Za-z][A-Za-z0-9_.-]*") && !value.matches("(?i)true|false|null|yes|no|on|off|y|n");
-            return "{ " + key + ": " + (plain ? value : "'" + value + "'") + " }";
+            return "{ " + key + ": " + (plain ? value : "'" + value.replace("'", "''") + "'") + " }";
         }
     }
 
