@@ -25,8 +25,13 @@ final class InitialLog {
 
     private InitialLog() {}
 
-    /** @throws InputException if the words describe no journal */
-    static List<JournalRecord> journal(List<String> words) {
+    /**
+     * Returns the records that the words add to a journal.
+     *
+     * @param before the records that earlier words have added
+     * @throws InputException if the words describe no journal, or contradict the earlier ones
+     */
+    static List<JournalRecord> journal(List<String> words, List<JournalRecord> before) {
         int end = words.indexOf("term");
         boolean log = !words.isEmpty() && words.get(0).equals("log");
         boolean complete = end < 0 ? words.size() > 1 : end == words.size() - 2 && end != 1;
@@ -39,14 +44,32 @@ final class InitialLog {
         }
         List<LogEntry> entries = log ? entries(words.subList(1, end < 0 ? words.size() : end)) : List.of();
         long lastTerm = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).term();
-        long term = end < 0 ? lastTerm : term(words.get(end + 1));
+        if (log && before.stream().anyMatch(RaftRecord.AppendedEntries.class::isInstance)) {
+            throw new InputException(
+                    "a node's log must be given once, but this node has one already; list all its entries in one"
+                            + " command");
+        }
+        long seen = termSeen(before);
+        long term = end >= 0 ? term(words.get(end + 1)) : seen > 0 ? seen : lastTerm;
         requireOrder(lastTerm, term);
+        requireOrder(seen, term);
         List<JournalRecord> journal = new ArrayList<>();
         journal.add(new RaftRecord.TermAndVote(term, Optional.empty()));
         if (log) {
             journal.add(new RaftRecord.AppendedEntries(0, entries));
         }
         return journal;
+    }
+
+    /** Returns the latest term in a journal; 0 if it has none. */
+    private static long termSeen(List<JournalRecord> journal) {
+        long term = 0;
+        for (JournalRecord record : journal) {
+            if (record instanceof RaftRecord.TermAndVote seen) {
+                term = seen.currentTerm();
+            }
+        }
+        return term;
     }
 
     private static List<LogEntry> entries(List<String> words) {

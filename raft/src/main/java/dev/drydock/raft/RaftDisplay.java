@@ -147,6 +147,11 @@ final class RaftDisplay implements Display<RaftState, RaftMessage> {
     /** {@inheritDoc} {@link InitialLog} explains them. */
     @Override
     public List<JournalRecord> journal(List<String> entries) {
-        return InitialLog.journal(entries);
+        return journal(entries, List.of());
+    }
+
+    @Override
+    public List<JournalRecord> journal(List<String> entries, List<JournalRecord> before) {
+        return InitialLog.journal(entries, before);
     }
 }

@@ -36,4 +36,15 @@ public interface Display<S, M extends Message> {
     default List<JournalRecord> journal(List<String> entries) {
         throw new InputException("nodes of this protocol can only start with an empty log");
     }
+
+    /**
+     * Returns the records to add to a journal that earlier commands of a story have filled.
+     *
+     * @param entries as for {@link #journal(List)}
+     * @param before the records so far
+     * @throws InputException also if no node could have both
+     */
+    default List<JournalRecord> journal(List<String> entries, List<JournalRecord> before) {
+        return journal(entries);
+    }
 }

@@ -228,9 +228,10 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
         if (node > 0) {
             content.remove(1);
         }
+        boolean isNew = node >= 1 && node <= group.size() && !started.contains(node);
         List<JournalRecord> journal;
         try {
-            journal = display.journal(content);
+            journal = display.journal(content, isNew ? group.node(node).journal() : List.of());
         } catch (InputException refused) {
             throw CommandUse.unknown(command.get(0), refused);
         }

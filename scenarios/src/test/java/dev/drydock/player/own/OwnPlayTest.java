@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.raft.RaftState;
 import dev.drydock.scenario.Protocols;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,30 @@ class OwnPlayTest {
     @CsvSource(
             delimiter = '|',
             value = {
+                "log n1 5 | term n1 2 | terms must not decrease, but 2 follows 5",
+                "term n1 2 | log n1 5 | terms must not decrease, but 2 follows 5",
+                "term n1 7 | log n1 1 term 3 | terms must not decrease, but 3 follows 7",
+                "log n1 3 | log n1 2 | a node's log must be given once"
+            })
+    void commandsThatContradictEachOtherAreRefused(String first, String second, String message) {
+        assertThatThrownBy(() -> OwnPlay.open(PROTOCOLS, "$ group 3\n$ " + first + "\n$ " + second + "\n$ start\n"))
+                .isInstanceOf(InputException.class)
+                .hasMessageStartingWith("line 3: $ " + second + ": " + message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"log n1 1 4, term n1 7", "term n1 7, log n1 1 4"})
+    void aLogAndATermCanBeGivenInAnyOrder(String first, String second) {
+        OwnPlay given = OwnPlay.open(PROTOCOLS, "$ group 3\n$ " + first + "\n$ " + second + "\n$ start\n");
+        RaftState state = (RaftState) given.group().state(1);
+        assertThat(state.currentTerm()).isEqualTo(7);
+        assertThat(state.log().lastIndex()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
                 "crsh n1 | there is no command 'crsh'; did you mean 'crash'?",
                 "crash n7 | there is no n7; the nodes are n1 to n3",
                 "crash | 'crash' has too few words; write crash NODE",
@@ -184,8 +209,10 @@ class OwnPlayTest {
                 "$ protocol rift | line 1: $ protocol rift: there is no protocol 'rift'; did you mean 'raft'?",
                 "$ protocol raft | a script must open a group: $ protocol raft, then $ group 3",
                 "$ group 0 | line 1: $ group 0: a group must have 1 to 101 nodes, not 0",
-                "$ group 3 preVotes=false | line 1: $ group 3 preVotes=false: preVotes: unknown key; did you mean 'preVote'?",
-                "$ group 3 preVote=maybe | line 1: $ group 3 preVote=maybe: preVote: expected true or false, found 'maybe'",
+                "$ group 3 preVotes=false | line 1: $ group 3 preVotes=false: preVotes: unknown key; did you mean"
+                        + " 'preVote'?",
+                "$ group 3 preVote=maybe | line 1: $ group 3 preVote=maybe: preVote: expected true or false, found"
+                        + " 'maybe'",
                 "$ group 3 heartbeat | line 1: $ group 3 heartbeat: heartbeat: expected a duration",
                 "$ start | line 1: $ start: a script must begin with $ group"
             })
