@@ -98,7 +98,7 @@ final class ViewServer implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         String host = exchange.getRequestHeaders().getFirst("Host");
         int port = server.getAddress().getPort();
-        if (!List.of("127.0.0.1:" + port, "localhost:" + port).contains(host)) {
+        if (host == null || !List.of("127.0.0.1:" + port, "localhost:" + port).contains(host)) {
             fail(exchange, 403, "lab", "this page is only for the machine on which drydock view runs");
             return;
         }

@@ -45,7 +45,8 @@ class ViewServerTest {
     private String ask(String method, String path, String host, String origin, String body) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.getPort())) {
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-            String head = method + " " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n"
+            String head = method + " " + path + " HTTP/1.1\r\n" + (host.isEmpty() ? "" : "Host: " + host + "\r\n")
+                    + "Connection: close\r\n"
                     + (origin.isEmpty() ? "" : "Origin: " + origin + "\r\n") + "Content-Length: " + bytes.length
                     + "\r\n\r\n";
             OutputStream out = socket.getOutputStream();
@@ -89,6 +90,7 @@ class ViewServerTest {
         assertThat(ask("GET", address.getPath(), "example.org:" + address.getPort(), "", ""))
                 .startsWith("HTTP/1.1 403")
                 .doesNotContain("the page");
+        assertThat(ask("GET", address.getPath(), "", "", "")).startsWith("HTTP/1.1 403");
         assertThat(ask("GET", "/", host, "", "")).startsWith("HTTP/1.1 404").contains("open the whole link");
         assertThat(ask("GET", "/0123/", host, "", "")).startsWith("HTTP/1.1 404");
         assertThat(ask("POST", path, host, "", "[0]")).startsWith("HTTP/1.1 403");
