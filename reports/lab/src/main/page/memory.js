@@ -1,9 +1,10 @@
 /* What survives a reload. Some browsers refuse storage to pages opened from a disk; then nothing is kept. */
 const MEMORY_KEY = 'drydock-lab';
 
+/** What was kept, without damaged parts, which would break the page at every reload. */
 function recall() {
   try {
-    return JSON.parse(localStorage.getItem(MEMORY_KEY)) || {};
+    return validParts(JSON.parse(localStorage.getItem(MEMORY_KEY)) ?? {}, { ...SCENARIO_PARTS, opened: isText });
   } catch {
     return {};
   }
@@ -11,7 +12,7 @@ function recall() {
 
 /** Keeps the state; without its files if there is not enough room for them. */
 function remember(state) {
-  for (const kept of [state, { ...state, files: [] }]) {
+  for (const kept of [state, { ...state, files: {} }]) {
     try {
       localStorage.setItem(MEMORY_KEY, JSON.stringify(kept));
       return;

@@ -27,28 +27,74 @@ function situationFragment(situation) {
   return packed('p', situation);
 }
 
+const isText = value => typeof value === 'string';
+const isBoolean = value => typeof value === 'boolean';
+const isObject = value => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isFiles = value => isObject(value) && Object.values(value).every(isText);
+/** JSON has null for a field in which something else than a number was typed. */
+const isTypedNumber = value => value === null || Number.isFinite(value);
+
+/** Whether this is an object in which each of these parts is missing or passes its test. */
+function hasParts(value, tests) {
+  return isObject(value) && Object.entries(tests).every(([key, test]) => value[key] === undefined || test(value[key]));
+}
+
+const SCENARIO_PARTS = {
+  name: isText,
+  text: isText,
+  choices: value => hasParts(value, { trials: isTypedNumber, seed: isTypedNumber, compare: isBoolean }),
+  files: isFiles,
+};
+
+const SITUATION_PARTS = {
+  scenario: isText,
+  script: isText,
+  name: isText,
+  title: isText,
+  settings: value => Array.isArray(value) && value.every(isText),
+  variant: Number.isInteger,
+  trial: Number.isInteger,
+  at: isTypedNumber,
+  until: isTypedNumber,
+  more: Number.isInteger,
+  recorded: isBoolean,
+  files: isFiles,
+};
+
+async function unpacked(data) {
+  const deflated = bytesOf(data.replaceAll('-', '+').replaceAll('_', '/'));
+  return JSON.parse(new TextDecoder().decode(await through(new DecompressionStream('deflate-raw'), deflated)));
+}
+
+/** What a fragment of a known form holds; null if a part is missing or has the wrong type. */
+async function readFragment(form, data) {
+  if (form === '/') {
+    return { name: decodeURIComponent(data) };
+  }
+  const shared = await unpacked(data);
+  if (form === 'p') {
+    return hasParts(shared, SITUATION_PARTS) && isText(shared.scenario ?? shared.script) ? { situation: shared } : null;
+  }
+  return hasParts(shared, SCENARIO_PARTS) && isText(shared.text) ? validParts(shared, SCENARIO_PARTS) : null;
+}
+
+/** The parts of an object that have a test and pass it. */
+function validParts(value, tests) {
+  return Object.fromEntries(Object.entries(tests).filter(([key, test]) => test(value[key])).map(([key]) => [key, value[key]]));
+}
+
 /** What a link holds: {name, text, choices, files}, only {name}, or {situation}; null if it holds nothing. */
 async function readLink(link) {
   const fragment = link.slice(link.indexOf('#') + 1).trim();
   if (!link.includes('#') || !fragment) {
     return null;
   }
-  if (fragment.startsWith('/')) {
-    return { name: decodeURIComponent(fragment.slice(1)) };
-  }
-  const isSituation = fragment.startsWith('p');
-  if (!isSituation && !fragment.startsWith('a')) {
+  if (!'/ap'.includes(fragment[0])) {
     throw new Error('This link is from a newer version of Drydock, or it is not complete.');
   }
-  try {
-    const deflated = bytesOf(fragment.slice(1).replaceAll('-', '+').replaceAll('_', '/'));
-    const bytes = await through(new DecompressionStream('deflate-raw'), deflated);
-    const shared = JSON.parse(new TextDecoder().decode(bytes));
-    if (typeof (isSituation ? shared.scenario ?? shared.script : shared.text) !== 'string') {
-      throw new TypeError('no text');
-    }
-    return isSituation ? { situation: shared } : shared;
-  } catch {
-    throw new Error('This link is damaged: a part of it is missing. Ask for it again, or for the scenario file.');
+  const shared = await readFragment(fragment[0], fragment.slice(1)).catch(() => null);
+  if (!shared) {
+    throw new Error('This link is damaged: a part of it is missing or invalid. Ask for it again, or for the scenario file.');
   }
+  return shared;
 }

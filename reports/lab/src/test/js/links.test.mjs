@@ -1,0 +1,63 @@
+/* What the page reads from links and from the browser's storage. The page's scripts share one scope, so they run in one context. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { createContext, runInContext } from 'node:vm';
+
+function page(stored = null) {
+  const context = createContext({
+    Blob, Response, CompressionStream, DecompressionStream, TextEncoder, TextDecoder, Uint8Array, atob, btoa,
+    localStorage: { getItem: () => stored },
+  });
+  for (const script of ['parts.js', 'memory.js', 'share.js']) {
+    runInContext(readFileSync(new URL(`../../main/page/${script}`, import.meta.url), 'utf8'), context);
+  }
+  return context;
+}
+
+const { readLink, linkFragment, situationFragment } = page();
+const DAMAGED = { message: /^This link is damaged/ };
+const text = 'scenario: x';
+
+test('a scenario, a situation and a name are read as they were shared', async () => {
+  const scenario = { name: 'a', text, choices: { trials: 2, seed: null, compare: true }, files: { 'a.csv': '1' } };
+  const situation = { scenario: text, name: 'a', settings: ['seed=2'], variant: 1, trial: 2, at: 0.5, until: 1, more: 3 };
+
+  assert.deepEqual(structuredClone(await readLink(await linkFragment(scenario))), scenario);
+  assert.deepEqual(structuredClone(await readLink(await situationFragment(situation))), { situation });
+  assert.equal((await readLink('lab.html#/a%20b')).name, 'a b');
+  assert.equal(await readLink('lab.html#'), null);
+});
+
+test('a scenario with a part of the wrong type is damaged', async () => {
+  for (const wrong of [{ files: { a: 5 } }, { files: null }, { files: 'a' }, { choices: null }, { choices: { trials: {} } },
+    { choices: { compare: 'yes' } }, { name: 5 }, { text: [] }, { text: undefined }]) {
+    await assert.rejects(readLink(await linkFragment({ text, ...wrong })), DAMAGED, JSON.stringify(wrong));
+  }
+});
+
+test('a situation with a part of the wrong type is damaged', async () => {
+  for (const wrong of [{ files: { a: null } }, { script: 5 }, { name: {} }, { title: [] }, { settings: [null] }, { settings: 'a' },
+    { variant: '1' }, { trial: 1.5 }, { at: 'x' }, { until: [] }, { more: {} }, { scenario: undefined }]) {
+    await assert.rejects(readLink(await situationFragment({ scenario: text, ...wrong })), DAMAGED, JSON.stringify(wrong));
+  }
+});
+
+test('a link that cannot be decoded is damaged', async () => {
+  const whole = await linkFragment({ text });
+  for (const link of ['#/%E0%A4%A', '#a', '#p!', whole.slice(0, 8), await linkFragment(null), await situationFragment([])]) {
+    await assert.rejects(readLink(link), DAMAGED, link);
+  }
+});
+
+test('only the known parts of a scenario reach the page', async () => {
+  assert.deepEqual(Object.keys(await readLink(await linkFragment({ text, situation: 5, about: {} }))), ['text']);
+});
+
+test('damaged parts in the storage are forgotten, and the text is kept', () => {
+  const stored = JSON.stringify({ text, opened: '', files: { a: 5 }, choices: null });
+
+  assert.deepEqual(structuredClone(page(stored).recall()), { text, opened: '' });
+  assert.deepEqual(structuredClone(page('5').recall()), {});
+  assert.deepEqual(structuredClone(page().recall()), {});
+});
