@@ -71,6 +71,8 @@
             <exclude>dev/drydock/check/KeySearches$*.class</exclude>
             <!-- For tests of protocols: compares scripts with files. -->
             <exclude>dev/drydock/check/schedule/ScriptFile.class</exclude>
+            <!-- For tests of protocols and policies: prints what a check has tried. -->
+            <exclude>dev/drydock/check/schedule/contract/ContractCheck.class</exclude>
           </excludes>
         </configuration>
       </plugin>

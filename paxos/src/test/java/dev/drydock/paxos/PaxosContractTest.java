@@ -12,6 +12,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+/** Few schedules suffice here, because the tests of random schedules run many. */
 @Tag("simulation")
 class PaxosContractTest {
 
@@ -25,6 +26,7 @@ class PaxosContractTest {
         return DynamicContainer.dynamicContainer(
                 provider.name(),
                 new ProtocolContract<>(provider)
-                        .checks().stream().map(check -> DynamicTest.dynamicTest(check.name(), check::run)));
+                        .withSchedules(12).checks().stream()
+                                .map(check -> DynamicTest.dynamicTest(check.name(), check::run)));
     }
 }

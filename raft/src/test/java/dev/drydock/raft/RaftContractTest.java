@@ -6,12 +6,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+/** Few schedules suffice here, because the tests of random schedules run many. */
 @Tag("simulation")
 class RaftContractTest {
 
     @TestFactory
     Stream<DynamicTest> keepsTheContract() {
         return new ProtocolContract<>(new RaftProvider())
-                .checks().stream().map(check -> DynamicTest.dynamicTest(check.name(), check::run));
+                .withSchedules(12).checks().stream().map(check -> DynamicTest.dynamicTest(check.name(), check::run));
     }
 }

@@ -22,7 +22,9 @@ class CodecContractTest {
 
     private static <S, M extends Message, O extends Record> ContractCheck check(ProtocolProvider<S, M, O> provider) {
         ProtocolCodecs<M> codecs = ProtocolCodecs.of(provider);
-        return new ProtocolContract<>(provider).throughCodec(roundTrip(codecs.messages()), roundTrip(codecs.records()));
+        return new ProtocolContract<>(provider)
+                .withSchedules(12)
+                .throughCodec(roundTrip(codecs.messages()), roundTrip(codecs.records()));
     }
 
     private static <T> RoundTrip<T> roundTrip(Codec<T> codec) {

@@ -36,6 +36,11 @@ class NewProjectTest {
                 .setOut(new PrintWriter(new StringWriter()))
                 .execute("new", kind, name, "--package", "com.example.lab", "--out", project.toString());
         assertThat(status).isZero();
+        // The default number of schedules takes seconds.
+        Path test = project.resolve("src/test/java/com/example/lab/" + ofClass + "Test.java");
+        String contract = "new ProtocolContract<>(new " + ofClass + "Provider())";
+        Files.writeString(test, Files.readString(test).replace(contract, contract + ".withSchedules(50)"));
+
         Path classes = compiled(project);
         try (URLClassLoader loader = new URLClassLoader(
                 new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {

@@ -1,5 +1,6 @@
 package dev.drydock.check.schedule;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -96,6 +97,31 @@ class PolicyContractTest {
     @Test
     void aCorrectPolicyKeepsIt() {
         assertThatCode(new PolicyContract<>(new Provider(Fewest::new))::run).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aKeptPromiseSaysWhatWasTried() {
+        assertThat(new PolicyContract<>(new Provider(Fewest::new)).checks())
+                .filteredOn(check -> check.name().equals("Picks Eligible Servers"))
+                .singleElement()
+                .satisfies(check -> assertThat(check.verdict().detail())
+                        .matches("kept; checked 20 schedules of 400 events, with [1-9],[0-9]{3} chosen servers"));
+    }
+
+    @Test
+    void aPolicyThatChoosesNothingKeepsNoPromiseAboutItsWork() {
+        Provider idle = new Provider(() -> new Fewest() {
+            @Override
+            public int pick(Request request, Context context) {
+                return NOBODY;
+            }
+        });
+
+        assertThat(new PolicyContract<>(idle).checks())
+                .filteredOn(check -> check.problem().isEmpty())
+                .extracting(ContractCheck::name)
+                .doesNotContain(
+                        "Picks Eligible Servers", "Avoids Tried Servers", "Deterministic", "Forgets Ended Attempts");
     }
 
     /** A mistake, and the check that must find it. */

@@ -19,6 +19,10 @@ import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Start;
+import dev.drydock.record.Verdict;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -36,7 +40,7 @@ class ProtocolContractTest {
     @TestFactory
     Stream<DynamicTest> theToyKeepsTheContract() {
         return new ProtocolContract<>(RIGHT)
-                .checks().stream().map(check -> DynamicTest.dynamicTest(check.name(), check::run));
+                .withSchedules(12).checks().stream().map(check -> DynamicTest.dynamicTest(check.name(), check::run));
     }
 
     /** A mistake, and the check that must find it. */
@@ -115,7 +119,10 @@ class ProtocolContractTest {
                         .filter(each -> each.name().equals(one.check()))
                         .findFirst()
                         .orElseThrow();
-        assertThatThrownBy(check::run).isInstanceOf(AssertionError.class).hasMessageStartingWith(one.check());
+        assertThatThrownBy(check::run)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageStartingWith(one.check())
+                .hasMessageNotContaining("not checked:");
     }
 
     @Test
@@ -134,6 +141,67 @@ class ProtocolContractTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("Keeps Its Laws")
                 .hasMessageContaining("Durable Before Answered");
+    }
+
+    private static ContractCheck keepsItsLaws(ProtocolContract<?, ?, ?> contract) {
+        return contract.checks().stream()
+                .filter(check -> check.name().equals("Keeps Its Laws"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aKeptPromiseSaysWhatWasTried() {
+        Verdict verdict = keepsItsLaws(
+                        new ProtocolContract<>(RIGHT).withSchedules(30).withOptions(RIGHT.defaults()))
+                .verdict();
+
+        assertThat(verdict.status()).isEqualTo(Verdict.Status.HELD);
+        assertThat(verdict.detail())
+                .matches("kept; checked 30 schedules of 800 events, with [1-9][0-9,]* acknowledged writes \\(group"
+                        + " sizes: 1, 3, 4, 5\\)");
+        assertThatThrownBy(() -> new ProtocolContract<>(RIGHT).withSchedules(0))
+                .hasMessage("schedules must be at least 1, not 0");
+    }
+
+    @Test
+    void aMistakeThatFewSchedulesMissIsFoundByDefault() {
+        int[] groups = {0};
+        CopiesProvider rarelyWrong = running(right -> ++groups[0] > 1_000 ? new Copies(Mistake.READS_ANYWHERE) : right);
+
+        assertThat(keepsItsLaws(new ProtocolContract<>(rarelyWrong).withSchedules(12))
+                        .problem())
+                .isEmpty();
+        assertThat(keepsItsLaws(new ProtocolContract<>(rarelyWrong)).problem())
+                .hasValueSatisfying(problem -> assertThat(problem).contains("Linearizable Reads"));
+    }
+
+    @Test
+    void aProtocolThatDoesNothingKeepsNoPromiseAboutItsWork() {
+        ProtocolContract<?, ?, ?> contract =
+                new ProtocolContract<>(steps((state, input, effects) -> state)).withSchedules(12);
+
+        assertThat(contract.checks())
+                .filteredOn(check -> check.problem().isEmpty())
+                .extracting(ContractCheck::name)
+                .containsExactly("Describes Itself", "Refuses Bad Options");
+        assertThat(keepsItsLaws(contract).verdict().status()).isEqualTo(Verdict.Status.UNDECIDED);
+        assertThatThrownBy(keepsItsLaws(contract)::run)
+                .hasMessageContaining("not checked: no group acknowledged a write");
+    }
+
+    @Test
+    void runningPrintsWhatWasTried() {
+        PrintStream usual = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            keepsItsLaws(new ProtocolContract<>(RIGHT).withSchedules(4)).run();
+        } finally {
+            System.setOut(usual);
+        }
+
+        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Keeps Its Laws: kept; checked 4 schedules");
     }
 
     private static Protocol<State, CopiesMessage> right() {

@@ -15,7 +15,6 @@ import dev.drydock.protocol.balance.PolicyProvider;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** Checks what a provider says about its protocol or policy. */
 final class Description {
@@ -24,29 +23,34 @@ final class Description {
 
     private Description() {}
 
-    /** Returns what is missing or wrong. */
-    static <S, M extends Message, O extends Record> Optional<String> problem(ProtocolProvider<S, M, O> provider) {
+    /** Finds what is missing or wrong. */
+    static <S, M extends Message, O extends Record> Finding finding(ProtocolProvider<S, M, O> provider) {
         try {
             checkNames(provider.name(), provider.summary());
             checkOptions(provider.defaults(), provider.defaults());
             checkInvariants(provider);
             checkJournal(provider);
-            return Optional.empty();
+            return Finding.kept(described(provider.defaults()) + " and "
+                    + Finding.counted(provider.invariants().size(), "invariant"));
         } catch (BrokenPromise broken) {
-            return Optional.of(broken.getMessage());
+            return Finding.broken(broken.getMessage());
         }
     }
 
-    /** Returns what is missing or wrong. */
-    static Optional<String> problem(PolicyProvider<?> provider) {
+    /** Finds what is missing or wrong. */
+    static Finding finding(PolicyProvider<?> provider) {
         try {
             checkNames(provider.name(), provider.summary());
             require(!provider.source().isBlank(), "source() must say where the policy comes from");
             checkOptions(provider.defaults(), provider.defaults());
-            return Optional.empty();
+            return Finding.kept(described(provider.defaults()));
         } catch (BrokenPromise broken) {
-            return Optional.of(broken.getMessage());
+            return Finding.broken(broken.getMessage());
         }
+    }
+
+    private static String described(Record options) {
+        return "a description with " + Finding.counted(options.getClass().getRecordComponents().length, "option");
     }
 
     private static void checkNames(String name, String summary) {

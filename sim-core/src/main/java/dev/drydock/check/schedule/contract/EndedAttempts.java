@@ -23,13 +23,15 @@ final class EndedAttempts {
         this.policy = policy;
     }
 
-    /** Returns how attempts have to end so that the policy goes on counting them. */
-    static Optional<String> problem(Supplier<Policy> policies) {
-        return ENDS.stream()
+    /** Finds how attempts have to end so that the policy goes on counting them. */
+    static Finding finding(Supplier<Policy> policies) {
+        Optional<String> problem = ENDS.stream()
                 .filter(ended -> !new EndedAttempts(policies.get()).isChosenAgainAfter(ended))
                 .findFirst()
                 .map(ended -> "a server was not chosen again after " + ATTEMPTS + " attempts that ended with " + ended
                         + ": does finished() undo what started() counted?");
+        return Finding.of(
+                problem, Finding.counted(ATTEMPTS, "attempt") + " for each of " + ENDS.size() + " ways to end");
     }
 
     private boolean isChosenAgainAfter(Ended ended) {
@@ -56,6 +58,7 @@ final class EndedAttempts {
         int picked = policy.pick(
                 new CheckedRequest(dice.below(Long.MAX_VALUE), 0, dice.below(10 * MILLISECOND), Policy.NOBODY),
                 context);
+        BrokenPromise.require(picked != Policy.NOBODY, "pick returned no server although all may be chosen");
         serve(picked);
         return picked;
     }

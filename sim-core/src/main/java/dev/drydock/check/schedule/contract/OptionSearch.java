@@ -26,18 +26,21 @@ final class OptionSearch<O extends Record> {
         this.trial = trial;
     }
 
-    /** Returns the first option that is neither refused properly nor works. */
-    Optional<String> problem() {
+    /** Finds the first option that is neither refused properly nor works. */
+    Finding finding() {
+        int values = 0;
         RecordComponent[] options = usual.getClass().getRecordComponents();
         for (int place = 0; place < options.length; place++) {
             for (Object value : suspicious(options[place].getType())) {
                 Optional<String> problem = attempt(options[place], place, value);
                 if (problem.isPresent()) {
-                    return problem;
+                    return Finding.broken(problem.get());
                 }
+                values++;
             }
         }
-        return Optional.empty();
+        return Finding.kept(
+                Finding.counted(values, "suspicious value") + " of " + Finding.counted(options.length, "option"));
     }
 
     private static List<Object> suspicious(Class<?> type) {

@@ -5,7 +5,6 @@ import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.balance.Setup;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -53,7 +52,7 @@ public final class PolicyContract<O extends Record> {
                 new ContractCheck(
                         "Describes Itself",
                         "the provider has a name, a summary, a source and explained options",
-                        () -> Description.problem(provider)),
+                        () -> Description.finding(provider)),
                 new ContractCheck(
                         "Refuses Bad Options",
                         "options either work or are refused with a message that names the option",
@@ -62,7 +61,7 @@ public final class PolicyContract<O extends Record> {
                                         other -> withOptions(other)
                                                 .walk(SEED, false)
                                                 .run(STEPS))
-                                .problem()),
+                                .finding()),
                 new ContractCheck(
                         "Picks Eligible Servers",
                         "a pick is one of the servers that may be chosen, and none only if there are none",
@@ -82,11 +81,11 @@ public final class PolicyContract<O extends Record> {
                 new ContractCheck(
                         "Forgets Ended Attempts",
                         "attempts that have ended, in whatever way, do not keep a server from being chosen",
-                        () -> EndedAttempts.problem(() -> policy(SEED))));
+                        () -> EndedAttempts.finding(() -> policy(SEED))));
     }
 
     /**
-     * Runs all checks.
+     * Runs all checks, and prints what each has tried to standard output.
      *
      * @throws AssertionError when the policy breaks a promise; the message lists all that it breaks
      */
@@ -102,39 +101,52 @@ public final class PolicyContract<O extends Record> {
         return new BalancerWalk(policy(seed), provider.hears(options), seed, retries);
     }
 
-    private Optional<String> search(boolean retries) {
+    private Finding search(boolean retries) {
+        long picks = 0;
         for (long seed = 1; seed <= WALKS; seed++) {
             try {
-                walk(seed, retries).run(STEPS);
+                picks += chosen(walk(seed, retries).run(STEPS));
             } catch (BrokenPromise broken) {
-                return Optional.of(broken.getMessage());
+                return Finding.broken(broken.getMessage());
             }
         }
-        return Optional.empty();
+        return kept(picks);
     }
 
-    private Optional<String> undeclared() {
+    private Finding undeclared() {
+        long picks = 0;
         for (long seed = 1; seed <= WALKS; seed++) {
             BalancerWalk walk = walk(seed, true);
-            walk.run(STEPS);
+            picks += chosen(walk.run(STEPS));
             List<Hears> missing = walk.undeclared();
             if (!missing.isEmpty()) {
-                return Optional.of("hears() must list what the policy asks its Context for, but returns "
+                return Finding.broken("hears() must list what the policy asks its Context for, but returns "
                         + provider.hears(options) + ": add "
                         + missing.stream().map(each -> "Hears." + each).collect(Collectors.joining(" and ")));
             }
         }
-        return Optional.empty();
+        return kept(picks);
     }
 
-    private Optional<String> difference() {
+    private Finding difference() {
+        long picks = 0;
         for (long seed = 1; seed <= WALKS; seed++) {
             List<Integer> first = walk(seed, true).run(STEPS);
             List<Integer> second = walk(seed, true).run(STEPS);
             if (!first.equals(second)) {
-                return Optional.of("the same requests went to the servers " + first + ", then to " + second);
+                return Finding.broken("the same requests went to the servers " + first + ", then to " + second);
             }
+            picks += chosen(first);
         }
-        return Optional.empty();
+        return kept(picks);
+    }
+
+    private static long chosen(List<Integer> picks) {
+        return picks.stream().filter(server -> server != Policy.NOBODY).count();
+    }
+
+    private static Finding kept(long picks) {
+        return Finding.kept(
+                WALKS + " schedules of " + STEPS + " events, with " + Finding.counted(picks, "chosen server"));
     }
 }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The promises that concern a whole group over some time; each method returns how one is broken. */
+/** The promises that concern a whole group over some time; each method tests one. */
 final class Promises<S, M extends Message, O extends Record> {
-    private static final int SEEDS = 12;
+
     private static final int EVENTS = 600;
 
     /** A group that can work acknowledges more than these writes while it heals. */
@@ -27,8 +27,10 @@ final class Promises<S, M extends Message, O extends Record> {
 
     private final Subject<S, M, O> subject;
     private final Odds odds;
+    private final int schedules;
 
-    Promises(Subject<S, M, O> subject, Odds odds) {
+    Promises(Subject<S, M, O> subject, Odds odds, int schedules) {
+        this.schedules = schedules;
         this.subject = subject;
         this.odds = odds;
     }
@@ -56,9 +58,10 @@ final class Promises<S, M extends Message, O extends Record> {
         Optional<String> problem(Play<S, M> play);
     }
 
-    private Optional<String> eachSeed(Story<S, M> story) {
+    private Finding eachSeed(Story<S, M> story) {
+        Tried tried = new Tried();
         List<Integer> sizes = subject.sizes();
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = 0; seed < schedules; seed++) {
             Group<S, M> group = subject.group(sizes.get(seed % sizes.size()), new EffectRules<>(subject));
             RandomSchedule schedule = new RandomSchedule(group, odds, seed);
             Play<S, M> play = new Play<>(group, schedule, new Dice(seed));
@@ -67,13 +70,14 @@ final class Promises<S, M extends Message, O extends Record> {
                     .or(play::broken)
                     .map(text -> "in a group of " + group.size() + " (seed " + number + "): " + text);
             if (problem.isPresent()) {
-                return problem;
+                return Finding.broken(problem.get());
             }
+            tried.add(group.size(), group);
         }
-        return Optional.empty();
+        return tried.finding("");
     }
 
-    Optional<String> appliesOnce() {
+    Finding appliesOnce() {
         Odds retries = odds.withRequests(60, 60);
         return eachSeed(play -> {
             RandomSchedule schedule =
@@ -92,7 +96,7 @@ final class Promises<S, M extends Message, O extends Record> {
         });
     }
 
-    Optional<String> durableBeforeAnswered() {
+    Finding durableBeforeAnswered() {
         return eachSeed(play -> {
             Group<S, M> group = play.group();
             group.slowDisks();
@@ -130,7 +134,7 @@ final class Promises<S, M extends Message, O extends Record> {
         return true;
     }
 
-    Optional<String> recovers() {
+    Finding recovers() {
         return eachSeed(play -> {
             play.schedule().run(EVENTS);
             play.schedule().heal();
@@ -145,7 +149,7 @@ final class Promises<S, M extends Message, O extends Record> {
         });
     }
 
-    Optional<String> makesProgress() {
+    Finding makesProgress() {
         return eachSeed(play -> {
             play.schedule().run(EVENTS);
             int before = play.group().acknowledged();
@@ -171,7 +175,7 @@ final class Promises<S, M extends Message, O extends Record> {
         return Optional.empty();
     }
 
-    Optional<String> answersEveryone() {
+    Finding answersEveryone() {
         return eachSeed(play -> {
             Group<S, M> group = play.group();
             play.schedule().heal();
@@ -215,7 +219,7 @@ final class Promises<S, M extends Message, O extends Record> {
                 : Optional.empty();
     }
 
-    Optional<String> haltsSafely() {
+    Finding haltsSafely() {
         return eachSeed(play -> {
             Group<S, M> group = play.group();
             play.schedule().run(EVENTS);

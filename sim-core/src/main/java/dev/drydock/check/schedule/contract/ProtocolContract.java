@@ -31,6 +31,11 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
 
     private static final int EVENTS = 800;
 
+    /** Mistakes in a change of leaders show in about one of 300 schedules. */
+    private static final int SCHEDULES = 2_000;
+
+    private static final int FEWEST_OF_OTHERS = 12;
+
     /**
      * Encodes a value as bytes and decodes the bytes.
      *
@@ -43,50 +48,70 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
     }
 
     private final Subject<S, M, O> subject;
+    private final int schedules;
 
     /** Checks the protocol of this provider under its default options. */
     public ProtocolContract(ProtocolProvider<S, M, O> provider) {
-        this(new Subject<>(provider, provider.defaults()));
+        this(new Subject<>(provider, provider.defaults()), SCHEDULES);
     }
 
-    private ProtocolContract(Subject<S, M, O> subject) {
+    private ProtocolContract(Subject<S, M, O> subject, int schedules) {
         this.subject = subject;
+        this.schedules = schedules;
     }
 
     /** Returns the same contract for the protocol under other options. */
     public ProtocolContract<S, M, O> withOptions(O options) {
-        return new ProtocolContract<>(new Subject<>(subject.provider(), options));
+        return new ProtocolContract<>(new Subject<>(subject.provider(), options), schedules);
+    }
+
+    /**
+     * Returns the same contract with this number of random schedules for Keeps Its Laws, instead of 2,000. The other
+     * checks run a hundredth as many, and at least 12.
+     *
+     * @throws IllegalArgumentException if the number is less than 1
+     */
+    public ProtocolContract<S, M, O> withSchedules(int schedules) {
+        if (schedules < 1) {
+            throw new IllegalArgumentException("schedules must be at least 1, not " + schedules);
+        }
+        return new ProtocolContract<>(subject, schedules);
+    }
+
+    private int few() {
+        return Math.max(FEWEST_OF_OTHERS, schedules / 100);
     }
 
     /** Returns the checks. Each is independent of the others. */
     public List<ContractCheck> checks() {
         Odds odds = subject.odds();
-        Promises<S, M, O> promises = new Promises<>(subject, odds);
+        Promises<S, M, O> promises = new Promises<>(subject, odds, few());
         return List.of(
                 new ContractCheck(
                         "Describes Itself",
                         "the provider has a name, a summary, explained options and new invariants for each run",
-                        () -> Description.problem(subject.provider())),
+                        () -> Description.finding(subject.provider())),
                 new ContractCheck(
                         "Refuses Bad Options",
                         "options either work or are refused with a message that names the option",
-                        () -> new OptionSearch<>(subject.options(), subject::tryOut).problem()),
+                        () -> new OptionSearch<>(subject.options(), subject::tryOut).finding()),
                 new ContractCheck(
                         "Deterministic",
                         "the same state and input give an equal state and equal effects, from any instance",
-                        () -> subject.search(odds, EVENTS / 4, RepeatedSteps::new)),
+                        () -> subject.search(odds, few(), EVENTS / 4, RepeatedSteps::new)),
                 new ContractCheck(
                         "Leaves States Unchanged",
                         "a step returns a new state and does not change the one it was given",
-                        () -> subject.search(odds, EVENTS, any -> new UnchangedStates<>(subject.protocol()))),
+                        () -> subject.search(odds, few(), EVENTS, any -> new UnchangedStates<>(subject.protocol()))),
                 new ContractCheck(
                         "Uses Effects as Documented",
                         "every call of Effects satisfies its Javadoc",
-                        () -> subject.search(odds.withAdministration(10), EVENTS, any -> new EffectRules<>(subject))),
+                        () -> subject.search(
+                                odds.withAdministration(10), few(), EVENTS, any -> new EffectRules<>(subject))),
                 new ContractCheck(
                         "Keeps Its Laws",
                         "no order of messages, crashes, timers and requests breaks an invariant or linearizability",
-                        () -> subject.search(odds, EVENTS, any -> subject.protocol())),
+                        () -> subject.search(odds, schedules, EVENTS, any -> subject.protocol())),
                 new ContractCheck(
                         "Applies Once", "a write that a client repeats takes effect once", promises::appliesOnce),
                 new ContractCheck(
@@ -121,13 +146,16 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
                 "Survives the Codec",
                 "messages and records are equal after they were encoded and decoded",
                 () -> subject.search(
-                        subject.odds(), EVENTS / 2, any -> new DecodedValues<>(subject.protocol(), messages, records)));
+                        subject.odds(),
+                        few(),
+                        EVENTS / 2,
+                        any -> new DecodedValues<>(subject.protocol(), messages, records)));
     }
 
     /**
-     * Runs all checks.
+     * Runs all checks, and prints what each has tried to standard output.
      *
-     * @throws AssertionError when the protocol breaks a promise; the message lists all that it breaks
+     * @throws AssertionError when a promise is broken or was not checked; the message lists all of these
      */
     public void run() {
         ContractCheck.runAll(checks());

@@ -9,6 +9,7 @@ import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.TimerName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,7 +18,9 @@ import java.util.stream.Stream;
 
 /** The protocol that is checked, under certain options; opens groups of its nodes. */
 record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O> provider, O options) {
-    private static final int SCHEDULES = 12;
+    /** Number of schedules of one size after which a protocol that has acknowledged no write is given up. */
+    private static final int PATIENCE = 100;
+
     private static final int MEMBERS = 3;
 
     /** Transcripts show values as their {@code toString} does. */
@@ -81,26 +84,42 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
     }
 
     /**
-     * Runs random schedules over groups of all sizes and shortens the first that breaks something.
+     * Runs random schedules over groups of all sizes and shortens the first that breaks something. If no write is
+     * acknowledged in a few schedules, which can be chance, it runs more.
      *
+     * @param schedules of all sizes together; each size gets at least one
      * @param events number of events in each schedule
      * @param around makes the protocol that each group runs, with whatever watches it
      */
-    Optional<String> search(Odds odds, int events, Function<Supplier<Protocol<S, M>>, Protocol<S, M>> around) {
-        for (int size : sizes()) {
-            Supplier<Group<S, M>> groups = () -> {
-                Group<S, M> group = group(size, around.apply(this::protocol));
-                if (odds.administer() > 0 && provider.administrable()) {
-                    group.addSpare();
+    Finding search(Odds odds, int schedules, int events, Function<Supplier<Protocol<S, M>>, Protocol<S, M>> around) {
+        Tried tried = new Tried();
+        List<Integer> sizes = sizes();
+        for (int size : sizes) {
+            int planned = share(schedules, size, sizes);
+            for (int seed = 1; seed <= planned || (!tried.isEvidence() && seed <= PATIENCE); seed++) {
+                List<Group<S, M>> opened = new ArrayList<>();
+                Supplier<Group<S, M>> groups = () -> {
+                    Group<S, M> group = group(size, around.apply(this::protocol));
+                    if (odds.administer() > 0 && provider.administrable()) {
+                        group.addSpare();
+                    }
+                    opened.clear();
+                    opened.add(group);
+                    return group;
+                };
+                Optional<Counterexample> found = new Counterexample.Search(groups, odds, seed, 1, events).run();
+                if (found.isPresent()) {
+                    return Finding.broken("in a group of " + size + ", after these events:\n" + found.get());
                 }
-                return group;
-            };
-            Optional<Counterexample> found =
-                    new Counterexample.Search(groups, odds, 1, Math.max(1, SCHEDULES / size), events).run();
-            if (found.isPresent()) {
-                return Optional.of("in a group of " + size + ", after these events:\n" + found.get());
+                tried.add(size, opened.get(0));
             }
         }
-        return Optional.empty();
+        return tried.finding("of " + events + " events");
+    }
+
+    /** Gives most schedules to the first size: in a small group, fewer events must coincide to show a mistake. */
+    private static int share(int schedules, int size, List<Integer> sizes) {
+        int other = Math.max(1, schedules / 10);
+        return size == sizes.get(0) ? Math.max(1, schedules - other * (sizes.size() - 1)) : other;
     }
 }

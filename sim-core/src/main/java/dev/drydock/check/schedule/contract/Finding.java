@@ -1,0 +1,53 @@
+package dev.drydock.check.schedule.contract;
+
+import dev.drydock.record.Verdict.Status;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The outcome of a {@link ContractCheck}. That a promise is kept can only be said together with what was tried. */
+public final class Finding {
+    private final Status status;
+    private final String detail;
+
+    private Finding(Status status, String detail) {
+        this.status = status;
+        this.detail = detail;
+    }
+
+    /**
+     * Returns that the promise is kept.
+     *
+     * @param tried such as {@code 20 schedules of 800 events}
+     */
+    public static Finding kept(String tried) {
+        return new Finding(Status.HELD, "kept; checked " + tried);
+    }
+
+    /** Returns that the promise is broken in this way. */
+    public static Finding broken(String how) {
+        return new Finding(Status.BROKEN, how);
+    }
+
+    /** Returns that nothing happened that could have broken the promise, for this reason. */
+    public static Finding notChecked(String reason) {
+        return new Finding(Status.UNDECIDED, "not checked: " + reason);
+    }
+
+    /** Returns broken if there is a problem, otherwise kept. */
+    static Finding of(Optional<String> problem, String tried) {
+        return problem.map(Finding::broken).orElseGet(() -> kept(tried));
+    }
+
+    /** Returns a number with its noun, such as {@code 2,000 schedules}. */
+    static String counted(long count, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+    }
+
+    Status status() {
+        return status;
+    }
+
+    String detail() {
+        return detail;
+    }
+}
