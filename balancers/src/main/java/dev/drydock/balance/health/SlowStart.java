@@ -46,8 +46,8 @@ public record SlowStart(
         return Math.min(1, Math.max(minimumWeight, FastMath.pow(time, 1 / aggression)));
     }
 
-    /** Returns the time between weight changes, at least 1 ns. */
+    /** Returns the time between weight changes, at least 1 ms: ticks go on throughout a run, however short the window is. */
     long stepNanos() {
-        return Math.max(1, window.toNanos() / STEPS);
+        return Math.max(MILLISECOND, window.toNanos() / STEPS);
     }
 }

@@ -131,6 +131,12 @@ class ServerHealthTest {
     }
 
     @Test
+    void aTinyWindowDoesNotTickWithoutEnd() {
+        assertThat(new ServerHealth(HealthOptions.NONE.with(SlowStart.over(Duration.ofNanos(1)))).intervalNanos())
+                .isEqualTo(1_000_000);
+    }
+
+    @Test
     void ticksSoThatSweepsAreOnTime() {
         HealthOptions both =
                 HealthOptions.NONE.with(EjectionOptions.DEFAULTS).with(SlowStart.over(Duration.ofSeconds(150)));
