@@ -48,8 +48,13 @@ final class ServiceKeys {
 
     private static List<ServiceSpec> named(Map<String, ServiceSpec> services) {
         List<ServiceSpec> named = new ArrayList<>();
-        services.forEach((name, service) -> named.add(service.withName(name)));
+        services.forEach((name, service) -> named.add(service.withName(name).withStreams(streams(named.size()))));
         return named;
+    }
+
+    /** Identifies random streams by a service's place in the file. That of the first is the usual name, which stored runs have used. */
+    private static String streams(int place) {
+        return place == 0 ? "api" : String.valueOf(place + 1);
     }
 
     private static Map<String, ServiceSpec> byName(List<ServiceSpec> services) {

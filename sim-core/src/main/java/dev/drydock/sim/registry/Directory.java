@@ -15,6 +15,7 @@ import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -96,7 +97,7 @@ public final class Directory implements Discovery, Resident, Network.Receiver {
             network.attach(network.site(sessions.first(site)), this);
         }
         clients.add(client("clerk", DiscoverySpec.DEFAULTS));
-        byName.values().forEach(this::enrol);
+        services.forEach(service -> enrol(byName.get(service.service())));
     }
 
     private GroupClient client(String name, DiscoverySpec spec) {
@@ -258,5 +259,11 @@ public final class Directory implements Discovery, Resident, Network.Receiver {
 
     private static int number(String name) {
         return Integer.parseInt(name.substring(1)) - 1;
+    }
+
+    /** Orders the names of services as the scenario lists them, so that a new name changes nothing. */
+    Comparator<String> order() {
+        List<String> names = services.stream().map(RegisteredService::service).toList();
+        return Comparator.comparingInt(names::indexOf);
     }
 }

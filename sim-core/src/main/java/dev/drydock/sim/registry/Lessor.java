@@ -5,6 +5,7 @@ import dev.drydock.protocol.registry.RegistryCommand;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.SimTimer;
 import dev.drydock.sim.Simulation;
+import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,20 +21,14 @@ final class Lessor extends Entity implements Registry.Listener {
     /** Time after which a proposal to expire a lease is repeated. */
     private static final long AGAIN_NANOS = 1_000_000_000;
 
-    private record Lease(String service, String server) implements Comparable<Lease> {
-        @Override
-        public int compareTo(Lease other) {
-            int byService = service.compareTo(other.service);
-            return byService != 0 ? byService : server.compareTo(other.server);
-        }
-    }
+    private record Lease(String service, String server) {}
 
     private final Simulation simulation;
     private final Directory directory;
     private final int node;
     private final SimTimer timer;
     /** When leases expire; empty unless this node leads. */
-    private final SortedMap<Lease, Long> deadlines = new TreeMap<>();
+    private final SortedMap<Lease, Long> deadlines;
 
     private Registry copy;
     private boolean leads;
@@ -43,6 +38,8 @@ final class Lessor extends Entity implements Registry.Listener {
         this.simulation = simulation;
         this.directory = directory;
         this.node = node;
+        this.deadlines = new TreeMap<>(
+                Comparator.comparing(Lease::service, directory.order()).thenComparing(Lease::server));
         this.timer = simulation.timer(this, 0, 0);
         this.copy = new Registry(this);
     }
@@ -90,7 +87,7 @@ final class Lessor extends Entity implements Registry.Listener {
 
     @Override
     public void restored() {
-        for (String service : copy.services()) {
+        for (String service : copy.services().stream().sorted(directory.order()).toList()) {
             directory.changed(node, service);
             if (leads) {
                 copy.servers(service).keySet().forEach(server -> count(service, server));

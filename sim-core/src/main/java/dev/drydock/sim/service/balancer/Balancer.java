@@ -72,7 +72,7 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
     }
 
     private static String name(Balancers all, int number) {
-        return "service/" + all.spec.name() + "/balancer/" + number;
+        return "service/" + all.spec.streamName() + "/balancer/" + number;
     }
 
     private static Setup setup(Balancers all, int number) {

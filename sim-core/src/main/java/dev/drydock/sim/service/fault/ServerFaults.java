@@ -38,7 +38,7 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
         super(
                 service.servers().faults(),
                 "servers",
-                number -> streams.apply("service/" + service.name() + "/faults/" + number),
+                number -> streams.apply("service/" + service.streamName() + "/faults/" + number),
                 end);
         this.service = service;
         this.prefix = prefix;

@@ -42,11 +42,11 @@ public final class ServerReports implements ServerObserver {
         this.loads = hears.contains(Hears.LOAD);
         this.idleness = hears.contains(Hears.IDLENESS);
         this.idleChoices = Math.min(spec.signals().idleReports().choices(), spec.count());
-        this.random = simulation.stream("service/" + service.name() + "/idle");
+        this.random = simulation.stream("service/" + service.streamName() + "/idle");
         this.measured = loads || hears.contains(Hears.PROBES);
         servers.all().forEach(server -> meter(server, simulation.now()));
         InformationSpec known = spec.policy().sees(spec.signals().information());
-        Supplier<Information> source = () -> Information.of(known, simulation, service.name(), servers);
+        Supplier<Information> source = () -> Information.of(known, simulation, service.streamName(), servers);
         this.information = spec.policy().readsServers() || known.equals(InformationSpec.LIVE)
                 ? source.get()
                 : new OnDemandInformation(servers, source);

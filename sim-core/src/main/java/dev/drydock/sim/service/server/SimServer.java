@@ -349,7 +349,7 @@ public abstract class SimServer extends Entity {
 
     /** Returns the prefix of the names of its random streams. */
     final String streamName() {
-        return "service/" + all.spec.name() + "/server/" + ServerSpec.name(number);
+        return "service/" + all.spec.streamName() + "/server/" + ServerSpec.name(number);
     }
 
     /** Returns the number of jobs at the server, waiting and in service. */

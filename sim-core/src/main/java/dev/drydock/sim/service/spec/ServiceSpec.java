@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param calls of a request to other services
  * @param caller timeouts, retries and the like; each request is sent once, and waited for, when empty
  * @param workPer whether retries and hedges repeat the work of the first attempt
+ * @param streams identifies its random streams, so that a new name changes no draw; empty to use the name
  */
 @RecordBuilder
 public record ServiceSpec(
@@ -26,7 +27,8 @@ public record ServiceSpec(
         Optional<FanOutSpec> fanOut,
         CallsSpec calls,
         Optional<CallerFactory> caller,
-        WorkPer workPer)
+        WorkPer workPer,
+        String streams)
         implements ServiceSpecBuilder.With {
 
     /** @throws IllegalArgumentException with a sentence for the user */
@@ -44,9 +46,9 @@ public record ServiceSpec(
                     "the load of " + name + " cannot be set: the rate of its arrivals is not known beforehand");
         }
         if (fanOut.isPresent() && traffic.isPresent() && traffic.get().containsWork()) {
-            throw new IllegalArgumentException(
-                    "the trace of " + name
-                            + " contains the work of a request, but a request asks several servers: give the work for each server instead");
+            throw new IllegalArgumentException("the trace of " + name
+                    + " contains the work of a request, but a request asks several servers: give the work for"
+                    + " each server instead");
         }
         int count = servers.servers().size();
         if (servers.containers().isPresent() && balancer.discovery().isPresent()) {
@@ -66,10 +68,29 @@ public record ServiceSpec(
                     "requests to " + name + " cannot have both a caller and fanOut.cancel: remove one of them");
         }
         if (calls.holdsCore() && !servers.discipline().isUninterrupted()) {
-            throw new IllegalArgumentException(
-                    "a core of " + name
-                            + " can wait for calls only under the disciplines fifo, lifo and priority: remove holdsCore, or change the discipline");
+            throw new IllegalArgumentException("a core of " + name
+                    + " can wait for calls only under the disciplines fifo, lifo and priority: remove"
+                    + " holdsCore, or change the discipline");
         }
+    }
+
+    /** A service whose random streams are identified by its name. */
+    public ServiceSpec(
+            String name,
+            Optional<TrafficSpec> traffic,
+            Distribution work,
+            ServersSpec servers,
+            BalancerSpec balancer,
+            Optional<FanOutSpec> fanOut,
+            CallsSpec calls,
+            Optional<CallerFactory> caller,
+            WorkPer workPer) {
+        this(name, traffic, work, servers, balancer, fanOut, calls, caller, workPer, "");
+    }
+
+    /** Returns the word that stands for this service in the names of random streams. */
+    public String streamName() {
+        return streams.isEmpty() ? name : streams;
     }
 
     /** Returns the default: separate work for each attempt, unless the traffic contains the work of each request. */

@@ -15,7 +15,7 @@ public final class BalancerChoice {
     public BalancerChoice(ServiceSpec service, Function<String, RandomStream> streams) {
         this.assignment = service.balancer().assignment();
         this.count = service.balancer().count();
-        this.random = streams.apply("service/" + service.name() + "/spread");
+        this.random = streams.apply("service/" + service.streamName() + "/spread");
     }
 
     /** Returns the balancer of the next request, which has this key. */

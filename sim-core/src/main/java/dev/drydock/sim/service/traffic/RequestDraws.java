@@ -35,7 +35,7 @@ public final class RequestDraws {
     /** Creates the draws of a service that has traffic. */
     public RequestDraws(ServiceSpec service, Function<String, RandomStream> streams) {
         TrafficSpec traffic = service.traffic().orElseThrow();
-        String name = "service/" + service.name() + "/";
+        String name = "service/" + service.streamName() + "/";
         this.work = service.work();
         this.works = streams.apply(name + "work");
         this.keys = new KeySource(traffic.keys(), streams.apply(name + "keys"));
