@@ -1,0 +1,92 @@
+package dev.drydock.scenario.combined;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.testing.FixedSeeds;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Generates scenarios that combine features and take extreme values, and checks what {@link Combination} says of each. */
+class CombinationTest {
+    private static final int MOST_SHOWN = 5;
+
+    /** Writing and printing the results takes longer than the trials. */
+    private static final int PRINTED_ONE_IN = 5;
+
+    private static final int REPORTED_ONE_IN = 50;
+
+    /** Its usual table is slow to fill, which it is whenever a server comes or goes. */
+    private static final String SMALL_MAGLEV = "{ maglev: { tableSize: 251 } }";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @Tag("simulation")
+    void featuresWorkTogether() throws IOException {
+        check(1, 300);
+    }
+
+    @Test
+    @Tag("long")
+    void featuresWorkTogetherInManyMoreScenarios() throws IOException {
+        String root = System.getProperty(FixedSeeds.PROPERTY, "1");
+        check(
+                (root.equals(FixedSeeds.FRESH) ? ThreadLocalRandom.current().nextInt() : Long.parseLong(root))
+                        << Integer.SIZE,
+                5_000);
+    }
+
+    private void check(long firstSeed, int count) throws IOException {
+        Grammar grammar = grammar();
+        List<String> failures = new ArrayList<>();
+        List<String> refusals = new ArrayList<>();
+        Set<String> occurred = new TreeSet<>();
+        for (long seed = firstSeed; seed < firstSeed + count && failures.size() < MOST_SHOWN; seed++) {
+            Grammar.Drawn drawn = grammar.draw("scenario", seed);
+            Combination combination = new Combination(drawn.text());
+            try {
+                combination.check();
+                if (seed % REPORTED_ONE_IN == 0) {
+                    combination.checkPrinted(folder, "--json");
+                } else if (seed % PRINTED_ONE_IN == 0) {
+                    combination.checkPrinted(folder, "--no-report");
+                }
+                occurred.addAll(drawn.rules());
+            } catch (Combination.Refused refused) {
+                refusals.add(refused.getMessage());
+            } catch (AssertionError | RuntimeException failure) {
+                failures.add("\nScenario " + seed + ": " + failure + "\n" + combination.text());
+            }
+        }
+
+        assertThat(failures).withFailMessage(() -> String.join("", failures)).isEmpty();
+        assertThat(refusals).as("refused scenarios").hasSizeLessThan(count / 3);
+        assertThat(occurred)
+                .as("rules of accepted scenarios")
+                .containsAll(grammar.rules())
+                .containsAll(Combination.PROTOCOLS.names());
+    }
+
+    private static Grammar grammar() throws IOException {
+        try (InputStream in = CombinationTest.class.getResourceAsStream("scenarios.grammar")) {
+            return new Grammar(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    + rule("policy", Combination.PROTOCOLS.policies().keySet()).replace("maglev", SMALL_MAGLEV)
+                    + rule("placement", Combination.PROTOCOLS.placements().keySet()));
+        }
+    }
+
+    private static String rule(String name, Set<String> choices) {
+        return name + " = (" + String.join("|", new TreeSet<>(choices)) + ")\n";
+    }
+}

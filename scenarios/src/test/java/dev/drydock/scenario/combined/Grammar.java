@@ -1,0 +1,136 @@
+package dev.drydock.scenario.combined;
+
+import dev.drydock.check.schedule.Dice;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Draws YAML texts from rules. A rule is {@code name = text}; indented lines continue it, and {@code #} starts a line of comment.
+ *
+ * <pre>{@code
+ * (a|b|)      one of these, each equally likely
+ * <a>         a, one time in three
+ * $name       a text drawn from that rule, or the value of that variable
+ * !name=a;    draws a now, as the value of a variable
+ * ~           a line break
+ * }</pre>
+ *
+ * Commas that separate nothing are removed.
+ */
+final class Grammar {
+    private final Map<String, String> rules = new TreeMap<>();
+
+    /** A text, and the rules that it was drawn from. */
+    record Drawn(String text, Set<String> rules) {}
+
+    Grammar(String source) {
+        for (String rule :
+                source.replaceAll("(?m)^#.*\n", "").replaceAll("\n +", " ").split("\n+", -1)) {
+            if (!rule.isBlank()) {
+                String[] sides = rule.split(" = ", 2);
+                rules.put(sides[0], sides[1]);
+            }
+        }
+    }
+
+    Set<String> rules() {
+        return rules.keySet();
+    }
+
+    Drawn draw(String rule, long seed) {
+        Drawing drawing = new Drawing(new Dice(seed));
+        String text = drawing.named(rule)
+                .replaceAll(" +", " ")
+                .replaceAll("( ?,)+", ",")
+                .replaceAll("([{\\[]) ?,", "$1")
+                .replaceAll(",( ?[}\\]])", "$1")
+                .replaceAll("( ?~ ?)+", "\n");
+        return new Drawn(text + "\n", drawing.used);
+    }
+
+    private final class Drawing {
+        private final Dice dice;
+        private final Map<String, String> variables = new HashMap<>();
+        private final Set<String> used = new TreeSet<>();
+
+        Drawing(Dice dice) {
+            this.dice = dice;
+        }
+
+        String named(String name) {
+            if (variables.containsKey(name)) {
+                return variables.get(name);
+            }
+            if (!rules.containsKey(name)) {
+                throw new IllegalArgumentException("there is no rule or variable '" + name + "'");
+            }
+            used.add(name);
+            return expanded(rules.get(name));
+        }
+
+        private String expanded(String text) {
+            StringBuilder result = new StringBuilder();
+            int at = 0;
+            while (at < text.length()) {
+                int end = end(text, at);
+                String part = text.substring(at, end);
+                switch (part.charAt(0)) {
+                    case '(' -> {
+                        List<String> choices = choices(inside(part));
+                        result.append(expanded(choices.get(dice.below(choices.size()))));
+                    }
+                    case '<' -> result.append(dice.below(3) == 0 ? expanded(inside(part)) : "");
+                    case '$' -> result.append(named(part.substring(1)));
+                    case '!' -> {
+                        String[] sides = inside(part).split("=", 2);
+                        variables.put(sides[0], expanded(sides[1]));
+                    }
+                    default -> result.append(part);
+                }
+                at = end;
+            }
+            return result.toString();
+        }
+    }
+
+    private static String inside(String part) {
+        return part.substring(1, part.length() - 1);
+    }
+
+    private static List<String> choices(String text) {
+        List<String> choices = new ArrayList<>();
+        int from = 0;
+        for (int at = 0; at < text.length(); at = end(text, at)) {
+            if (text.charAt(at) == '|') {
+                choices.add(text.substring(from, at));
+                from = at + 1;
+            }
+        }
+        choices.add(text.substring(from));
+        return choices;
+    }
+
+    /** Returns the index after the name, bracket or single character that begins at an index. */
+    private static int end(String text, int start) {
+        int at = start + 1;
+        if (text.charAt(start) == '$') {
+            while (at < text.length() && (Character.isLetter(text.charAt(at)) || text.charAt(at) == '-')) {
+                at++;
+            }
+            return at;
+        }
+        int bracket = "(<!".indexOf(text.charAt(start));
+        if (bracket < 0) {
+            return at;
+        }
+        while (text.charAt(at) != ")>;".charAt(bracket)) {
+            at = end(text, at);
+        }
+        return at + 1;
+    }
+}
