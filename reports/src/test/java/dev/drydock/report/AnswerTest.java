@@ -8,26 +8,26 @@ import org.junit.jupiter.api.Test;
 
 class AnswerTest {
     private static final String ANSWERS = """
-            compared: jsq has the lowest 99th percentile of the sojourn time: 49.4 ms (47.1 – 51.7 ms). \
-            All others are significantly worse.
-            elections: The first leader was elected after 272 ms (268 – 275 ms) with electionTimeout = 150ms..300ms, \
-            291 ms (287 – 295 ms) with electionTimeout = 150ms..450ms, \
-            373.31 ms (373.24 – 373.38 ms) with electionTimeout = 150ms..155ms.
-            hostile: Failed: with variant 2, 99 % of the writes took at most 245.4 ms (243.3 – 247.5 ms) \
-            instead of less than 200 ms.
-            interrupted: Failed: with heartbeat = 50ms, preVote = true, \
-            99 % of the writes took at most 245.4 ms (243.3 – 247.5 ms) instead of less than 200 ms, \
-            and the same with 1 other variant.
-            leader-crash: Failed: 99 % of the writes took at most 245.4 ms (243.3 – 247.5 ms) instead of less than 200 ms.
-            nothing-done: none
-            one-trial: Failed: 99 % of the writes took at most 248 ms instead of less than 200 ms.
-            services: 99 % of the requests took at most 89.4 ms (85.6 – 93.4 ms), \
-            and requests took 19.4 ms (18.6 – 20.3 ms) on average.
-            swept: Failed: with heartbeat = 50ms, preVote = false, the history is not linearizable in 1 of 20 trials. \
-            Also failed: p99(write) < 200ms.
-            two-leaders: Failed: the history is not linearizable in 1 of 20 trials. \
-            Also failed: Election Safety, p99(write) < 200ms.
-            """;
+        compared: jsq has the lowest 99th percentile of the sojourn time: 49.4 ms \
+        (95 % interval 47.1 to 51.7 ms). All others are significantly worse.
+        elections: On average over 2,000 trials, the time until the first leader was 373 ms \
+        with electionTimeout = 150ms..155ms, 272 ms with 150ms..300ms and 291 ms with 150ms..450ms.
+        hostile: Failed: with variant 2, the 99th percentile of the write latency was 245.4 ms on average \
+        (95 % interval 243.3 to 247.5 ms) instead of less than 200 ms.
+        interrupted: Failed: with heartbeat = 50ms, preVote = true, the 99th percentile of the write latency \
+        was 245.4 ms on average (95 % interval 243.3 to 247.5 ms) instead of less than 200 ms, \
+        and the same with 1 other variant.
+        leader-crash: Failed: the 99th percentile of the write latency was 245.4 ms on average \
+        (95 % interval 243.3 to 247.5 ms) instead of less than 200 ms.
+        nothing-done: none
+        one-trial: Failed: the 99th percentile of the write latency was 248 ms instead of less than 200 ms.
+        services: The 99th percentile of the sojourn time was 89.4 ms (95 % interval 85.6 to 93.4 ms); \
+        the mean sojourn time was 19.4 ms.
+        swept: Failed: with heartbeat = 50ms, preVote = false, the history is not linearizable in 1 of 20 trials. \
+        Also failed: p99(write) < 200ms.
+        two-leaders: Failed: the history is not linearizable in 1 of 20 trials. \
+        Also failed: Election Safety, p99(write) < 200ms.
+        """;
 
     @Test
     void eachKindOfRunHasAnAnswer() {

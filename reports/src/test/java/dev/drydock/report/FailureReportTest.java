@@ -45,8 +45,8 @@ class FailureReportTest {
                         "sentence",
                         "The history is not linearizable in 1 of 20 trials.",
                         "cause",
-                        "stale read on key k1: client 78 read 57:42 (21.416 s), but write 124:10 (client 124, 21.329 s) had"
-                                + " replaced it before the read began",
+                        "stale read on key k1: client 78 read 57:42 (21.416 s), but write 124:10 (client 124, 21.329"
+                                + " s) had replaced it before the read began",
                         "trial",
                         2,
                         "command",
@@ -56,9 +56,9 @@ class FailureReportTest {
     @Test
     void aViolatedInvariantHasTheEventsThatLedToItWithTheirPlaces() {
         assertThat(text(PAGE))
-                .contains(
-                        "Election Safety was violated in 3 of 20 trials. 20.500 s n2 Washington became leader in term 2"
-                                + " 20.900 s n4 Frankfurt was elected in term 2, in which n2 Washington had been elected before")
+                .contains("Election Safety was violated in 3 of 20 trials. 20.500 s n2 Washington became leader in term"
+                        + " 2 20.900 s n4 Frankfurt was elected in term 2, in which n2 Washington had been elected"
+                        + " before")
                 .doesNotContain("n1 Dallas became leader in term 1");
     }
 
@@ -66,7 +66,7 @@ class FailureReportTest {
     void anUnmetBoundIsDrawnBesideTheMeasuredValue() {
         assertThat(PAGE)
                 .contains("aria-label=\"Expected less than 200 ms, measured 245.4 ms\"")
-                .contains("99 % of the writes took at most 245.4 ms (243.3 – 247.5 ms) instead of less than 200 ms.");
+                .contains("99th percentile of the write latency was 245.4 ms on average");
     }
 
     @Test
@@ -82,24 +82,24 @@ class FailureReportTest {
         String narrow = TextReport.render(SampleFailures.twoLeaders(), new TextStyle(false, true, 60));
 
         assertThat(narrow).startsWith("""
-                Two leaders of one term
-                Failed: the history is not linearizable in 1 of 20 trials.
-                Also failed: Election Safety, p99(write) < 200ms.
-                20 trials of 60 s, warm-up 5 s, seed 42
+            Two leaders of one term
+            Failed: the history is not linearizable in 1 of 20 trials.
+            Also failed: Election Safety, p99(write) < 200ms.
+            20 trials of 60 s, warm-up 5 s, seed 42
 
-                Stale read on key k1: client 78 read 57:42 (21.416 s), but
-                write 124:10 (client 124, 21.329 s) had replaced it before
-                the read began.
-                    client  operation      time ->
-                        57  write 57:42    |---|
-                       124  write 124:10           |---|
-                >       78  read -> 57:42                  |---|
-                Repeat trial 2: drydock run /home/me/leaders.yaml --trial 2
-                See it happen:
-                  drydock play /home/me/leaders.yaml --trial 2 --at \\
-                    21.416s
+            Stale read on key k1: client 78 read 57:42 (21.416 s), but
+            write 124:10 (client 124, 21.329 s) had replaced it before
+            the read began.
+                client  operation      time ->
+                    57  write 57:42    |---|
+                   124  write 124:10           |---|
+            >       78  read -> 57:42                  |---|
+            Repeat trial 2: drydock run /home/me/leaders.yaml --trial 2
+            See it happen:
+              drydock play /home/me/leaders.yaml --trial 2 --at \\
+                21.416s
 
-                """);
+            """);
         assertThat(narrow).contains("linearizable         in 1 of 20 trials, see above");
         assertThat(TextReport.render(SampleFailures.twoLeaders(), new TextStyle(false, true, 44)))
                 .contains("Repeat trial 2:\n  drydock run /home/me/leaders.yaml \\\n    --trial 2\n");

@@ -96,8 +96,7 @@ class HtmlReportTest {
                         "<h1>A leader crash under load, five regions</h1>",
                         "Look for the gap in the throughput",
                         "1 of 4 expectations failed; all 5 checks held.",
-                        LineBreaks.unbroken(
-                                "99 % of the writes took at most 245.4 ms (243.3 – 247.5 ms) instead of less than 200 ms."),
+                        LineBreaks.unbroken("the 99th percentile of the write latency was 245.4 ms on average"),
                         "95 % confidence interval, 20 trials",
                         "Election Safety",
                         "<code id=\"command\">./drydock run leader-crash-five-regions --seed 42</code>",

@@ -8,6 +8,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -25,35 +26,35 @@ import org.HdrHistogram.Histogram;
 /** Made-up records of runs, the same each time. */
 public final class SampleRuns {
     private static final String SOURCE = """
-            # How long is the group without a leader, and does any acknowledged write get lost?
-            scenario: A leader crash under load, five regions
-            about: |
-              Five nodes in five cloud regions.
-            seed: 42
-            duration: 60s
-            network:
-              topology: ibm-cloud-2024
-            nodes:
-              group: { protocol: raft, count: 5, place: [dallas, washington, london, frankfurt, tokyo] }
-              raft: { electionTimeout: 1s..2s, heartbeat: 200ms, preVote: true }
-            workload:
-              arrivals: { poisson: 500/s }   # open loop
-              operations: { read: 50%, write: 45%, cas: 5% }
-            faults:
-              - { at: 20s, crash: leader }
-              - { at: 30s, restart: all }
-            measure: { warmup: 5s, trials: 20 }
-            expect:
-              - linearizable
-              - unavailability < 5s
-            """;
+        # How long is the group without a leader, and does any acknowledged write get lost?
+        scenario: A leader crash under load, five regions
+        about: |
+          Five nodes in five cloud regions.
+        seed: 42
+        duration: 60s
+        network:
+          topology: ibm-cloud-2024
+        nodes:
+          group: { protocol: raft, count: 5, place: [dallas, washington, london, frankfurt, tokyo] }
+          raft: { electionTimeout: 1s..2s, heartbeat: 200ms, preVote: true }
+        workload:
+          arrivals: { poisson: 500/s }   # open loop
+          operations: { read: 50%, write: 45%, cas: 5% }
+        faults:
+          - { at: 20s, crash: leader }
+          - { at: 30s, restart: all }
+        measure: { warmup: 5s, trials: 20 }
+        expect:
+          - linearizable
+          - unavailability < 5s
+        """;
     private static final String ABOUT = """
-            Five nodes in five cloud regions serve 500 operations a second. At 20 s their leader crashes; at 30 s it
-            comes back. How long is the group without a leader, and is any acknowledged write lost?
+        Five nodes in five cloud regions serve 500 operations a second. At 20 s their leader crashes; at 30 s it
+        comes back. How long is the group without a leader, and is any acknowledged write lost?
 
-            Look for the gap in the throughput: it is an election timeout, one to two seconds, and then a round trip to
-            the nearest majority.
-            """;
+        Look for the gap in the throughput: it is an election timeout, one to two seconds, and then a round trip to
+        the nearest majority.
+        """;
 
     private SampleRuns() {}
 
@@ -268,7 +269,9 @@ public final class SampleRuns {
     /** Every measure that a consensus group has. */
     static List<Measure> measuresOfGroups() {
         return Measures.all().stream()
-                .filter(measure -> Measures.serviceOf("any." + measure.name()).isEmpty())
+                .filter(measure -> !measure.traits().ownable() && !measure.is(Traits.Kind.LOSS))
+                .filter(measure ->
+                        !List.of(Measures.OUTAGE, Measures.OPERATIONS_REFUSED).contains(measure.name()))
                 .toList();
     }
 

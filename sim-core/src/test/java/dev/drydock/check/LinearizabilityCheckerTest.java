@@ -10,6 +10,7 @@ import static dev.drydock.check.Histories.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.record.Evidence;
 import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Verdict;
@@ -224,7 +225,8 @@ class LinearizabilityCheckerTest {
     @Test
     void verdictsSayWhatWasCheckedOrWhatIsWrong() {
         assertThat(HistoryChecks.linearizable(history(write(0, 0, 1, "a"), on("y", write(1, 0, 1, "b")))))
-                .isEqualTo(new Verdict("linearizable", Verdict.Status.HELD, "2 operations on 2 keys are linearizable"));
+                .isEqualTo(Verdict.held(
+                        "linearizable", new Evidence(2, "operation"), "2 operations on 2 keys are linearizable"));
         assertThat(HistoryChecks.linearizable(history(write(0, 0, 1, "a"), read(1, 2, 3, "z"))))
                 .isEqualTo(new Verdict(
                         "linearizable",

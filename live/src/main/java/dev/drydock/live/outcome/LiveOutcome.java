@@ -62,7 +62,7 @@ public final class LiveOutcome {
         replay.operations.ifPresent(operations -> operations.record(data.operationsOffered(), 0, recording));
         services.forEach(service -> service.record(recording));
         List<Verdict> verdicts = verdicts();
-        recording.accounted().ifPresent(verdicts::add);
+        recording.accounted().ifPresent(verdict -> verdicts.add(verdicts.size() - 1, verdict));
         TrialRecord record = new TrialRecord(
                 data.number(),
                 data.seed(),

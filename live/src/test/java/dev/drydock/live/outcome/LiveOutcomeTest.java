@@ -55,19 +55,22 @@ class LiveOutcomeTest {
                 .contains(new TimelineEvent(600, TimelineEvent.Kind.LEADER, "n2", 2, ""));
         assertThat(outcome.record().verdicts())
                 .extracting(Verdict::name, Verdict::status)
-                .containsExactly(tuple("progress", Verdict.Status.HELD), tuple("complete", Verdict.Status.HELD));
+                .containsExactly(
+                        tuple("progress", Verdict.Status.HELD),
+                        tuple("accounted", Verdict.Status.HELD),
+                        tuple("complete", Verdict.Status.HELD));
         assertThat(outcome.history().operations()).hasSize(4);
         assertThat(outcome.latencies().get("write").getTotalCount()).isEqualTo(3);
     }
 
     @Test
-    void withoutASuccessAfterTheLastFaultThereIsNoProgress() {
+    void withoutAnOperationAfterTheLastFaultProgressIsNotChecked() {
         assertThat(LiveOutcome.of(killedLeader(List.of(), List.of(ok(390))))
                         .record()
                         .verdicts()
                         .getFirst()
                         .status())
-                .isEqualTo(Verdict.Status.BROKEN);
+                .isEqualTo(Verdict.Status.UNDECIDED);
     }
 
     @Test

@@ -61,7 +61,7 @@ class LabPageBrowserTest {
         assertThat(browser.evaluateInFrame("document.querySelector('h1').textContent")
                         .asString())
                 .isEqualTo("A leader crash under load, five regions");
-        assertThat(text("runs")).contains("Unavailability");
+        assertThat(text("runs")).contains("outage");
 
         browser.evaluate("document.getElementById('share').click()");
         await("document.getElementById('link').value");
@@ -80,9 +80,10 @@ class LabPageBrowserTest {
 
     @Test
     void textsOfTheScenarioStayTexts() throws Exception {
-        browser.evaluate(
-                "document.querySelector('.cm-content').focus(); document.execCommand('selectAll');"
-                        + "document.execCommand('insertText', false, 'scenario: <img src=x onerror=alert(1)>\\nnodes: { group: { protocol: <b>raft } }')");
+        browser.evaluate("document.querySelector('.cm-content').focus();"
+                + " document.execCommand('selectAll');document.execCommand('insertText', false, 'scenario: <img"
+                + " src=x onerror=alert(1)>\\n"
+                + "nodes: { group: { protocol: <b>raft } }')");
         await("document.getElementById('mistakes').textContent.includes('<b>raft')");
 
         assertThat(browser.evaluate("document.querySelectorAll('img, b').length")

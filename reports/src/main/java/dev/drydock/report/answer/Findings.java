@@ -63,7 +63,10 @@ final class Findings {
             return stated(measure, value(summary)) + " on average (it had not ended in "
                     + summary.censored().size() + " of " + values + " trials)";
         }
-        return stated(measure, value(summary))
+        String value = interval && summary.min() < summary.max()
+                ? Quantities.value(summary.mean(), measure.unit())
+                : value(summary);
+        return stated(measure, value)
                 + (average ? " on average" : "")
                 + (interval ? Words.interval(summary.mean(), measure.unit()) : "")
                 + (values < variant.trialsDone()

@@ -51,7 +51,7 @@ class MatrixTest {
 
         assertThat(TextReport.render(sweep, TextStyle.PLAIN))
                 .containsPattern("heartbeat \\\\ .*preVote|preVote \\\\ .*heartbeat")
-                .contains("Write latency, p50")
+                .contains("Write latency, p99")
                 .doesNotContain("★");
     }
 
@@ -80,12 +80,12 @@ class MatrixTest {
 
         assertThat(new MatrixText(run, Matrix.of(run).orElseThrow(), TextStyle.PLAIN).render())
                 .isEqualTo("""
-                        Linearizable
-                        drift \\ reads    index                        lease
-                        none            ✓ held                       ✓ held
-                        large           ✓ held   ✗ failed in 3 of 20 trials
+                    Linearizable
+                    drift \\ reads    index                        lease
+                    none            ✓ held                       ✓ held
+                    large           ✓ held   ✗ failed in 3 of 20 trials
 
-                        """);
+                    """);
     }
 
     @SafeVarargs

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.completion;
 
 import dev.drydock.record.Measure;
+import dev.drydock.scenario.ExpectParser;
 import dev.drydock.scenario.text.YamlPrinter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -100,6 +101,16 @@ final class Proposals {
 
     private void values(LooseNode node, List<Map<String, Object>> forms, Insertion insertion) {
         List<String> path = node.path();
+        if (path.equals(List.of("answer")) && node.under == null) {
+            ExpectParser.CHECKS.forEach(check -> add(check, insertion.of(check), "keyword", "check", ""));
+            Expectations.measures(typed, names.owners())
+                    .forEach(measure ->
+                            add(measure.name(), insertion.of(measure.name()), "variable", "measure", measure.about()));
+            names.owners().stream()
+                    .filter(owner -> !typed.startsWith(owner + "."))
+                    .forEach(owner -> add(owner + ".", insertion.of(owner + "."), "variable", "measures", ""));
+            return;
+        }
         if (path.equals(List.of("expect")) && node.under == null) {
             for (Proposal each : Expectations.all(typed, names.owners())) {
                 add(each.label(), insertion.of(each.insert()), each.type(), each.detail(), each.info());

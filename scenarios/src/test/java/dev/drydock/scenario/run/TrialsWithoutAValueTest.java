@@ -74,16 +74,16 @@ class TrialsWithoutAValueTest {
     @Test
     void aGroupThatHardlyEverElectsALeaderDoesNotElectOneSoon() throws Mistakes {
         VariantRecord variant = run("""
-                scenario: x
-                duration: 3s
-                network: { latency: 7ms }
-                nodes: { group: { protocol: raft, count: 5 }, raft: { electionTimeout: 200ms..201ms, heartbeat: 75ms } }
-                expect: [firstLeader < 2s, firstLeader > 2s]
-                """, 12, Trials::run);
+            scenario: x
+            duration: 3s
+            network: { latency: 7ms }
+            nodes: { group: { protocol: raft, count: 5 }, raft: { electionTimeout: 200ms..201ms, heartbeat: 75ms } }
+            expect: [firstLeader < 2s, firstLeader > 2s]
+            """, 12, Trials::run);
 
         assertThat(variant.expectations()).extracting(Expectation::status).containsExactly(Status.BROKEN, Status.HELD);
         assertThat(variant.expectations().getFirst().detail())
-                .matches("mean at least [0-9.]+ s: in \\d+ of 12 trials it was not over at the end");
+                .matches("mean above [0-9.]+ s: in \\d+ of 12 trials it was not over at the end");
     }
 
     @Test
@@ -91,7 +91,9 @@ class TrialsWithoutAValueTest {
         VariantRecord variant =
                 made("p99(cas) < 1s, elections = 1", Map.of("elections", 1.0), Map.of("cas.p99", 5e6), 3);
 
-        assertThat(variant.expectations()).extracting(Expectation::status).containsExactly(Status.BROKEN, Status.HELD);
+        assertThat(variant.expectations())
+                .extracting(Expectation::status)
+                .containsExactly(Status.UNDECIDED, Status.HELD);
         assertThat(variant.expectations().getFirst().detail()).startsWith("3 of 10 trials had a value; mean 5.00 ms");
     }
 
@@ -100,7 +102,7 @@ class TrialsWithoutAValueTest {
         VariantRecord variant = made("p99(cas) < 1s", Map.of("elections", 1.0), Map.of(), 0);
 
         assertThat(variant.expectations())
-                .containsExactly(new Expectation("p99(cas) < 1s", Status.BROKEN, "none of 10 trials had a value"));
+                .containsExactly(new Expectation("p99(cas) < 1s", Status.UNDECIDED, "none of 10 trials had a value"));
     }
 
     @Test

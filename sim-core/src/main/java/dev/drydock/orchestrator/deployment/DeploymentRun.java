@@ -77,7 +77,8 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
                 simulation, machines, spec.machines().faults(), spec.measure().durationNanos());
         orchestrator = spec.orchestrator().create(world, spec.workloads());
         for (WorkloadSpec workload : spec.workloads()) {
-            ReplicaMeter meter = new ReplicaMeter(simulation, orchestrator, workload.name());
+            ReplicaMeter meter = new ReplicaMeter(simulation, machines, orchestrator, workload.name());
+            machines.observe(meter);
             meters.add(meter);
             List<RouteListener> listeners = new ArrayList<>(List.of(meter));
             routes.put(workload.name(), listeners);

@@ -36,7 +36,7 @@ final class ReplicaLocations {
     }
 
     private List<int[]> count() {
-        return meters.stream().map(meter -> meter.onMachines(machines.size())).toList();
+        return meters.stream().map(ReplicaMeter::onMachines).toList();
     }
 
     /** Returns the counts by workload and machine, without machines that never had any. */

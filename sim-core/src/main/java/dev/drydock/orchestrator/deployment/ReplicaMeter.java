@@ -6,6 +6,8 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.ReplicaPoint;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Container;
+import dev.drydock.sim.machine.MachineObserver;
+import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.RouteListener;
 import java.util.ArrayList;
@@ -14,15 +16,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Measures how many replicas of a workload serve, that is, are routed to and would answer. A dead replica that is still
- * routed to does not count, nor does a running one that is not routed to: callers notice only this, whatever the
+ * Measures how many replicas of a workload serve, that is, are routed to and would answer. A replica that is dead or cut off
+ * does not count even while it is routed to, nor does a running one that is not routed to: callers notice only this, whatever the
  * orchestrator considers available. The orchestrator's count is recorded beside it.
  */
-final class ReplicaMeter implements RouteListener {
+final class ReplicaMeter implements RouteListener, MachineObserver {
     /** Limit on recorded points; later ones are dropped. */
     private static final int MAX_POINTS = 20_000;
 
     private final Simulation simulation;
+    private final Machines machines;
     private final Orchestrator orchestrator;
     private final String workload;
     private final List<ReplicaPoint> points = new ArrayList<>();
@@ -42,8 +45,9 @@ final class ReplicaMeter implements RouteListener {
     private boolean degradedAtEnd;
     private boolean closed;
 
-    ReplicaMeter(Simulation simulation, Orchestrator orchestrator, String workload) {
+    ReplicaMeter(Simulation simulation, Machines machines, Orchestrator orchestrator, String workload) {
         this.simulation = simulation;
+        this.machines = machines;
         this.orchestrator = orchestrator;
         this.workload = workload;
     }
@@ -54,15 +58,24 @@ final class ReplicaMeter implements RouteListener {
         update();
     }
 
+    @Override
+    public void cut(int machine, boolean off) {
+        update();
+    }
+
+    private boolean serves(Container replica) {
+        return replica.answers() && machines.isReachable(replica.machine());
+    }
+
     String workload() {
         return workload;
     }
 
     /** Returns the number of serving replicas on each machine. */
-    int[] onMachines(int machines) {
-        int[] counts = new int[machines];
+    int[] onMachines() {
+        int[] counts = new int[machines.size()];
         for (Container replica : routed) {
-            if (replica.answers()) {
+            if (serves(replica)) {
                 counts[replica.machine()]++;
             }
         }
@@ -77,7 +90,7 @@ final class ReplicaMeter implements RouteListener {
         int wantedNow = orchestrator.wanted(workload);
         int servingNow = 0;
         for (Container replica : routed) {
-            if (replica.answers()) {
+            if (serves(replica)) {
                 servingNow++;
             }
         }

@@ -214,10 +214,14 @@ public final class TrialRun {
             operations.addAll(part.operations());
         }
         parts.forEach(part -> part.censored(measures, censored));
+        recording.accounted().ifPresent(verdict -> addBeforeProgress(verdicts, verdict));
         if (!endsEarly()) {
-            addCompleteness(verdicts);
+            addBeforeProgress(
+                    verdicts,
+                    Completeness.verdict(parts.stream()
+                            .flatMap(part -> part.missing().stream())
+                            .toList()));
         }
-        recording.accounted().ifPresent(verdicts::add);
         timeline.sort(Comparator.comparingLong(TimelineEvent::timeNanos));
         TrialRecord record = new TrialRecord(
                 number,
@@ -239,12 +243,9 @@ public final class TrialRun {
         return new TrialOutcome(record, new History(operations), latencies, counts, recording.withUnanswered());
     }
 
-    /** Adds the verdict on completed operations, which comes last. */
-    private void addCompleteness(List<Verdict> verdicts) {
+    /** The verdict on progress stays the last. */
+    private static void addBeforeProgress(List<Verdict> verdicts, Verdict verdict) {
         boolean progress = !verdicts.isEmpty() && verdicts.getLast().name().equals(ClientProgress.NAME);
-        verdicts.add(
-                verdicts.size() - (progress ? 1 : 0),
-                Completeness.verdict(
-                        parts.stream().flatMap(part -> part.missing().stream()).toList()));
+        verdicts.add(verdicts.size() - (progress ? 1 : 0), verdict);
     }
 }
