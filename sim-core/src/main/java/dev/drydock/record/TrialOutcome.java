@@ -1,5 +1,6 @@
 package dev.drydock.record;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
@@ -22,7 +23,7 @@ public record TrialOutcome(
         Map<String, Double> withUnanswered) {
     /** Creates the outcome of a trial in which nothing was counted and everything answered. */
     public TrialOutcome(TrialRecord record, History history, SortedMap<String, Histogram> latencies) {
-        this(record, history, latencies, Map.of(), Map.of());
+        this(record, history, latencies, Collections.emptySortedMap(), Collections.emptySortedMap());
     }
 
     /** Returns this outcome with another record and history. */

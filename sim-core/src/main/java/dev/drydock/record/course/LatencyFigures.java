@@ -12,10 +12,6 @@ import org.HdrHistogram.Histogram;
 final class LatencyFigures {
     private static final String LATENCY = "Latency";
 
-    /** The higher the percentile, the fewer values decide it. */
-    private static final Map<String, Double> TOLERANCES =
-            Map.of("p50", 0.15, "p90", 0.25, "p95", 0.3, "p99", 0.35, "p999", 0.5);
-
     private LatencyFigures() {}
 
     /** Adds these figures as measures, such as {@code read.p99}. */
@@ -45,12 +41,24 @@ final class LatencyFigures {
                                 title + ", " + figure.replace("p999", "p99.9"),
                                 beginning(figure) + what)
                         .phrased(phrase(figure) + time)
-                        .tolerating(TOLERANCES.getOrDefault(figure, 0.0))
+                        .tolerating(tolerance(figure))
                         .with(traits -> traits.group(LATENCY)
                                 .kind(Traits.Kind.LATENCY)
                                 .leavesOut(leavesOut)
                                 .quantile(quantile(figure))))
                 .toList();
+    }
+
+    /** The higher the percentile, the fewer values decide it. */
+    private static double tolerance(String figure) {
+        return switch (figure) {
+            case "p50" -> 0.15;
+            case "p90" -> 0.25;
+            case "p95" -> 0.3;
+            case "p99" -> 0.35;
+            case "p999" -> 0.5;
+            default -> 0;
+        };
     }
 
     /** The mean is moved as easily as a high percentile, by a few long times. */

@@ -356,17 +356,20 @@ public final class OperationStats {
     }
 
     private static List<Measure> latencyMeasures() {
-        Map<String, Integer> ranks =
-                Map.of("read.p50", 240, "read.p99", 250, "write.p50", 260, "write.p99", 270, "cas.p99", 280);
-        Map<String, Integer> answers = Map.of("write.p99", 70, "read.p99", 80);
         return Stream.of(
                         figures("all", "Latency of all operations", "operations"),
                         figures("read", "Read latency", "reads"),
                         figures("write", "Write latency", "writes"),
                         figures("cas", "Compare-and-set latency", "compare-and-sets"))
                 .flatMap(List::stream)
-                .map(each ->
-                        each.ranked(ranks.getOrDefault(each.name(), 0)).answering(answers.getOrDefault(each.name(), 0)))
+                .map(each -> switch (each.name()) {
+                    case "read.p50" -> each.ranked(240);
+                    case "read.p99" -> each.ranked(250).answering(80);
+                    case "write.p50" -> each.ranked(260);
+                    case "write.p99" -> each.ranked(270).answering(70);
+                    case "cas.p99" -> each.ranked(280);
+                    default -> each;
+                })
                 .toList();
     }
 

@@ -272,9 +272,6 @@ public final class ServiceStats {
 
     /** Declares the statistics of the times that this measures. */
     public static List<Measure> latencyMeasures() {
-        Map<String, Integer> ranks = Map.of(
-                "sojourn.mean", 80, "sojourn.p50", 90, "sojourn.p99", 100, "sojourn.p999", 110, "wait.mean", 120);
-        Map<String, Integer> answers = Map.of("sojourn.p99", 10, "sojourn.mean", 20);
         return Stream.of(
                         LatencyFigures.measures(
                                 Measures.SOJOURN,
@@ -289,9 +286,14 @@ public final class ServiceStats {
                                 "waiting time of successful requests in servers' queues.",
                                 Measures.LOST))
                 .flatMap(List::stream)
-                .map(each ->
-                        each.ranked(ranks.getOrDefault(each.name(), 0)).answering(answers.getOrDefault(each.name(), 0)))
-                .map(each -> each.name().equals("sojourn.mean") ? each.tolerating(0.2) : each)
+                .map(each -> switch (each.name()) {
+                    case "sojourn.mean" -> each.ranked(80).answering(20).tolerating(0.2);
+                    case "sojourn.p50" -> each.ranked(90);
+                    case "sojourn.p99" -> each.ranked(100).answering(10);
+                    case "sojourn.p999" -> each.ranked(110);
+                    case "wait.mean" -> each.ranked(120);
+                    default -> each;
+                })
                 .toList();
     }
 }

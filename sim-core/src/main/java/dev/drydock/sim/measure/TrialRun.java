@@ -18,6 +18,7 @@ import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +36,7 @@ public final class TrialRun {
     private final Tracing tracing;
     private final MeasureSpec measure;
     private final List<Part> parts;
-    private Map<String, Long> counts = Map.of();
+    private Map<String, Long> counts = Collections.emptySortedMap();
     private Stage stage = Stage.NEW;
 
     private enum Stage {
