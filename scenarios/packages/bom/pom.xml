@@ -73,4 +73,17 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+
+  <!-- This has no parent, and ./mvnw spotless:apply must find the plugin in every module. -->
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
 </project>
