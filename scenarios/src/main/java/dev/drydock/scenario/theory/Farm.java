@@ -48,7 +48,9 @@ record Farm(
         ServersSpec servers = service.servers();
         ServerSpec server = servers.servers().get(0);
         boolean plain = PlainQueue.beside(
-                        service, List.of("name", "traffic", "work", "workPer", "servers", "balancer"), CallsSpec.NONE)
+                        service,
+                        List.of("name", "streams", "traffic", "work", "workPer", "servers", "balancer"),
+                        CallsSpec.NONE)
                 && PlainQueue.beside(servers, List.of("servers", "queue", "discipline"))
                 && PlainQueue.beside(
                         service.balancer(), List.of("policies", "count"), Signals.DEFAULTS, Assignment.RANDOM)
