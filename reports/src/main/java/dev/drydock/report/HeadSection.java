@@ -4,6 +4,7 @@ import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.h1;
 import static j2html.TagCreator.header;
+import static j2html.TagCreator.iff;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.strong;
 import static j2html.TagCreator.text;
@@ -23,6 +24,9 @@ import java.util.Optional;
 
 /** First section: the title, the answer in one sentence or what failed, and the outcome. */
 final class HeadSection {
+    /** An answer with more characters is set in smaller type. */
+    private static final int LONG_ANSWER = 160;
+
     private HeadSection() {}
 
     /**
@@ -48,7 +52,8 @@ final class HeadSection {
     }
 
     private static DomContent answer(Optional<String> sentence) {
-        return sentence.<DomContent>map(answer -> p(LineBreaks.unbroken(answer)).withClass("answer"))
+        return sentence.<DomContent>map(answer -> p(LineBreaks.unbroken(answer))
+                        .withClasses("answer", iff(answer.length() > LONG_ANSWER, "long")))
                 .orElse(PageFrame.nothing());
     }
 

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Answers which variant is best, for runs that compare variants. */
@@ -30,7 +29,8 @@ public final class RankingAnswer {
                 .toList();
         return ranked.isEmpty()
                 ? Optional.empty()
-                : Optional.of(ranked.stream().map(RankingAnswer::labelled).collect(Collectors.joining(" ")));
+                : Optional.of(
+                        ranked.size() == 1 ? labelled(ranked.getFirst()) : new RankingsAnswer(run, ranked).sentences());
     }
 
     /** Returns true if the answer of the run, which is above everything else, already contains this comparison. */

@@ -28,7 +28,7 @@ public final class TrackSection {
             return PageFrame.nothing();
         }
         return section(
-                h2("Over time"),
+                h2("Time series"),
                 p((tracks.size() == 1 ? tracks.getFirst().title() + ", in" : "In") + " the first trial"
                                 + (data.variants().size() == 1 ? "." : " of each variant."))
                         .withClass("note"),

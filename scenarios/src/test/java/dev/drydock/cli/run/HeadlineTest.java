@@ -116,6 +116,26 @@ class HeadlineTest {
     }
 
     @Test
+    void severalRankingsAreSummedUp() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 10s\n"
+                    + "measure: { trials: 6 }\n"
+                    + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
+                        + service(
+                                "250/s",
+                                "work: { exponential: 10ms }, balancer: { policy: [random, round-robin, jsq] },"
+                                        + " servers: { count: 4 }"));
+
+        assertThat(run.answer())
+                .isEqualTo(
+                        "Lowest 99th percentile of the sojourn time: jsq with faults = none; round-robin with faults ="
+                                + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
+                                + " jsq loses 45.0 % and round-robin 25.0 %.");
+    }
+
+    @Test
     void aBacklogThatKeepsGrowingIsNamedAndNotRanked() {
         String servers = "servers: { groups: [ { count: 1 }, { count: 1, speed: 4 } ] }, ";
 

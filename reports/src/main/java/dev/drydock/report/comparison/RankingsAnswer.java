@@ -1,0 +1,124 @@
+package dev.drydock.report.comparison;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.comparison.Contest.Drawback;
+import dev.drydock.report.comparison.Contest.Row;
+import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.SettingWords;
+import dev.drydock.report.wording.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Sums up several rankings, one for each setting of the other swept keys: who leads where, and the worst loss. Each has
+ * its own sentence, with values, beside its table.
+ *
+ * @param contests all have a comparison
+ */
+record RankingsAnswer(RunRecord run, List<Contest> contests) {
+    private static final int MOST_NAMED = 3;
+
+    String sentences() {
+        List<String> sentences = new ArrayList<>(List.of(leads()));
+        losses().ifPresent(sentences::add);
+        List<Contest> overloaded = contests.stream()
+                .filter(contest -> contest.drawbacks().contains(Drawback.NO_STEADY_STATE))
+                .toList();
+        if (!overloaded.isEmpty()) {
+            sentences.add(where(overloaded) + ", variants without a steady state are ranked last");
+        }
+        if (contests.stream()
+                .anyMatch(
+                        contest -> !contest.comparison().orElseThrow().leftOut().isEmpty())) {
+            sentences.add("variants without a value in every trial are not ranked");
+        }
+        return sentences.stream().map(each -> RunOutcome.capital(each) + ".").collect(Collectors.joining(" "));
+    }
+
+    private Measure measure() {
+        return contests.getFirst().comparison().orElseThrow().measure();
+    }
+
+    private String leads() {
+        Map<String, List<Contest>> byLeader = new LinkedHashMap<>();
+        contests.forEach(contest -> byLeader.computeIfAbsent(leader(contest), key -> new ArrayList<>())
+                .add(contest));
+        List<String> parts = byLeader.entrySet().stream()
+                .limit(MOST_NAMED)
+                .map(each -> each.getKey() + " " + where(each.getValue()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        int rest =
+                byLeader.values().stream().skip(MOST_NAMED).mapToInt(List::size).sum();
+        if (rest > 0) {
+            parts.add("for " + Words.counted(rest, "more comparison") + " see below");
+        }
+        return (measure().better() == Measure.Better.HIGHER ? "highest " : "lowest ")
+                + measure().phrase() + ": " + String.join("; ", parts);
+    }
+
+    /** Names the best variant, and those that the trials do not tell from it. */
+    private static String leader(Contest contest) {
+        List<Row> competing = contest.rows().stream().filter(Row::competes).toList();
+        List<String> best = competing.stream()
+                .filter(Row::isBesideBest)
+                .map(Row::name)
+                .sorted()
+                .toList();
+        if (best.isEmpty()) {
+            return "no ranking";
+        } else if (best.size() > MOST_NAMED || (best.size() > 1 && best.size() == competing.size())) {
+            return "no clear best";
+        }
+        return best.size() > 1 || contest.winner().isPresent()
+                ? Words.listed(best, "or")
+                : best.getFirst() + (competing.size() == 1 ? " (the only one that counts)" : " (not certain)");
+    }
+
+    /** Names the largest loss of a ranked variant, if it could affect the measure. */
+    private Optional<String> losses() {
+        Contest worst = contests.stream()
+                .max(Comparator.comparingDouble(
+                        contest -> loser(contest).map(Row::lost).orElse(0.0)))
+                .orElseThrow();
+        boolean rankedLast =
+                contests.stream().anyMatch(contest -> contest.drawbacks().contains(Drawback.LOSES_MORE));
+        return loser(worst)
+                .filter(row -> row.lost() > LeftOut.notable(measure()) || row.drawback() == Drawback.LOSES_MORE)
+                .map(row -> (rankedLast ? "variants that lose more requests are ranked last: " : "")
+                        + where(List.of(worst)) + ", " + row.name() + " loses " + Contests.lost(row)
+                        + (rankedLast ? "" : " of the requests")
+                        + worst.rows().stream()
+                                .filter(Row::competes)
+                                .findFirst()
+                                .filter(best -> best.at() != row.at())
+                                .map(best -> " and " + best.name() + " " + Contests.lost(best))
+                                .orElse(""));
+    }
+
+    private static Optional<Row> loser(Contest contest) {
+        return contest.rows().stream().filter(row -> !row.isReference()).max(Comparator.comparingDouble(Row::lost));
+    }
+
+    private String where(List<Contest> some) {
+        if (some.size() == Contest.of(run).size()) {
+            return some.size() == 2 ? "in both comparisons" : "in all " + some.size() + " comparisons";
+        }
+        List<VariantRecord> variants =
+                some.stream().flatMap(contest -> contest.records().stream()).toList();
+        return "with "
+                + new SettingWords(run)
+                        .exactly(variants)
+                        .orElseGet(() -> some.getFirst().label()
+                                + (some.size() == 1
+                                        ? ""
+                                        : " and in " + Words.counted(some.size() - 1, "more comparison")));
+    }
+}
