@@ -55,7 +55,16 @@ public final class Answer {
                 .or(() -> RankingAnswer.of(run))
                 .or(() -> LivenessAnswer.of(run).map(text -> followed(text, Caveats.clientTimeout(run).stream())))
                 .orElseGet(() -> findings(run));
-        return Optional.of(followed(answer, Caveats.notChecked(run).stream())).filter(text -> !text.isEmpty());
+        boolean ofOutages = run.comparing() == null
+                ? isOfOutages(measures(run))
+                : OF_OUTAGES.contains(run.comparing().measure());
+        Stream<String> caveats = Stream.of(
+                        Caveats.otherLosses(run, answer),
+                        Caveats.otherOverload(run),
+                        Caveats.warmup(run, ofOutages).stream(),
+                        Caveats.notChecked(run).stream())
+                .flatMap(each -> each);
+        return Optional.of(followed(answer, caveats)).filter(text -> !text.isEmpty());
     }
 
     private static String findings(RunRecord run) {
@@ -84,10 +93,15 @@ public final class Answer {
             Caveats.losses(run, String.join(" ", sentences)).ifPresent(sentences::add);
         }
         Caveats.overload(run).ifPresent(sentences::add);
-        if (measures.stream().anyMatch(measure -> OF_OUTAGES.contains(measure.name()))) {
+        if (isOfOutages(measures)) {
             Caveats.clientTimeout(run).ifPresent(sentences::add);
+            Caveats.slowKind(run, measures).ifPresent(sentences::add);
         }
         return followed("", sentences.stream());
+    }
+
+    private static boolean isOfOutages(List<Measure> measures) {
+        return measures.stream().anyMatch(measure -> OF_OUTAGES.contains(measure.name()));
     }
 
     private static boolean countsLosses(Measure measure) {

@@ -1,6 +1,7 @@
 package dev.drydock.report.answer;
 
 import dev.drydock.record.Expectation;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a reader must know to understand an answer, whichever measures it is about. All are clauses. */
 final class Caveats {
@@ -25,20 +27,48 @@ final class Caveats {
 
     private static final int MOST_NAMED = 3;
 
+    /** A latency is named beside an outage if it exceeds this multiple of it by a noticeable time. */
+    private static final int LONGER = 3;
+
+    private static final double NOTICEABLE_NANOS = 1e8;
+
     private Caveats() {}
 
-    /** Names the variant that loses the most requests, unless that is few or the answer says so already. */
+    /** Names the variants that lose the most requests, unless that is few or the answer says so already. */
     static Optional<String> losses(RunRecord run, String answer) {
-        return run.variants().stream()
-                .filter(variant -> LeftOut.lost(variant)
-                        .filter(lost -> lost.share() > MANY_LOST)
-                        .isPresent())
-                .max(Comparator.comparingDouble(
-                        variant -> LeftOut.lost(variant).orElseThrow().share()))
-                .flatMap(variant -> LeftOut.lost(variant)
-                        .filter(lost ->
-                                !(" " + answer).contains(" " + Quantities.format(lost.share(), Measure.Unit.SHARE)))
-                        .map(lost -> with(run, List.of(variant)) + lost.clause()));
+        return worst(run, variant -> LeftOut.lost(variant).filter(lost -> lost.share() > MANY_LOST), answer);
+    }
+
+    /** Names losses of other services than the first, or of a group beside it, that its own do not account for. */
+    static Stream<String> otherLosses(RunRecord run, String answer) {
+        return Variants.measures(run).stream()
+                .filter(measure -> measure.name().equals(Measures.LOST_OPERATIONS)
+                        || (!measure.owner().isEmpty() && measure.plainName().equals(Measures.LOST)))
+                .flatMap(measure -> worst(run, variant -> beyondTheFirst(variant, measure), answer).stream())
+                .limit(MOST_NAMED);
+    }
+
+    private static Optional<LeftOut> beyondTheFirst(VariantRecord variant, Measure lost) {
+        double known = LeftOut.lost(variant).map(LeftOut::share).orElse(0.0);
+        return Variants.summary(variant, lost.name()).map(LeftOut::new).filter(own -> own.share() > known + MANY_LOST);
+    }
+
+    private static Optional<String> worst(
+            RunRecord run, Function<VariantRecord, Optional<LeftOut>> losses, String answer) {
+        List<VariantRecord> losing = run.variants().stream()
+                .filter(variant -> losses.apply(variant).isPresent())
+                .toList();
+        return losing.stream()
+                .flatMap(variant -> losses.apply(variant).stream())
+                .max(Comparator.comparingDouble(LeftOut::share))
+                .filter(most -> !(" " + answer).contains(" " + Quantities.format(most.share(), Measure.Unit.SHARE)))
+                .map(most -> {
+                    List<VariantRecord> alike = losing.stream()
+                            .filter(variant ->
+                                    losses.apply(variant).orElseThrow().clause().equals(most.clause()))
+                            .toList();
+                    return (alike.size() < losing.size() ? "at worst, " : "") + with(run, alike) + most.clause();
+                });
     }
 
     /** Names the variants without a steady state. */
@@ -50,6 +80,63 @@ final class Caveats {
                 : Optional.of(with(run, overloaded)
                         + "the backlog kept growing: there is no steady state, and latencies measure the"
                         + " length of the run");
+    }
+
+    /** Names other services than the first that have no steady state where the first has one. */
+    static Stream<String> otherOverload(RunRecord run) {
+        return Variants.measures(run).stream()
+                .filter(measure ->
+                        !measure.owner().isEmpty() && measure.plainName().equals(Measures.SOJOURN + ".mean"))
+                .flatMap(latency -> Optional.of(run.variants().stream()
+                                .filter(variant -> Overload.affects(latency, variant) && !Overload.of(variant))
+                                .toList())
+                        .filter(some -> !some.isEmpty())
+                        .map(some -> with(run, some) + "the backlog of " + latency.owner() + " kept growing")
+                        .stream())
+                .limit(MOST_NAMED);
+    }
+
+    /**
+     * Says that faults fell into the warm-up.
+     *
+     * @param ofOutages true if the answer is about the moments after a fault, so that its beginning must be measured
+     */
+    static Optional<String> warmup(RunRecord run, boolean ofOutages) {
+        long warmup = run.warmupNanos();
+        List<FaultBand> faults = run.variants().stream()
+                .flatMap(variant -> variant.trials().stream())
+                .flatMap(trial -> trial.faults().stream())
+                .toList();
+        String unmeasured = " the warm-up of " + Quantities.plainTime(warmup) + ", which is not measured";
+        if (!faults.isEmpty()
+                && faults.stream().allMatch(fault -> fault.untilNanos() <= warmup && fault.fromNanos() < warmup)) {
+            return Optional.of("all faults were over within" + unmeasured);
+        }
+        return ofOutages && faults.stream().anyMatch(fault -> fault.fromNanos() > 0 && fault.fromNanos() < warmup)
+                ? Optional.of("a fault began in" + unmeasured)
+                : Optional.empty();
+    }
+
+    /** Says that some operations waited much longer than an outage lasted, which any answer ends. */
+    static Optional<String> slowKind(RunRecord run, List<Measure> stated) {
+        return Stream.of("write.p99", "read.p99")
+                .filter(name ->
+                        stated.stream().noneMatch(measure -> measure.name().equals(name)))
+                .flatMap(name -> run.variants().stream()
+                        .filter(variant ->
+                                mean(variant, name) > LONGER * mean(variant, Measures.OUTAGE) + NOTICEABLE_NANOS)
+                        .max(Comparator.comparingDouble(variant -> mean(variant, name)))
+                        .map(variant -> "an answer to any operation ends an outage, but " + with(run, List.of(variant))
+                                + Findings.clause(
+                                        variant, Variants.summary(variant, name).orElseThrow(), false))
+                        .stream())
+                .findFirst();
+    }
+
+    private static double mean(VariantRecord variant, String measure) {
+        return Variants.summary(variant, measure)
+                .map(summary -> summary.mean().value())
+                .orElse(0.0);
     }
 
     /** Says that an outage was as long as it was because of the clients. */
@@ -65,10 +152,7 @@ final class Caveats {
     }
 
     private static boolean isMostlyTimeout(VariantRecord variant) {
-        Function<String, Double> mean = name -> Variants.summary(variant, name)
-                .map(summary -> summary.mean().value())
-                .orElse(0.0);
-        return mean.apply(Measures.OUTAGE) > 1.5 * mean.apply(Measures.LEADERLESS_LONGEST);
+        return mean(variant, Measures.OUTAGE) > 1.5 * mean(variant, Measures.LEADERLESS_LONGEST);
     }
 
     /** Names the expectations that were neither met nor broken. */

@@ -53,8 +53,15 @@ public final class FailureAnswer {
         String label = failure.label().isEmpty() ? "" : "with " + failure.label() + ", ";
         return label
                 + (failure.isOfCheck()
-                        ? check(failure) + " " + failure.extent()
+                        ? check(failure) + " " + failure.extent() + missing(failure)
                         : measured(run, failure).orElse(failure.what() + " was not met: " + failure.cause()));
+    }
+
+    /** Returns the first thing that did not happen, without the advice that may follow it. */
+    private static String missing(Failure failure) {
+        return failure.what().equals(Completeness.NAME) && !failure.cause().isEmpty()
+                ? " (" + failure.cause().split("; | \\(", 2)[0] + ")"
+                : "";
     }
 
     private static String check(Failure failure) {

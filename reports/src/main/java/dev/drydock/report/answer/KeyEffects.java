@@ -34,6 +34,7 @@ final class KeyEffects {
     /** Returns a clause for each kind of key that has no proven effect. */
     static List<String> clauses(RunRecord run, Measure measure) {
         Map<Effect, List<String>> keys = new TreeMap<>();
+        List<String> changingLosses = new ArrayList<>();
         for (String key : VariantNames.keys(run)) {
             List<List<VariantRecord>> groups = groups(run, key);
             groups.stream()
@@ -41,6 +42,12 @@ final class KeyEffects {
                     .max(Comparator.naturalOrder())
                     .ifPresent(effect -> keys.computeIfAbsent(effect, some -> new ArrayList<>())
                             .add(VariantNames.shortKey(run, key)));
+            Losses losses = new Losses(measure);
+            if (groups.stream()
+                    .anyMatch(
+                            group -> group.stream().anyMatch(variant -> losses.isMore(variant, losses.least(group))))) {
+                changingLosses.add(VariantNames.shortKey(run, key));
+            }
         }
         List<String> clauses = new ArrayList<>();
         keys.forEach((effect, names) -> {
@@ -49,7 +56,10 @@ final class KeyEffects {
             switch (effect) {
                 case NONE -> clauses.add(which + (one ? " does" : " do") + " not change it");
                 case SMALL_AND_NOT_SIGNIFICANT ->
-                    clauses.add(which + (one ? " has" : " have") + " no significant effect");
+                    clauses.add(which + (one ? " has" : " have") + " no significant effect on it"
+                            + (names.stream().anyMatch(changingLosses::contains)
+                                    ? (one ? ", but changes" : ", but change") + " the losses"
+                                    : ""));
                 case LARGE_BUT_NOT_SIGNIFICANT ->
                     clauses.add("the trials are too few to tell whether " + which + (one ? " matters" : " matter"));
                 case CHANGES -> {}

@@ -31,6 +31,7 @@ public final class ComparisonText {
 
     private static final int ROOMY_COLUMNS = 78;
     private static final int LOSS_COLUMN = 9;
+    private static final int GAP_COLUMN = 10;
     private static final int BASELINE_COLUMN = 18;
 
     private final RunRecord run;
@@ -79,14 +80,14 @@ public final class ComparisonText {
     private void table(Contest contest) {
         List<Row> rows = contest.rows();
         Measure measure = contest.comparison().orElseThrow().measure();
-        boolean shares =
-                hasRoomForGap() && rows.stream().anyMatch(row -> row.gapShare().isPresent());
+        boolean losses = Contests.showsLosses(contest);
+        boolean shares = style.width() >= WITH_GAP + (losses ? 2 * LOSS_COLUMN : 0)
+                && rows.stream().anyMatch(row -> row.gapShare().isPresent());
         boolean baseline = rows.stream().anyMatch(row -> row.againstBaseline().isPresent());
         boolean roomy = style.width() >= ROOMY + (baseline ? BASELINE_COLUMN + 6 : 0);
         boolean alone = baseline && style.width() < ROOMY;
         TextTable table = new TextTable();
         List<Cell> heading = new ArrayList<>(List.of(style.faintCell(""), style.faintCell(Contests.measure(contest))));
-        boolean losses = Contests.showsLosses(contest);
         Optional<Row> winner = contest.winner();
         if (losses) {
             heading.add(style.faintCell("lost"));
@@ -113,6 +114,7 @@ public final class ComparisonText {
                     winner.equals(Optional.of(row)),
                     (roomy ? ROOMY_COLUMNS : COLUMNS)
                             + (losses ? LOSS_COLUMN : 0)
+                            - (shares ? 0 : GAP_COLUMN)
                             + (baseline && !alone ? BASELINE_COLUMN : 0)));
             cells.add(new Cell(
                     style.shown(Contests.mark(run, contest, row) + Quantities.plusMinus(row.mean(), measure.unit())),
@@ -122,9 +124,8 @@ public final class ComparisonText {
             }
             if (!alone) {
                 cells.add(row.againstBest()
-                        .map(pair ->
-                                style.cell((row.isOpen() ? "? " : pair.finding() == Finding.CANNOT_TELL ? "≈ " : "")
-                                        + Contests.difference(pair, measure)))
+                        .map(pair -> style.cell((pair.finding() == Finding.CANNOT_TELL ? sign(contest, pair) : "")
+                                + Contests.difference(pair, measure)))
                         .orElse(style.faintCell(row.drawback() == Contest.Drawback.NONE ? "–" : Contests.tag(row))));
             }
             if (roomy) {
@@ -171,7 +172,7 @@ public final class ComparisonText {
         }
         Measure measure = contest.comparison().orElseThrow().measure();
         for (Pair pair : ties.subList(0, Math.min(MAX_TIES, ties.size()))) {
-            wrapped("≈ " + contest.names().get(pair.left()) + " and "
+            wrapped(sign(contest, pair) + contest.names().get(pair.left()) + " and "
                     + contest.names().get(pair.right()) + ": "
                     + Contests.tie(pair, measure));
         }
@@ -179,6 +180,18 @@ public final class ComparisonText {
             line(style.faint(style.shown(
                     "≈ and " + (ties.size() - MAX_TIES) + " more pairs without a significant" + " difference")));
         }
+    }
+
+    /** Returns the sign of a pair without a significant difference. */
+    private static String sign(Contest contest, Pair pair) {
+        List<Integer> both = List.of(pair.left(), pair.right());
+        boolean open = (pair.difference().mean().samples() < 2
+                        && pair.difference().mean().value() != 0)
+                || contest.rows().stream()
+                        .filter(Row::isOpen)
+                        .flatMap(row -> row.againstBest().stream())
+                        .anyMatch(other -> both.contains(other.left()) && both.contains(other.right()));
+        return open ? "? " : "≈ ";
     }
 
     private void basis(Contest contest) {

@@ -189,6 +189,22 @@ public record Contest(
         return rows;
     }
 
+    /** Returns a row under a name for sentences: a number gets its key, as in {@code timeout = 20ms}. */
+    Row spelledOut(Row row) {
+        return !row.name().matches("\\d.*|true|false")
+                ? row
+                : new Row(
+                        row.at(),
+                        terms.key().substring(terms.key().lastIndexOf('.') + 1) + " = " + row.name(),
+                        row.rank(),
+                        row.mean(),
+                        row.againstBest(),
+                        row.againstBaseline(),
+                        row.gapShare(),
+                        row.lost(),
+                        row.drawback());
+    }
+
     Losses losses() {
         return new Losses(comparison.orElseThrow().measure());
     }

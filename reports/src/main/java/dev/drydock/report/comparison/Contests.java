@@ -38,6 +38,13 @@ final class Contests {
                 + " is better";
     }
 
+    /** Words such as {@code lowest share of errors}, or {@code lowest value for the longest outage}. */
+    static String best(Measure measure) {
+        return (measure.better() == Better.HIGHER ? "highest " : "lowest ")
+                + (measure.phrase().matches("(longest|lowest|highest) .*") ? "value for the " : "")
+                + measure.phrase();
+    }
+
     /** Prefix for a mean that is only a lower bound; otherwise empty. */
     static String mark(RunRecord run, Contest contest, Row row) {
         return Variants.summary(

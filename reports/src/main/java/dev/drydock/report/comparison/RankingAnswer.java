@@ -1,8 +1,8 @@
 package dev.drydock.report.comparison;
 
 import dev.drydock.record.Measure;
-import dev.drydock.record.Measure.Better;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
@@ -28,7 +28,10 @@ public final class RankingAnswer {
                 .filter(contest -> contest.comparison().isPresent())
                 .toList();
         return ranked.isEmpty()
-                ? Optional.empty()
+                ? Contest.of(run).stream()
+                        .findFirst()
+                        .map(contest -> "Nothing was ranked: fewer than two variants have a value for "
+                                + contest.terms().measure() + " in every trial.")
                 : Optional.of(
                         ranked.size() == 1 ? labelled(ranked.getFirst()) : new RankingsAnswer(run, ranked).sentences());
     }
@@ -48,8 +51,10 @@ public final class RankingAnswer {
      * worse.}
      */
     static String sentence(Contest contest) {
-        List<Row> ranked =
-                contest.rows().stream().filter(row -> !row.isReference()).toList();
+        List<Row> ranked = contest.rows().stream()
+                .filter(row -> !row.isReference())
+                .map(contest::spelledOut)
+                .toList();
         if (ranked.isEmpty()) {
             return "Only references were compared.";
         }
@@ -63,7 +68,10 @@ public final class RankingAnswer {
                     + Contests.lost(least)
                     + (losing.size() == 1
                             ? "."
-                            : "; " + (losing.size() - 1) + " more " + (losing.size() == 2 ? "loses" : "lose")
+                            : "; "
+                                    + (losing.size() == 2
+                                            ? "another also loses"
+                                            : (losing.size() - 1) + " others also lose")
                                     + " more than " + least.name() + "."));
         }
         List<String> overloaded =
@@ -75,7 +83,7 @@ public final class RankingAnswer {
         List<Row> competing = having(ranked, Drawback.NONE);
         if (!competing.isEmpty()) {
             String best = best(contest, competing, losing.isEmpty());
-            sentences.add(sentences.isEmpty() || competing.size() == 1 ? best : "Of the others, " + best);
+            sentences.add(sentences.isEmpty() || competing.size() == 1 ? best : "Of the other variants, " + best);
         }
         List<String> without = contest.comparison().orElseThrow().leftOut().stream()
                 .map(contest.names()::get)
@@ -101,7 +109,9 @@ public final class RankingAnswer {
         String value = (unended ? "more than " : "") + Quantities.value(best.mean(), measure.unit())
                 + (unended ? "" : Words.interval(best.mean(), measure.unit()))
                 + LeftOut.of(measure, variant)
-                        .map(out -> nameLosses ? ", but " + out.clause() : " for the requests that succeed")
+                        .map(out -> nameLosses || !measure.is(Traits.Kind.LATENCY)
+                                ? ", but " + out.clause()
+                                : " for the requests that succeed")
                         .orElse("")
                 + ".";
         if (competing.size() == 1) {
@@ -109,8 +119,7 @@ public final class RankingAnswer {
         } else if (competing.getLast().rank() == 1) {
             return Words.listed(names(competing.stream()), "and") + " have the same " + measure.phrase() + ": " + value;
         }
-        String superlative =
-                (measure.better() == Better.HIGHER ? "highest " : "lowest ") + measure.phrase() + ": " + value;
+        String superlative = Contests.best(measure) + ": " + value;
         if (contest.winner().isPresent()) {
             return best.name() + " has the " + superlative
                     + (competing.size() == 2

@@ -60,8 +60,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests) {
         if (rest > 0) {
             parts.add("for " + Words.counted(rest, "more comparison") + " see below");
         }
-        return (measure().better() == Measure.Better.HIGHER ? "highest " : "lowest ")
-                + measure().phrase() + ": " + String.join("; ", parts);
+        return Contests.best(measure()) + ": " + String.join("; ", parts);
     }
 
     /** Names the best variant, and those that the trials do not tell from it. */
@@ -69,6 +68,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests) {
         List<Row> competing = contest.rows().stream().filter(Row::competes).toList();
         List<String> best = competing.stream()
                 .filter(Row::isBesideBest)
+                .map(contest::spelledOut)
                 .map(Row::name)
                 .sorted()
                 .toList();
@@ -99,12 +99,15 @@ record RankingsAnswer(RunRecord run, List<Contest> contests) {
                                 .filter(Row::competes)
                                 .findFirst()
                                 .filter(best -> best.at() != row.at())
-                                .map(best -> " and " + best.name() + " " + Contests.lost(best))
+                                .map(best -> " and " + worst.spelledOut(best).name() + " " + Contests.lost(best))
                                 .orElse(""));
     }
 
     private static Optional<Row> loser(Contest contest) {
-        return contest.rows().stream().filter(row -> !row.isReference()).max(Comparator.comparingDouble(Row::lost));
+        return contest.rows().stream()
+                .filter(row -> !row.isReference())
+                .map(contest::spelledOut)
+                .max(Comparator.comparingDouble(Row::lost));
     }
 
     private String where(List<Contest> some) {

@@ -66,20 +66,25 @@ final class Liveness {
         this.run = run;
     }
 
-    /** Returns true if the run has clients, and exactly one fault that lasts until the end in every trial. */
+    /**
+     * Returns true if the run has a group with clients and no services, and in every trial exactly one fault, which
+     * follows successes that were measured and lasts until the end.
+     */
     static boolean appliesTo(RunRecord run) {
         return run.variants().stream()
                 .allMatch(variant -> !variant.trials().isEmpty()
                         && variant.trials().stream()
-                                .allMatch(trial -> hasOneLastingFault(trial, run.durationOf(variant))));
+                                .allMatch(trial ->
+                                        hasOneLastingFault(trial, run.warmupNanos(), run.durationOf(variant))));
     }
 
-    private static boolean hasOneLastingFault(TrialRecord trial, long end) {
+    private static boolean hasOneLastingFault(TrialRecord trial, long warmup, long end) {
         List<FaultBand> faults = faults(trial);
-        return !trial.series().isEmpty()
+        return trial.measures().containsKey(Measures.UNAVAILABILITY)
+                && !trial.measures().containsKey(Measures.ARRIVALS)
                 && faults.size() == 1
                 && faults.get(0).untilNanos() >= end
-                && faults.get(0).fromNanos() > 0;
+                && rate(trial, warmup, faults.get(0).fromNanos()) > 0;
     }
 
     private static List<FaultBand> faults(TrialRecord trial) {
@@ -167,9 +172,8 @@ final class Liveness {
         long leaders = count(trial, tail, Kind.LEADER);
         double share = before == 0 ? 0 : Math.min(1, after / before);
         boolean recovers = share >= ENOUGH && leaders <= FEW_LEADERS;
-        double nanos = trial.measures()
-                .getOrDefault(Measures.OUTAGE, trial.measures().getOrDefault(Measures.UNAVAILABILITY, (double)
-                        (end - fault)));
+        double nanos =
+                trial.measures().getOrDefault(Measures.OUTAGE, trial.measures().get(Measures.UNAVAILABILITY));
         return new TrialResult(
                 recovers, nanos, recovers ? Why.UNCLEAR : why(trial, fault, tail), elections(trial, fault), share);
     }

@@ -83,6 +83,12 @@ final class AfterTheEnd implements RemarkRule {
                     "it begins at " + Quantity.DURATION.print(begin) + ", after the end of the run of "
                             + Quantity.DURATION.print(duration),
                     "start it earlier, or set a longer duration");
+        } else if (begin > 0 && view.scenario().measure().untilLeader()) {
+            view.remark(new Remark(
+                    key,
+                    "may never happen: it begins at " + Quantity.DURATION.print(begin)
+                            + ", and a trial ends with its first leader",
+                    "remove measure.until"));
         }
     }
 

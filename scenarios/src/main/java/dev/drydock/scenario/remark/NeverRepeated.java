@@ -1,6 +1,7 @@
 package dev.drydock.scenario.remark;
 
 import dev.drydock.balance.caller.CallerOptions;
+import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,16 @@ final class NeverRepeated implements RemarkRule {
                         "every request of " + service.name() + " has only one attempt",
                         "add retries or a hedge under caller, or remove the key");
             }
+            if (caller.filter(own -> own.timeoutNanos().isEmpty())
+                            .flatMap(CallerOptions::retries)
+                            .filter(retries -> retries.on().equals(List.of(Ended.TIMED_OUT)))
+                            .isPresent()
+                    && !hasDeadline(view)) {
+                view.remark(
+                        key + ".caller.retries",
+                        "it only retries attempts that time out, and there is no timeout",
+                        "set caller.timeout");
+            }
             if (caller.flatMap(CallerOptions::retries)
                     .map(retries -> retries.most() == 0)
                     .orElse(false)) {
@@ -32,5 +43,13 @@ final class NeverRepeated implements RemarkRule {
                 }
             }
         }
+    }
+
+    /** A deadline of one service reaches those that it calls. */
+    private static boolean hasDeadline(VariantView view) {
+        return view.scenario().services().stream()
+                .flatMap(service -> service.caller().stream())
+                .anyMatch(caller -> !(caller instanceof CallerOptions options)
+                        || options.deadlineNanos().isPresent());
     }
 }

@@ -323,4 +323,112 @@ class HeadlineTest {
         assertThat(run.status()).isZero();
         assertThat(run.answer()).startsWith("The 99th percentile of the sojourn time in messages was 1.");
     }
+
+    @Test
+    void aSweepOfAServiceWithALastingFaultIsNoMatrixOfAGroup() {
+        Answered run = run("duration: 4s\n"
+                + "measure: { trials: 2 }\n"
+                + "sweep: { services.api.caller.timeout: [50ms, 1s], services.api.caller.retries.most: [0, 2] }\n"
+                + service(
+                        "50/s",
+                        "balancer: { policy: round-robin }, servers: { count: 4, faults: [ { at: 1s,"
+                                + " blackHole: s1 } ] }"));
+
+        assertThat(run.answer()).contains("99th percentile", "% of the requests failed");
+        assertThat(run.text()).doesNotContain("group", "gap", "livelock");
+    }
+
+    @Test
+    void anOutageGoesOnWhenClientsGiveUp() {
+        String scenario = "duration: 12s\nmeasure: { trials: 2 }\nexpect: [ outage < 2s ]\n" + RAFT
+                + "workload: { arrivals: { closed: { clients: 3, think: 20ms } }, timeout: 500ms, giveUp: 1s }\n";
+
+        Answered healed = run(scenario + "faults: [ { at: 2s, crash: [n1, n2], for: 6s } ]");
+        Answered dead = run(scenario + "faults: [ { at: 2s, crash: all } ]");
+
+        assertThat(healed.mean("outage")).isBetween(6e9, 7.5e9);
+        assertThat(dead.answer()).startsWith("Failed: an outage lasted to the end");
+    }
+
+    @Test
+    void lossesOfAnotherServiceAreNamed() {
+        Answered run = run("""
+            duration: 3s
+            expect: [ lost < 1% ]
+            services:
+              web: { traffic: { arrivals: { poisson: 20/s } }, servers: { count: 2 }, balancer: { policy: random } }
+              api: { traffic: { arrivals: { poisson: 20/s } }, servers: { faults: [ { at: 0s, sinkhole: all } ] }, balancer: { policy: random } }
+              db: { traffic: { arrivals: { poisson: 150/s } }, work: 10ms, servers: { count: 1 }, balancer: { policy: random } }
+            """);
+
+        assertThat(run.answer())
+                .endsWith(
+                        "In api, 100 % of the requests failed or were never answered. The backlog of db kept growing.");
+    }
+
+    @Test
+    void clientsOfAClosedLoopThatHangLeaveTheRunIncomplete() {
+        Answered run = run("""
+            duration: 6s
+            expect: [ lost < 5% ]
+            services:
+              api:
+                traffic: { arrivals: { closed: { clients: 4, think: 10ms } } }
+                servers: { count: 3, faults: [ { at: 2s, blackHole: s1 } ] }
+                balancer: { policy: round-robin }
+            """);
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.answer()).contains("4 of 4 clients of api got no answer and sent nothing more");
+    }
+
+    @Test
+    void writesThatWaitAreNamedBesideAShortOutage() {
+        Answered run = run("""
+            duration: 8s
+            answer: outage
+            nodes: { group: { protocol: raft, count: 3 }, disk: { sync: 1ms } }
+            workload: { arrivals: { poisson: 100/s }, operations: { read: 90%, write: 10% } }
+            faults: [ { at: 2s, slowDisk: all, factor: 1500, for: 2s } ]
+            """);
+
+        assertThat(run.answer()).contains("but the 99th percentile of the write latency was");
+    }
+
+    @Test
+    void faultsInTheWarmUpAreNamed() {
+        String scenario =
+                "duration: 6s\nmeasure: { warmup: 4s }\nanswer: outage\nworkload: { arrivals: { poisson: 20/s } }\n"
+                        + RAFT;
+
+        assertThat(run(scenario + "faults: [ { at: 1s, crash: all, for: 1s } ]").answer())
+                .endsWith("All faults were over within the warm-up of 4 s, which is not measured.");
+        assertThat(run(scenario + "faults: [ { at: 1s, crash: leader } ]").answer())
+                .endsWith("A fault began in the warm-up of 4 s, which is not measured.");
+    }
+
+    @Test
+    void aComparisonWithoutValuesSaysSo() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 1s\n" + service("20/s", "servers: { count: 2 }, balancer: { policy: [random, jsq] }"),
+                "--measure",
+                "outage");
+
+        assertThat(run.answer()).startsWith("Nothing was ranked");
+    }
+
+    @Test
+    void retriesOfTimeoutsAndFaultsAfterTheFirstLeaderAreWarnedOf() {
+        Answered retries = run("duration: 1s\n"
+                + service(
+                        "20/s",
+                        "servers: { count: 2 }, balancer: { policy: random }, caller: { retries: { on:"
+                                + " [timed-out] } }"));
+        Answered faults = run("duration: 9s\nmeasure: { until: leader }\nfaults: [ { at: 5s, crash: all } ]\n" + RAFT);
+
+        assertThat(retries.json().at("/warnings/0").asString()).contains("there is no timeout");
+        assertThat(faults.json().at("/warnings/0").asString()).contains("may never happen");
+    }
 }

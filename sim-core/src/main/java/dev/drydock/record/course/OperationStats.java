@@ -331,8 +331,8 @@ public final class OperationStats {
                 Measure.period(
                                 Measures.OUTAGE,
                                 "Longest outage",
-                                "Longest period in which operations were waiting and none was answered, up to the end"
-                                        + " of the load.")
+                                "Longest time from a moment at which an operation was waiting until the next answer to"
+                                        + " any, or to the end of the load.")
                         .ranked(290)
                         .answering(50)
                         .tolerating(0.25)

@@ -11,7 +11,8 @@ final class Waiting {
     private int size;
 
     /**
-     * The longest period in which some operation was waiting all the time and none was answered.
+     * The longest period from a moment at which an operation was waiting until the next answer to any. It does not end
+     * when clients give up.
      *
      * @param open true if it had not ended with the load
      */
@@ -34,17 +35,14 @@ final class Waiting {
         long since = from == 0 && first >= 0 && ends[first] < until ? ends[first] : from;
         Outage longest = new Outage(0, false);
         long earliest = Long.MAX_VALUE;
-        long outageEnds = -1;
+        long nextAnswer = Long.MAX_VALUE;
         for (int i = size - 1; i >= 0; i--) {
-            if (outageEnds < 0) {
-                outageEnds = ends[i];
-            }
+            nextAnswer = answered.get(i) ? ends[i] : nextAnswer;
             earliest = Math.min(earliest, starts[i]);
-            long before = i == 0 ? -1 : ends[i - 1];
-            if (earliest > before || answered.get(i - 1)) {
-                long nanos = Math.min(outageEnds, until) - Math.max(Math.max(earliest, before), since);
-                longest = nanos > longest.nanos() ? new Outage(nanos, outageEnds > until) : longest;
-                outageEnds = -1;
+            if (i == 0 || answered.get(i - 1)) {
+                long begins = Math.max(Math.max(earliest, since), i == 0 ? 0 : ends[i - 1]);
+                long nanos = Math.min(nextAnswer, until) - begins;
+                longest = nanos > longest.nanos() ? new Outage(nanos, nextAnswer > until) : longest;
             }
         }
         return longest;

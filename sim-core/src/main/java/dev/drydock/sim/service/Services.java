@@ -9,6 +9,7 @@ import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.CallStats;
+import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
@@ -22,12 +23,16 @@ import dev.drydock.sim.service.measure.ServiceLaws;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
+import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.service.traffic.ServiceTraffic;
 import dev.drydock.sim.trace.Tracing;
+import dev.drydock.sim.workload.ArrivalSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -218,7 +223,7 @@ public final class Services implements Part {
         return timeline;
     }
 
-    /** Returns services with traffic that received no request, and faults that the trial does not reach. */
+    /** Returns traffic that never came or stopped, and faults that the trial does not reach. */
     @Override
     public List<String> missing() {
         List<String> missing = new ArrayList<>();
@@ -226,9 +231,32 @@ public final class Services implements Part {
             if (service.spec.traffic().isPresent() && service.stats.begun() == 0) {
                 missing.add("no request ever came to " + service.spec.name());
             }
+            stuckClients(service).ifPresent(missing::add);
         }
         faults.forEach(each -> missing.addAll(each.tooLate()));
         return missing;
+    }
+
+    /**
+     * A client of a closed loop that is never answered sends nothing more. Shares of requests hide that, because it loses
+     * only one. Clients that get stuck in the last tenth of the load are ignored.
+     */
+    private Optional<String> stuckClients(Service service) {
+        if (!(service.spec.traffic().map(TrafficSpec::arrivals).orElse(null) instanceof ArrivalSpec.Closed loop)) {
+            return Optional.empty();
+        }
+        long end = spec.measure().durationNanos();
+        LongSummaryStatistics stuck = service.bookkeeping()
+                .arrivals()
+                .filter(arrived -> arrived < end - end / 10)
+                .summaryStatistics();
+        return stuck.getCount() == 0
+                ? Optional.empty()
+                : Optional.of(Math.min(stuck.getCount(), loop.clients()) + " of " + loop.clients() + " clients of "
+                        + service.spec.name()
+                        + " got no answer and sent nothing more, the first from "
+                        + Completeness.seconds(stuck.getMin() / 1_000_000 * 1_000_000)
+                        + " on; a caller.timeout would free them");
     }
 
     /** Returns the verdicts on conservation and Little's law. */

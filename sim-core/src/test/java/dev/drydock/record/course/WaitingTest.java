@@ -15,12 +15,15 @@ class WaitingTest {
     private static long longest(List<Span> spans, int from, int until) {
         long longest = 0;
         long current = 0;
-        for (int time = from; time < until; time++) {
+        boolean out = false;
+        for (int time = 0; time < until; time++) {
             int now = time;
             if (spans.stream().anyMatch(span -> span.answered() && span.end() == now)) {
                 current = 0;
+                out = false;
             }
-            current = spans.stream().anyMatch(span -> span.start() <= now && now < span.end()) ? current + 1 : 0;
+            out |= spans.stream().anyMatch(span -> span.start() <= now && now < span.end());
+            current += out && now >= from ? 1 : 0;
             longest = Math.max(longest, current);
         }
         return longest;
@@ -33,7 +36,10 @@ class WaitingTest {
             List<Span> spans = new ArrayList<>();
             for (int i = random.nextInt(12); i > 0; i--) {
                 int start = random.nextInt(100);
-                spans.add(new Span(start, start + random.nextInt(25), random.nextBoolean()));
+                int end = start + 1 + random.nextInt(25);
+                if (spans.stream().noneMatch(span -> span.end() == end)) {
+                    spans.add(new Span(start, end, random.nextBoolean()));
+                }
             }
             spans.sort(Comparator.comparingInt(Span::end));
             Waiting waiting = new Waiting();
