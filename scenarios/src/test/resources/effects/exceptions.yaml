@@ -21,7 +21,7 @@
   in: [swarm, kubernetes, compose, placement]
   keys: [model]
 - reason: Without clients there is no curve.
-  in: [group]
+  in: [group, swarm, kubernetes, compose, placement]
   keys: [measure.interval]
 - reason: They limit or repeat the work for operations, and without clients there are none to measure.
   in: [group]

@@ -31,6 +31,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.cycle_detection.CycleDetector;
 import com.tngtech.archunit.library.cycle_detection.Edge;
 import dev.drydock.SourceUses.Use;
+import dev.drydock.check.schedule.contract.Finding;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Verdict;
@@ -270,7 +271,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule verdictsAreMadeWithEvidenceOrAReason = noClasses()
             .that()
-            .doNotBelongToAnyOf(Verdict.class, Expectation.class)
+            .doNotBelongToAnyOf(Verdict.class, Expectation.class, Finding.class)
             .should()
             .callConstructorWhere(target(owner(type(Verdict.class).or(type(Expectation.class)))))
             .because("nothing holds without evidence: use Verdict.held, broken or notChecked, and Expectation.of");

@@ -40,7 +40,7 @@ public record ContractCheck(String name, String promise, Examination examination
         } catch (RuntimeException thrown) {
             finding = Finding.broken("it threw " + thrown);
         }
-        return new Verdict(name, finding.status(), finding.detail());
+        return finding.verdict(name);
     }
 
     /** Returns {@link #problem} as a function. */

@@ -1,5 +1,6 @@
 package dev.drydock.check.schedule.contract;
 
+import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,11 +44,7 @@ public final class Finding {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 
-    Status status() {
-        return status;
-    }
-
-    String detail() {
-        return detail;
+    Verdict verdict(String name) {
+        return new Verdict(name, status, detail);
     }
 }
