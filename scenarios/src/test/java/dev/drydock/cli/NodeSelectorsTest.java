@@ -45,8 +45,8 @@ class NodeSelectorsTest {
                 "affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [ { topologyKey:"
                         + " topology.kubernetes.io/zone, labelSelector: { matchLabels: { app: cart } } } ] } }",
                 "affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [ {"
-                    + " matchExpressions: [ { key: kubernetes.io/arch, operator: In, values: [ amd64, arm64 ] } ] } ]"
-                    + " } } }"
+                        + " matchExpressions: [ { key: kubernetes.io/arch, operator: In, values: [ amd64, arm64 ] } ] } ]"
+                        + " } } }"
             })
     void whatEveryNodeHasIsFound(String selector) throws IOException {
         String file = selecting(selector);

@@ -44,8 +44,8 @@ public final class MatrixSection {
         return section(
                 h2("Does the group recover?"),
                 p("The fault is permanent. The group recovers if, in the last third of the time after it, clients"
-                    + " reach at least half of their former rate and at most two leaders are elected. The time is the"
-                    + " longest outage, as median and range over the trials.")
+                                + " reach at least half of their former rate and at most two leaders are elected. The time is the"
+                                + " longest outage, as median and range over the trials.")
                         .withClass("note"),
                 div(grid(
                                 matrix,

@@ -34,8 +34,8 @@ import picocli.CommandLine.Spec;
         description = {
             "",
             "Starts a group of three nodes in which nothing happens by itself: you deliver messages, let timers run"
-                + " out, crash nodes, and see what each node does and why. Stories ask a question before each answer."
-                + " A moment of a simulated trial can be looked at in the same way, and continued by hand.",
+                    + " out, crash nodes, and see what each node does and why. Stories ask a question before each answer."
+                    + " A moment of a simulated trial can be looked at in the same way, and continued by hand.",
             "",
             "Commands are read from standard input; 'help' lists them."
         },

@@ -228,8 +228,8 @@ public final class ScenarioKeys {
                         new MapForm<>("paths of keys", new SweptForm()),
                         Map.of(),
                         "Values to try, by the path of the key that they replace: a list, a range such as { from: 10%,"
-                            + " to: 90%, step: 10% } (or factor: 2), or a map from the names that tables show to the"
-                            + " values. Every combination is a variant.",
+                                + " to: 90%, step: 10% } (or factor: 2), or a map from the names that tables show to the"
+                                + " values. Every combination is a variant.",
                         Scenario::sweep);
         protocols
                 .parts()

@@ -121,8 +121,8 @@ class HeadlineTest {
                 folder,
                 "compare",
                 "duration: 10s\n"
-                    + "measure: { trials: 6 }\n"
-                    + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
+                        + "measure: { trials: 6 }\n"
+                        + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
                         + service(
                                 "250/s",
                                 "work: { exponential: 10ms }, balancer: { policy: [random, round-robin, jsq] },"

@@ -312,8 +312,8 @@ public final class Leadership {
                                                 Measures.LASTING_LEADER,
                                                 "First lasting leader",
                                                 "Time from the start of the trial until the election of the first"
-                                                    + " lasting leader, which led for at least a second or to the end"
-                                                    + " of the load.")
+                                                        + " lasting leader, which led for at least a second or to the end"
+                                                        + " of the load.")
                                         .phrased("time until the first lasting leader")
                                         .stated("the first lasting leader was elected after %s")
                                         .with(traits -> traits.ifUnended("there was no lasting leader within %s"))
