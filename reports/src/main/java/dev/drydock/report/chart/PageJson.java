@@ -5,6 +5,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
+import dev.drydock.stats.Digits;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -226,6 +227,6 @@ final class PageJson {
     }
 
     private static BigDecimal rounded(BigDecimal value, MathContext digits) {
-        return value.round(digits).stripTrailingZeros();
+        return Digits.rounded(value, digits).stripTrailingZeros();
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.scenario.form.Numerals;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.YamlValue;
+import dev.drydock.stats.Digits;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -196,7 +197,7 @@ final class SweptRange {
             }
             values.add(value.replacedBy(text(each, unit.get())));
             each = each.multiply(factor);
-            each = each.stripTrailingZeros().scale() > 0 ? each.round(DIGITS) : each;
+            each = each.stripTrailingZeros().scale() > 0 ? Digits.rounded(each, DIGITS) : each;
         }
         return values;
     }
