@@ -55,6 +55,11 @@ class HtmlReportBrowserTest {
         assertThat(browser.requests()).containsExactly(page.toUri().toString());
         assertThat(browser.evaluate("document.querySelector('h1').textContent").asString())
                 .isEqualTo(SamplePages.all().get(sample).title());
+        assertThat(browser.evaluate("[...document.querySelectorAll('.chart')].filter(chart => chart.offsetParent &&"
+                                + " chart.clientHeight < 40).map(chart => chart.id).join()")
+                        .asString())
+                .as("charts without a height")
+                .isEmpty();
     }
 
     /** Without this, a browser that tells nothing would let every page pass. */
@@ -81,6 +86,8 @@ class HtmlReportBrowserTest {
         for (String chart : List.of("course", "distribution")) {
             assertThat(shapes(chart)).as(chart).isGreaterThan(10);
         }
+        open(SampleServices.compared());
+        assertThat(shapes("track")).isGreaterThan(5);
     }
 
     @Test
@@ -149,13 +156,14 @@ class HtmlReportBrowserTest {
         browser.call("Input.dispatchMouseEvent", Map.of("type", "mouseMoved", "x", width * 3 / 4, "y", 200));
         browser.call("Input.dispatchMouseEvent", Map.of("type", "mouseMoved", "x", width * 4 / 5, "y", 200));
         String tip = browser.evaluate("""
-                new Promise(done => {
-                  const look = () => {
-                    const tip = document.querySelector('.tip');
-                    return tip && tip.textContent.includes('the slowest') ? done(tip.textContent) : requestAnimationFrame(look);
-                  };
-                  look();
-                })""").asString();
+            new Promise(done => {
+              const look = () => {
+                const tip = document.querySelector('.tip');
+                return tip && tip.textContent.includes('the slowest') ? done(tip.textContent) : requestAnimationFrame(look);
+              };
+              look();
+            })\
+            """).asString();
 
         assertThat(tip).contains("the slowest: " + SampleTrial.DELAY);
     }
@@ -192,11 +200,12 @@ class HtmlReportBrowserTest {
         Path page = Files.writeString(temp.resolve("report.html"), HtmlReport.render(run));
         browser.open(page);
         browser.evaluate("""
-                new Promise(done => {
-                  const look = () => [...document.querySelectorAll('.chart')].every(chart => chart.querySelector('svg path'))
-                    ? done() : requestAnimationFrame(look);
-                  look();
-                })""");
+            new Promise(done => {
+              const look = () => [...document.querySelectorAll('.chart')].every(chart => chart.querySelector('svg path'))
+                ? done() : requestAnimationFrame(look);
+              look();
+            })\
+            """);
         return page;
     }
 

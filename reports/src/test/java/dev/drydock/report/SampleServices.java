@@ -2,11 +2,13 @@ package dev.drydock.report;
 
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Machine;
+import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
+import dev.drydock.record.Track;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -176,7 +178,18 @@ final class SampleServices {
                 List.of(),
                 List.of(),
                 series,
-                loads);
+                loads,
+                null,
+                null,
+                null,
+                null,
+                List.of(new Track(
+                        "inFlight",
+                        "Requests in flight",
+                        Measure.Unit.COUNT,
+                        "api",
+                        5 * SampleTrial.SECOND,
+                        List.of(9.0, 12.0, 10.5, p99Millis / 4))));
     }
 
     private static SortedMap<String, Histogram> latencies(double p99) {
