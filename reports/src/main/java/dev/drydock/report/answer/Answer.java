@@ -53,6 +53,7 @@ public final class Answer {
         String answer = live.map(text -> followed(
                         text, Stream.concat(Caveats.losses(run, text).stream(), Caveats.overload(run).stream())))
                 .or(() -> RankingAnswer.of(run))
+                .or(() -> RankingAnswer.none(run).map(text -> followed(text, Caveats.losses(run, text).stream())))
                 .or(() -> LivenessAnswer.of(run).map(text -> followed(text, Caveats.clientTimeout(run).stream())))
                 .orElseGet(() -> findings(run));
         boolean ofOutages = run.comparing() == null

@@ -35,7 +35,7 @@ public final class FailureAnswer {
                 .filter(what -> !what.equals(first.what()))
                 .toList();
         int more = others.size() - MOST_NAMED;
-        return "Failed: " + clause(run, first)
+        return "Failed: " + clause(run, first) + missing(first)
                 + (alike == 1 ? "" : ", and the same with " + (alike - 1) + " other variant" + (alike == 2 ? "" : "s"))
                 + "."
                 + (others.isEmpty()
@@ -53,13 +53,15 @@ public final class FailureAnswer {
         String label = failure.label().isEmpty() ? "" : "with " + failure.label() + ", ";
         return label
                 + (failure.isOfCheck()
-                        ? check(failure) + " " + failure.extent() + missing(failure)
+                        ? check(failure) + " " + failure.extent()
                         : measured(run, failure).orElse(failure.what() + " was not met: " + failure.cause()));
     }
 
     /** Returns the first thing that did not happen, without the advice that may follow it. */
     private static String missing(Failure failure) {
-        return failure.what().equals(Completeness.NAME) && !failure.cause().isEmpty()
+        return failure.isOfCheck()
+                        && failure.what().equals(Completeness.NAME)
+                        && !failure.cause().isEmpty()
                 ? " (" + failure.cause().split("; | \\(", 2)[0] + ")"
                 : "";
     }

@@ -28,12 +28,16 @@ public final class RankingAnswer {
                 .filter(contest -> contest.comparison().isPresent())
                 .toList();
         return ranked.isEmpty()
-                ? Contest.of(run).stream()
-                        .findFirst()
-                        .map(contest -> "Nothing was ranked: fewer than two variants have a value for "
-                                + contest.terms().measure() + " in every trial.")
+                ? Optional.empty()
                 : Optional.of(
                         ranked.size() == 1 ? labelled(ranked.getFirst()) : new RankingsAnswer(run, ranked).sentences());
+    }
+
+    /** Says why a run that was to rank variants ranks none; only for runs without a ranking. */
+    public static Optional<String> none(RunRecord run) {
+        return Optional.ofNullable(run.comparing())
+                .map(terms -> "Nothing was ranked: fewer than two variants have a value for " + terms.measure()
+                        + " in every trial.");
     }
 
     /** Returns true if the answer of the run, which is above everything else, already contains this comparison. */
