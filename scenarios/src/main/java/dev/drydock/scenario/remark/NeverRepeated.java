@@ -27,10 +27,10 @@ final class NeverRepeated implements RemarkRule {
                             .filter(retries -> retries.on().equals(List.of(Ended.TIMED_OUT)))
                             .isPresent()
                     && !hasDeadline(view)) {
-                view.remark(
+                view.remark(new Remark(
                         key + ".caller.retries",
-                        "it only retries attempts that time out, and there is no timeout",
-                        "set caller.timeout");
+                        "retries nothing: it is only for attempts that time out, and there is no timeout",
+                        "set caller.timeout"));
             }
             if (caller.flatMap(CallerOptions::retries)
                     .map(retries -> retries.most() == 0)
