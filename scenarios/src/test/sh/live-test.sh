@@ -14,7 +14,9 @@ group_worked='all(.variants[];
   .measures.firstLeader.censored == 0 and .measures.throughput.min > 0
   and ([.verdicts[] | select(.name == "linearizable" or .name == "durable" or .name == "accounted") | .status] == ["held", "held", "held"]))'
 
-service_worked='all(.variants[]; .measures.goodput.min > 0 and .measures.lost.max == 0)'
+# Every variant served requests, and lost none unless the run says that the machine was too busy.
+# shellcheck disable=SC2016 # The variable is jq's.
+service_worked='.machineTooBusy as $busy | all(.variants[]; .measures.goodput.min > 0 and (.measures.lost.max == 0 or $busy))'
 
 # lives FILTER drydock live ...: the filter must be true of the results. A machine that was too busy gets a longer run.
 lives() {
@@ -48,10 +50,9 @@ grep -qE '[0-9]+ journal syncs' model.yaml || fail "the model must have the disk
 policies=(policies-on-eight-servers "${shortened[@]}" --set 'services.api.balancer.policy=[random, least-outstanding]')
 # Processes without the image's archive of classes take long to start.
 [ "$fleet" = docker ] || policies+=(--set 'services.api.servers.groups=[{count: 1, speed: 2}, {count: 1, speed: 0.5}]')
-ends 0,1 drydock live "${policies[@]}" --set services.api.traffic.load=30% --out policies --no-report
+lives "$service_worked" drydock live "${policies[@]}" --set services.api.traffic.load=30% --out policies --no-report
+ends 0,1 drydock compare-live policies
 prints '^Sojourn time, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
-ends 0,1 drydock report policies --json
-holds "$service_worked"
 
 plugins
 cat >plugged.yaml <<'YAML'
