@@ -2,7 +2,6 @@ package dev.drydock.scenario;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.VariantNames;
-import java.util.List;
 import java.util.Map;
 
 /** An expectation of a scenario about its trials. */
@@ -80,19 +79,7 @@ public sealed interface Expect {
         private static boolean isValue(String text, String value) {
             String wanted = text.strip();
             String shown = VariantNames.shown(value);
-            int brace = wanted.indexOf(" {");
-            // A stored scenario lists all options of a policy, also those that the expectation does not name.
-            return wanted.equals(value)
-                    || wanted.equals(shown)
-                    || (brace > 0
-                            && wanted.endsWith("}")
-                            && shown.startsWith(wanted.substring(0, brace + 2))
-                            && options(shown).containsAll(options(wanted)));
-        }
-
-        private static List<String> options(String choice) {
-            return List.of(choice.substring(choice.indexOf('{') + 1, choice.length() - 1)
-                    .split(", ", -1));
+            return wanted.equals(value) || wanted.equals(shown) || WrittenOptions.include(shown, wanted);
         }
     }
 

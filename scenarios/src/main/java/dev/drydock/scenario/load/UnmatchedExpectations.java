@@ -39,8 +39,7 @@ record UnmatchedExpectations(Scenario scenario, List<Variant> variants, List<Exp
                 : "the values are " + values.stream().limit(MOST_VALUES).collect(Collectors.joining("; "))
                         + (values.size() > MOST_VALUES ? "; ..." : "");
         for (Expect expect : unmatched) {
-            // Options may be spelled differently once a scenario is stored, and that must stay readable.
-            if (!valid.contains(expect) && !expect.text().contains("{")) {
+            if (!valid.contains(expect)) {
                 document.at("expect[" + scenario.expect().indexOf(expect) + "]")
                         .mistake("an expectation must apply to some variant, but none has '"
                                 + ((Expect.With) expect).settings() + "'; " + known);
