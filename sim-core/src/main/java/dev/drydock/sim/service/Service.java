@@ -40,6 +40,8 @@ final class Service {
 
     private final Discovery discovery;
     private final BalancerMeter balancerMeter;
+    /** Null if it calls no other service. */
+    private Calls downstream;
 
     /**
      * Creates the parts of a service.
@@ -76,8 +78,14 @@ final class Service {
             List<Callee> callees = others.stream()
                     .map(other -> new Callee(other.spec, other.entry()))
                     .toList();
-            servers.downstream(new Calls(spec.calls(), servers, callees));
+            downstream = new Calls(spec.calls(), servers, callees);
+            servers.downstream(downstream);
         }
+    }
+
+    /** Returns the number of requests that this service has sent to another. */
+    long sentTo(Service other) {
+        return downstream == null ? 0 : downstream.sentTo(other.spec.name());
     }
 
     /** Reports everything to a witness, which knows the service by this number. */

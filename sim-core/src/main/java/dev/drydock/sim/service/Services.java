@@ -29,6 +29,7 @@ import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.ArrivalSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -42,7 +43,7 @@ public final class Services implements Part {
     private final Simulation simulation;
     private final ServicesSpec spec;
     private final List<Service> services = new ArrayList<>();
-    private final List<ServiceTraffic> traffic = new ArrayList<>();
+    private final Map<String, ServiceTraffic> traffic = new LinkedHashMap<>();
     private final List<ServerFaults> faults = new ArrayList<>();
     private boolean measured;
 
@@ -65,7 +66,7 @@ public final class Services implements Part {
             Service service = new Service(simulation, each, spec.measure().window(), listed ? directory : null);
             services.add(service);
             if (each.traffic().isPresent()) {
-                traffic.add(new ServiceTraffic(simulation, each, service.entry(), end));
+                traffic.put(each.name(), new ServiceTraffic(simulation, each, service.entry(), end));
             }
         }
         for (int i = 0; i < services.size(); i++) {
@@ -109,7 +110,7 @@ public final class Services implements Part {
                             changed -> changed.forEach(
                                     (server, now) -> servers.at(server).condition(now)));
         }
-        traffic.forEach(ServiceTraffic::start);
+        traffic.values().forEach(ServiceTraffic::start);
     }
 
     /**
@@ -173,8 +174,15 @@ public final class Services implements Part {
     public void record(Recording recording) {
         for (int i = 0; i < services.size(); i++) {
             Service service = services.get(i);
-            service.stats.record(service.spec.name(), prefix(i), service.stats.begun(), recording);
+            service.stats.record(service.spec.name(), prefix(i), offered(service), recording);
         }
+    }
+
+    /** Counts requests where they are sent, so that one that the service never noticed is missed. */
+    private long offered(Service service) {
+        ServiceTraffic own = traffic.get(service.spec.name());
+        return (own == null ? 0 : own.sent())
+                + services.stream().mapToLong(caller -> caller.sentTo(service)).sum();
     }
 
     /** Returns until when requests may still be answered. */

@@ -14,6 +14,7 @@ import dev.drydock.sim.service.traffic.RequestOrigin;
 import dev.drydock.sim.service.traffic.RequestTarget;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Jobs of one service that have finished their work and wait for the answers of other services. */
 public final class Calls implements Downstream, RequestOrigin {
@@ -24,6 +25,8 @@ public final class Calls implements Downstream, RequestOrigin {
     private final RandomStream works = new RandomStream(0);
     private final RequestDraw demand = new RequestDraw();
     private final Rows<Waiting> waiting;
+    /** By call: number of requests since the start of the trial. */
+    private final long[] sent;
 
     /** Another service. */
     public record Callee(ServiceSpec spec, RequestTarget service) {}
@@ -64,7 +67,16 @@ public final class Calls implements Downstream, RequestOrigin {
         this.inTurn = spec.callOrder() == CallsSpec.Order.IN_TURN;
         this.servers = servers;
         this.callees = List.copyOf(callees);
+        this.sent = new long[callees.size()];
         this.waiting = new Rows<>(row -> new Waiting(row, callees.size()));
+    }
+
+    /** Returns the number of requests to a service since the start of the trial. */
+    public long sentTo(String service) {
+        return IntStream.range(0, sent.length)
+                .filter(call -> callees.get(call).spec.name().equals(service))
+                .mapToLong(call -> sent[call])
+                .sum();
     }
 
     @Override
@@ -89,6 +101,7 @@ public final class Calls implements Downstream, RequestOrigin {
         Callee callee = callees.get(call);
         int count = spec.calls().get(call).count();
         row.out += count;
+        sent[call] += count;
         long root = RequestDraw.part(row.seed, call);
         for (int part = 0; part < count; part++) {
             demand.seed = RequestDraw.part(root, part);

@@ -88,7 +88,7 @@ public record ServiceSpec(
         this(name, traffic, work, servers, balancer, fanOut, calls, caller, workPer, "");
     }
 
-    /** Returns the word that stands for this service in the names of random streams. */
+    /** Returns the name that this service has in the names of random streams. */
     public String streamName() {
         return streams.isEmpty() ? name : streams;
     }

@@ -23,6 +23,7 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
     private final InstantLoop loop;
 
     private final long end;
+    private long sent;
 
     /**
      * Creates the traffic of a service.
@@ -77,7 +78,13 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
         }
         simulation.progressed();
         demands.next(demand, needsSeeds);
+        sent++;
         service.begin(demand, this, (int) client);
+    }
+
+    /** Returns the number of requests since the start of the trial. */
+    public long sent() {
+        return sent;
     }
 
     @Override
