@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +30,8 @@ class MapsTest {
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|record|enum|interface)\\s+([A-Z]\\w*)");
 
     private record Source(String folder, String text) {}
+
+    private static Map<String, List<Source>> types;
 
     @ParameterizedTest
     @ValueSource(
@@ -49,7 +52,6 @@ class MapsTest {
                 "java"
             })
     void whatTheyNameIsThere(String map) throws IOException {
-        Map<String, List<Source>> types = types();
         String text = Files.readString(PROJECT.resolve("docs").resolve(map + ".md"));
         List<String> astray = new ArrayList<>();
         astray.addAll(astray(MENTION.matcher(CODE_BLOCK.matcher(text).replaceAll("")), types));
@@ -77,8 +79,9 @@ class MapsTest {
         return astray;
     }
 
-    private static Map<String, List<Source>> types() throws IOException {
-        Map<String, List<Source>> types = new HashMap<>();
+    @BeforeAll
+    static void readTypes() throws IOException {
+        types = new HashMap<>();
         // Other modules may be built meanwhile, which deletes files.
         for (Path file : FileTree.find(PROJECT, Integer.MAX_VALUE, (each, attributes) -> isSource(each))) {
             String text = Files.readString(file);
@@ -88,7 +91,6 @@ class MapsTest {
                 types.computeIfAbsent(type.group(1), name -> new ArrayList<>()).add(new Source(folder, text));
             }
         }
-        return types;
     }
 
     private static boolean isSource(Path file) {
