@@ -36,6 +36,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 class LibraryTest {
     private static final Protocols PROTOCOLS = Protocols.builtIn();
     private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
+    private static final Schema SCHEMA = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+            .getSchema(JsonMapper.builder().build().writeValueAsString(ScenarioKeys.schema(PROTOCOLS)));
 
     /** Fails on purpose, because it shows the drift from which leases fail. */
     private static final Path LEASE_DRIFT = Path.of("library", "raft", "lease-clock-drift.yaml");
@@ -53,12 +55,9 @@ class LibraryTest {
     @ParameterizedTest
     @MethodSource("filesAndReference")
     void standsInTheSchema(Path file) throws IOException {
-        String schemaText = JsonMapper.builder().build().writeValueAsString(ScenarioKeys.schema(PROTOCOLS));
-        Schema schema =
-                SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7).getSchema(schemaText);
         JsonNode tree = YAMLMapper.builder().build().readTree(Files.readString(file));
 
-        assertThat(schema.validate(tree)).as(file.toString()).isEmpty();
+        assertThat(SCHEMA.validate(tree)).as(file.toString()).isEmpty();
     }
 
     /** Draft 7 ignores keys beside a reference, so editors would not show them. */
@@ -116,15 +115,22 @@ class LibraryTest {
     @MethodSource("filesThatPass")
     @Tag("simulation")
     void doesWhatItExpects(Path file) throws Mistakes {
-        ScenarioLoader.Loaded loaded = LOADER.load(ScenarioText.read(file), List.of(Setting.parse("measure.trials=3")));
-        Runner runner = new Runner(loaded.variants(), PROTOCOLS, 3, Trials::run, RunProgress.SILENT);
+        // One trial of this scenario has 6.5 million requests.
+        int trials = file.endsWith("prequal-against-weighted-round-robin.yaml") ? 1 : 3;
+        ScenarioLoader.Loaded loaded =
+                LOADER.load(ScenarioText.read(file), List.of(Setting.parse("measure.trials=" + trials)));
+        Runner runner = new Runner(loaded.variants(), PROTOCOLS, trials, Trials::run, RunProgress.SILENT);
         runner.run(2);
 
         assertThat(Answer.of(new RunRecords(ScenarioText.read(file), loaded, PROTOCOLS, "drydock run").of(runner))
                         .orElseThrow())
                 .doesNotContain(
                         "up to", "at most", "at least", "Not checked", "has a value for", "could not be decided")
-                .hasSizeLessThan(450);
+                .hasSizeLessThan(450)
+                .satisfies(answer -> assertThat(answer.split("\\. "))
+                        .as("sentences, apart from those about losses")
+                        .filteredOn(sentence -> !sentence.matches(".* % of the (requests|operations) [a-z ]*\\.?"))
+                        .hasSizeLessThan(3));
         for (VariantRecord variant : runner.records()) {
             assertThat(variant.verdicts())
                     .as(file + " " + variant.settings())

@@ -5,6 +5,7 @@ import dev.drydock.record.LiveComparison;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
@@ -46,14 +47,14 @@ public final class Answer {
         }
         List<Failure> failures = Failure.of(run);
         if (!failures.isEmpty()) {
-            String failed = FailureAnswer.of(run, failures);
-            return Optional.of(followed(failed, Caveats.losses(run, failed).stream()));
+            String failed = withLosses(run, run.variants(), FailureAnswer.of(run, failures));
+            return Optional.of(followed(failed, Caveats.otherLosses(run, failed)));
         }
-        Optional<String> live = beside.flatMap(comparison -> LiveAnswer.of(run, comparison));
-        String answer = live.map(text -> followed(
-                        text, Stream.concat(Caveats.losses(run, text).stream(), Caveats.overload(run).stream())))
-                .or(() -> RankingAnswer.of(run))
-                .or(() -> RankingAnswer.none(run).map(text -> followed(text, Caveats.losses(run, text).stream())))
+        String answer = beside.flatMap(comparison -> LiveAnswer.of(run, comparison))
+                .map(text -> followed(withLosses(run, run.variants(), text), Caveats.overload(run).stream()))
+                .or(() -> RankingAnswer.of(run)
+                        .or(() -> RankingAnswer.none(run))
+                        .map(text -> withLosses(run, RankingAnswer.unranked(run), text)))
                 .or(() -> LivenessAnswer.of(run).map(text -> followed(text, Caveats.clientTimeout(run).stream())))
                 .orElseGet(() -> findings(run));
         boolean ofOutages = run.comparing() == null
@@ -68,6 +69,10 @@ public final class Answer {
         return Optional.of(followed(answer, caveats)).filter(text -> !text.isEmpty());
     }
 
+    private static String withLosses(RunRecord run, List<VariantRecord> variants, String text) {
+        return followed(text, Caveats.losses(run, variants, text).stream());
+    }
+
     private static String findings(RunRecord run) {
         List<Measure> measures = measures(run);
         List<String> sentences = new ArrayList<>();
@@ -75,6 +80,9 @@ public final class Answer {
             sentences.addAll(SingleAnswer.of(run.variants().getFirst(), measures));
         } else {
             measures.forEach(measure -> sentences.add(new SweepAnswer(run, measure).sentence(sentences.isEmpty())));
+        }
+        if (isOfOutages(measures) && !sentences.isEmpty()) {
+            Caveats.clientTimeout(run).ifPresent(cause -> sentences.add(sentences.removeLast() + "; " + cause));
         }
         List<String> checks =
                 run.answer().stream().filter(Checks.EXPECTABLE::contains).toList();
@@ -91,11 +99,10 @@ public final class Answer {
             sentences.add("no trial has a value for " + Words.listed(missing, "or"));
         }
         if (run.variants().size() > 1 && measures.stream().noneMatch(Answer::countsLosses)) {
-            Caveats.losses(run, String.join(" ", sentences)).ifPresent(sentences::add);
+            Caveats.losses(run, run.variants(), String.join(" ", sentences)).ifPresent(sentences::add);
         }
         Caveats.overload(run).ifPresent(sentences::add);
         if (isOfOutages(measures)) {
-            Caveats.clientTimeout(run).ifPresent(sentences::add);
             Caveats.slowKind(run, measures).ifPresent(sentences::add);
         }
         return followed("", sentences.stream());

@@ -34,34 +34,39 @@ final class Caveats {
 
     private Caveats() {}
 
-    /** Names the variants that lose the most requests, unless that is few or the answer says so already. */
-    static Optional<String> losses(RunRecord run, String answer) {
-        return worst(run, variant -> LeftOut.lost(variant).filter(lost -> lost.share() > MANY_LOST), answer);
+    /** Names those of some variants that lose the most requests, unless that is few or the answer says so already. */
+    static Optional<String> losses(RunRecord run, List<VariantRecord> variants, String answer) {
+        return worst(run, variants, variant -> LeftOut.lost(variant).filter(lost -> lost.share() > MANY_LOST), answer);
     }
 
-    /** Names losses of other services than the first, or of a group beside it, that its own do not account for. */
+    /** Names losses of other services than the first, or of a group beside it. */
     static Stream<String> otherLosses(RunRecord run, String answer) {
         return Variants.measures(run).stream()
                 .filter(measure -> measure.name().equals(Measures.LOST_OPERATIONS)
                         || (!measure.owner().isEmpty() && measure.plainName().equals(Measures.LOST)))
-                .flatMap(measure -> worst(run, variant -> beyondTheFirst(variant, measure), answer).stream())
+                .flatMap(measure ->
+                        worst(run, run.variants(), variant -> beyondTheFirst(variant, measure), answer).stream())
                 .limit(MOST_NAMED);
     }
 
     private static Optional<LeftOut> beyondTheFirst(VariantRecord variant, Measure lost) {
-        double known = LeftOut.lost(variant).map(LeftOut::share).orElse(0.0);
-        return Variants.summary(variant, lost.name()).map(LeftOut::new).filter(own -> own.share() > known + MANY_LOST);
+        return Variants.summary(variant, lost.name())
+                .map(LeftOut::new)
+                .filter(own -> own.share() > MANY_LOST && !LeftOut.lost(variant).equals(Optional.of(own)));
     }
 
     private static Optional<String> worst(
-            RunRecord run, Function<VariantRecord, Optional<LeftOut>> losses, String answer) {
-        List<VariantRecord> losing = run.variants().stream()
+            RunRecord run,
+            List<VariantRecord> variants,
+            Function<VariantRecord, Optional<LeftOut>> losses,
+            String answer) {
+        List<VariantRecord> losing = variants.stream()
                 .filter(variant -> losses.apply(variant).isPresent())
                 .toList();
         return losing.stream()
                 .flatMap(variant -> losses.apply(variant).stream())
                 .max(Comparator.comparingDouble(LeftOut::share))
-                .filter(most -> !(" " + answer).contains(" " + Quantities.format(most.share(), Measure.Unit.SHARE)))
+                .filter(most -> !most.isStatedIn(answer))
                 .map(most -> {
                     List<VariantRecord> alike = losing.stream()
                             .filter(variant ->

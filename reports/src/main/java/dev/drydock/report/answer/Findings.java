@@ -27,11 +27,11 @@ final class Findings {
         Measure measure = summary.measure();
         boolean everyTrial = summary.samples().size() == variant.trialsDone();
         if (summary.max() == 0 && everyTrial && !measure.traits().ifZero().isEmpty()) {
-            return owned(measure, measure.traits().ifZero());
+            return Words.owned(measure, measure.traits().ifZero());
         }
         if (measure.is(Traits.Kind.INDICATOR) && !measure.traits().ifOne().isEmpty()) {
             long ones = summary.samples().stream().filter(value -> value == 1).count();
-            return owned(measure, measure.traits().ifOne()) + " in " + ones + " of "
+            return Words.owned(measure, measure.traits().ifOne()) + " in " + ones + " of "
                     + Words.counted(summary.samples().size(), "trial");
         }
         double worst = measure.better() == Measure.Better.HIGHER ? summary.min() : summary.max();
@@ -97,17 +97,13 @@ final class Findings {
                         : Quantities.format(summary.min(), measure.unit());
         return measure.traits().ifUnended().isEmpty()
                 ? "the " + measure.phrase() + " was " + least + " or more, and had not ended with the trial"
-                : owned(measure, measure.traits().ifUnended().replace("%s", least));
+                : Words.owned(measure, measure.traits().ifUnended().replace("%s", least));
     }
 
     private static String stated(Measure measure, String value) {
         String clause = measure.traits().clause();
         return clause.isEmpty()
                 ? "the " + measure.phrase() + " was " + value
-                : owned(measure, clause.replace("%s", value));
-    }
-
-    static String owned(Measure measure, String clause) {
-        return measure.owner().isEmpty() ? clause : "in " + measure.owner() + ", " + clause;
+                : Words.owned(measure, clause.replace("%s", value));
     }
 }

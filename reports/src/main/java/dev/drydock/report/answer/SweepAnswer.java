@@ -161,7 +161,7 @@ final class SweepAnswer {
 
     /** Such as {@code the service recovered in 5 of 7 variants, but not with caller = three retries or backing off}. */
     private String indicator() {
-        String event = Findings.owned(measure, measure.traits().ifOne());
+        String event = Words.owned(measure, measure.traits().ifOne());
         List<VariantRecord> always = where(summary -> summary.min() == 1);
         List<VariantRecord> never = where(summary -> summary.max() == 0);
         List<VariantRecord> sometimes = where(summary -> summary.min() < summary.max());

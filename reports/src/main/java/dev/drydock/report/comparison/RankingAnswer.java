@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
@@ -22,22 +23,37 @@ import java.util.stream.Stream;
 public final class RankingAnswer {
     private RankingAnswer() {}
 
-    /** Names the best variant of each comparison; empty if the run ranks nothing. */
+    /** Names the best variant of each comparison, and the comparisons without a ranking; empty if the run ranks nothing. */
     public static Optional<String> of(RunRecord run) {
-        List<Contest> ranked = Contest.of(run).stream()
-                .filter(contest -> contest.comparison().isPresent())
+        List<Contest> all = Contest.of(run);
+        List<Contest> ranked =
+                all.stream().filter(contest -> contest.comparison().isPresent()).toList();
+        List<Contest> unranked =
+                all.stream().filter(contest -> contest.comparison().isEmpty()).toList();
+        if (ranked.isEmpty()) {
+            return Optional.empty();
+        }
+        RankingsAnswer several = new RankingsAnswer(run, ranked, all.size());
+        return Optional.of((ranked.size() == 1 ? labelled(ranked.getFirst()) : several.sentences())
+                + (unranked.isEmpty() ? "" : " Nothing was ranked " + several.where(unranked) + why(run.comparing())));
+    }
+
+    /** Returns the variants that are in no ranking, and whose losses the answer therefore does not name. */
+    public static List<VariantRecord> unranked(RunRecord run) {
+        return Contest.of(run).stream()
+                .flatMap(contest -> contest.comparison()
+                        .map(comparison -> comparison.leftOut().stream().map(contest.records()::get))
+                        .orElseGet(contest.records()::stream))
                 .toList();
-        return ranked.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        ranked.size() == 1 ? labelled(ranked.getFirst()) : new RankingsAnswer(run, ranked).sentences());
     }
 
     /** Says why a run that was to rank variants ranks none; only for runs without a ranking. */
     public static Optional<String> none(RunRecord run) {
-        return Optional.ofNullable(run.comparing())
-                .map(terms -> "Nothing was ranked: fewer than two variants have a value for " + terms.measure()
-                        + " in every trial.");
+        return Optional.ofNullable(run.comparing()).map(terms -> "Nothing was ranked" + why(terms));
+    }
+
+    private static String why(Comparing terms) {
+        return ": fewer than two variants have a value for " + terms.measure() + " in every trial.";
     }
 
     /** Returns true if the answer of the run, which is above everything else, already contains this comparison. */

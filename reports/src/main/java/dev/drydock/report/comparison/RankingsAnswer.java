@@ -21,9 +21,10 @@ import java.util.stream.Collectors;
  * Sums up several rankings, one for each setting of the other swept keys: who leads where, and the worst loss. Each has
  * its own sentence, with values, beside its table.
  *
- * @param contests all have a comparison
+ * @param contests those that have a ranking
+ * @param all number of comparisons, with those that have none
  */
-record RankingsAnswer(RunRecord run, List<Contest> contests) {
+record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
     private static final int MOST_NAMED = 3;
 
     String sentences() {
@@ -110,8 +111,9 @@ record RankingsAnswer(RunRecord run, List<Contest> contests) {
                 .max(Comparator.comparingDouble(Row::lost));
     }
 
-    private String where(List<Contest> some) {
-        if (some.size() == Contest.of(run).size()) {
+    /** Names comparisons by their settings, such as {@code with load = 90%}. */
+    String where(List<Contest> some) {
+        if (some.size() == all) {
             return some.size() == 2 ? "in both comparisons" : "in all " + some.size() + " comparisons";
         }
         List<VariantRecord> variants =

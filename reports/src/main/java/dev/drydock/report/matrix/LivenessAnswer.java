@@ -24,10 +24,10 @@ public final class LivenessAnswer {
         return Optional.of(
                 recovered.size() == all
                         ? "The group recovers in all " + all + " cases."
-                        : "The group recovers in " + recovered.size() + " of " + all + " cases."
+                        : "The group recovers in " + recovered.size() + " of " + all + " cases"
                                 + new SettingWords(run)
                                         .sufficient(recovered)
-                                        .map(settings -> " It always does with " + settings + ".")
-                                        .orElse(""));
+                                        .map(settings -> "; it always does with " + settings + ".")
+                                        .orElse("."));
     }
 }

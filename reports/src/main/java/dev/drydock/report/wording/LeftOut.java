@@ -5,8 +5,11 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -73,7 +76,24 @@ public record LeftOut(MeasureSummary summary) {
     /** Returns words such as {@code 12.5 % of the requests failed}. */
     public String clause() {
         Measure measure = summary.measure();
-        return (measure.owner().isEmpty() ? "" : "in " + measure.owner() + ", ")
-                + measure.traits().clause().replace("%s", Quantities.format(share(), Measure.Unit.SHARE));
+        return Words.owned(measure, measure.traits().clause().replace("%s", percentage()));
+    }
+
+    /** Returns true if a text has this share of the same service's requests, or of the group's operations. */
+    public boolean isStatedIn(String text) {
+        Measure measure = summary.measure();
+        String what = measure.name().equals(Measures.LOST_OPERATIONS) ? "operations" : "requests";
+        Matcher stated = Pattern.compile("(?:[Ii]n ([^ ]+), |^|[ (])" + Pattern.quote(percentage()) + " of the " + what)
+                .matcher(text);
+        while (stated.find()) {
+            if (measure.owner().equals(Objects.requireNonNullElse(stated.group(1), ""))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private String percentage() {
+        return Quantities.format(share(), Measure.Unit.SHARE);
     }
 }

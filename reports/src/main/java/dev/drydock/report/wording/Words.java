@@ -31,4 +31,9 @@ public final class Words {
                 : " (" + Quantities.percent(mean.confidence()) + " interval "
                         + Quantities.interval(possible, unit).replace("–", "to") + ")";
     }
+
+    /** Puts the service that a measure is about before a clause, unless it is the first one. */
+    public static String owned(Measure measure, String clause) {
+        return measure.owner().isEmpty() ? clause : "in " + measure.owner() + ", " + clause;
+    }
 }

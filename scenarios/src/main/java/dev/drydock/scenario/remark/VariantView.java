@@ -45,7 +45,7 @@ final class VariantView {
         return value(key).filter(value -> !value.isFromModel()).isPresent();
     }
 
-    /** Returns the keys that are set and match a path, in which {@code []} stands for every element of a list. */
+    /** Returns the keys that are set and match a path, in which {@code []} matches every element of a list. */
     List<String> matching(String path) {
         int list = path.indexOf("[]");
         if (list < 0) {

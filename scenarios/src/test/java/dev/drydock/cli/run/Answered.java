@@ -68,4 +68,9 @@ record Answered(int status, JsonNode json, RunRecord run, String junit) {
     Stream<String> expectations() {
         return run.variants().getFirst().expectations().stream().map(each -> each.status() + " " + each.detail());
     }
+
+    /** Returns a block with one service, to which requests come at random. */
+    static String service(String rate, String rest) {
+        return "services: { api: { traffic: { arrivals: { poisson: " + rate + " } }, " + rest + " } }\n";
+    }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.cli.run;
 
+import static dev.drydock.cli.run.Answered.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
@@ -22,10 +23,6 @@ class HeadlineTest {
 
     private Answered run(String scenario, Object... options) {
         return Answered.by(folder, "run", scenario, options);
-    }
-
-    private static String service(String rate, String rest) {
-        return "services: { api: { traffic: { arrivals: { poisson: " + rate + " } }, " + rest + " } }\n";
     }
 
     @Test
@@ -76,63 +73,6 @@ class HeadlineTest {
         assertThat(accepted.expectations().findFirst().orElseThrow())
                 .startsWith("HELD")
                 .endsWith("% of the requests failed");
-    }
-
-    @Test
-    void aPolicyThatLosesMoreGetsNoStar() {
-        Answered run = Answered.by(
-                folder,
-                "compare",
-                "duration: 10s\nmeasure: { trials: 4 }\n"
-                        + service(
-                                "150/s",
-                                "balancer: { policy: [round-robin, least-outstanding] }, servers: { count: 3, faults:"
-                                        + " [ { at: 0s, sinkhole: s1 } ] }"));
-
-        assertThat(run.answer())
-                .matches("least-outstanding loses 5\\d.\\d % of the requests and round-robin 33.3 %\\..*")
-                .doesNotContain("lowest", "worse");
-        assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
-        assertThat(run.json().at("/comparisons/0/ranking/0/name").asString()).isEqualTo("round-robin");
-        assertThat(run.text())
-                .contains("loses more")
-                .doesNotContain("gap closed", "1 ★")
-                .doesNotContainPattern("least-outstanding.*★");
-        assertThat(run.page()).contains("Lost requests", "loses more").doesNotContain("Gap closed");
-    }
-
-    @Test
-    void aPolicyThatIsSignificantlyBetterAndLosesNothingGetsIt() {
-        Answered run = Answered.by(
-                folder,
-                "compare",
-                "duration: 10s\nmeasure: { trials: 6 }\n"
-                        + service("300/s", "balancer: { policy: [random, jsq] }, servers: { count: 4 }"));
-
-        assertThat(run.answer())
-                .startsWith("jsq has the lowest 99th percentile")
-                .contains("(95 % interval ");
-        assertThat(run.text()).contains("1 ★ jsq", "gap closed");
-    }
-
-    @Test
-    void severalRankingsAreSummedUp() {
-        Answered run = Answered.by(
-                folder,
-                "compare",
-                "duration: 10s\n"
-                        + "measure: { trials: 6 }\n"
-                        + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
-                        + service(
-                                "250/s",
-                                "work: { exponential: 10ms }, balancer: { policy: [random, round-robin, jsq] },"
-                                        + " servers: { count: 4 }"));
-
-        assertThat(run.answer())
-                .isEqualTo(
-                        "Lowest 99th percentile of the sojourn time: jsq with faults = none; round-robin with faults ="
-                                + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
-                                + " jsq loses 45.0 % and round-robin 25.0 %.");
     }
 
     @Test
@@ -367,6 +307,48 @@ class HeadlineTest {
     }
 
     @Test
+    void equalLossesOfTwoServicesAreBothNamedEvenIfTheRunFails() {
+        Answered run = run("""
+            duration: 2s
+            expect: [ errors < 1% ]
+            services:
+              web: { traffic: { arrivals: { poisson: 20/s } }, servers: { faults: [ { at: 0s, sinkhole: all } ] }, balancer: { policy: random } }
+              api: { traffic: { arrivals: { poisson: 20/s } }, servers: { faults: [ { at: 0s, sinkhole: all } ] }, balancer: { policy: random } }
+            """);
+
+        assertThat(run.answer())
+                .startsWith("Failed: 100 % of the requests failed")
+                .endsWith("In api, 100 % of the requests failed or were never answered.");
+    }
+
+    @Test
+    void aKeyThatOnlyChangesTheLossesIsNotCalledHarmless() {
+        Answered run = run("duration: 10s\nmeasure: { trials: 3 }\nanswer: sojourn.p50\n"
+                + "sweep: { services.api.servers.faults: { none: [], brief: [ { at: 5s, sinkhole: s1, for: 1s } ] } }\n"
+                + service("100/s", "work: { exponential: 1ms }, balancer: { policy: random }, servers: { count: 4 }"));
+
+        assertThat(run.answer()).contains("faults has no significant effect on it, but changes the losses");
+    }
+
+    @Test
+    void optionsInAnExpectationMustBeThoseOfAVariantHoweverTheyAreSpelled() throws IOException {
+        String options = "{maxAge: 2000ms, rifQuantile: 0.60}";
+        String scenario = "duration: 1s\nexpect: [ 'goodput > 1000/s with prequal " + options + "' ]\n"
+                + service("50/s", "servers: { count: 4 }, balancer: { policy: [random, prequal: " + options + "] }");
+
+        Answered run = run(scenario);
+        Answered stored = run(run.run().scenario().replaceFirst("(?m)^scenario:.*", ""));
+        Done mistyped = Done.drydock(
+                "run",
+                Files.writeString(folder.resolve("typo.yaml"), "scenario: a\n" + scenario.replace("0.60}'", "0.66}'")));
+
+        assertThat(run.answer()).startsWith("Failed: with prequal");
+        assertThat(stored.answer()).startsWith("Failed: with prequal");
+        assertThat(mistyped.status()).isEqualTo(2);
+        assertThat(mistyped.err()).contains("an expectation must apply to some variant");
+    }
+
+    @Test
     void clientsOfAClosedLoopThatHangLeaveTheRunIncomplete() {
         Answered run = run("""
             duration: 6s
@@ -405,18 +387,6 @@ class HeadlineTest {
                 .endsWith("All faults were over within the warm-up of 4 s, which is not measured.");
         assertThat(run(scenario + "faults: [ { at: 1s, crash: leader } ]").answer())
                 .endsWith("A fault began in the warm-up of 4 s, which is not measured.");
-    }
-
-    @Test
-    void aComparisonWithoutValuesSaysSo() {
-        Answered run = Answered.by(
-                folder,
-                "compare",
-                "duration: 1s\n" + service("20/s", "servers: { count: 2 }, balancer: { policy: [random, jsq] }"),
-                "--measure",
-                "outage");
-
-        assertThat(run.answer()).startsWith("Nothing was ranked");
     }
 
     @Test

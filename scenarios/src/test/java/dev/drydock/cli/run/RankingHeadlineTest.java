@@ -1,0 +1,134 @@
+package dev.drydock.cli.run;
+
+import static dev.drydock.cli.run.Answered.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A comparison names a best variant only with evidence, and names what it could not rank. */
+class RankingHeadlineTest {
+    private static final String TWO_POLICIES = "balancer: { policy: [random, jsq] }, servers: { count: 4 }";
+    private static final String DEAD = "dead: [ { at: 0s, sinkhole: all } ]";
+
+    @TempDir
+    Path folder;
+
+    private Answered compare(String scenario, Object... options) {
+        return Answered.by(folder, "compare", scenario, options);
+    }
+
+    @Test
+    void aPolicyThatLosesMoreGetsNoStar() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 10s\nmeasure: { trials: 4 }\n"
+                        + service(
+                                "150/s",
+                                "balancer: { policy: [round-robin, least-outstanding] }, servers: { count: 3, faults:"
+                                        + " [ { at: 0s, sinkhole: s1 } ] }"));
+
+        assertThat(run.answer())
+                .matches("least-outstanding loses 5\\d.\\d % of the requests and round-robin 33.3 %\\..*")
+                .doesNotContain("lowest", "worse");
+        assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
+        assertThat(run.json().at("/comparisons/0/ranking/0/name").asString()).isEqualTo("round-robin");
+        assertThat(run.text())
+                .contains("loses more")
+                .doesNotContain("gap closed", "1 ★")
+                .doesNotContainPattern("least-outstanding.*★");
+        assertThat(run.page()).contains("Lost requests", "loses more").doesNotContain("Gap closed");
+    }
+
+    @Test
+    void aPolicyThatIsSignificantlyBetterAndLosesNothingGetsIt() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 10s\nmeasure: { trials: 6 }\n"
+                        + service("300/s", "balancer: { policy: [random, jsq] }, servers: { count: 4 }"));
+
+        assertThat(run.answer())
+                .startsWith("jsq has the lowest 99th percentile")
+                .contains("(95 % interval ");
+        assertThat(run.text()).contains("1 ★ jsq", "gap closed");
+    }
+
+    @Test
+    void severalRankingsAreSummedUp() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 10s\n"
+                        + "measure: { trials: 6 }\n"
+                        + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
+                        + service(
+                                "250/s",
+                                "work: { exponential: 10ms }, balancer: { policy: [random, round-robin, jsq] },"
+                                        + " servers: { count: 4 }"));
+
+        assertThat(run.answer())
+                .isEqualTo(
+                        "Lowest 99th percentile of the sojourn time: jsq with faults = none; round-robin with faults ="
+                                + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
+                                + " jsq loses 45.0 % and round-robin 25.0 %.");
+    }
+
+    @Test
+    void aComparisonWithoutValuesSaysSo() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 1s\n" + service("20/s", "servers: { count: 2 }, balancer: { policy: [random, jsq] }"),
+                "--measure",
+                "outage");
+
+        assertThat(run.answer()).startsWith("Nothing was ranked");
+    }
+
+    @Test
+    void aSettingUnderWhichEveryRequestFailsIsNamed() {
+        Answered run = compare("duration: 4s\nmeasure: { trials: 4 }\n"
+                + "sweep: { services.api.servers.faults: { none: [], " + DEAD + " } }\n"
+                + service("300/s", TWO_POLICIES));
+
+        assertThat(run.answer())
+                .startsWith("With faults = none: jsq ")
+                .contains("Nothing was ranked with faults = dead: ")
+                .endsWith("With faults = dead, 100 % of the requests failed.");
+    }
+
+    @Test
+    void theLossesOfAVariantWithoutAValueAreNamed() {
+        Answered run = compare(
+                "duration: 2s\n"
+                        + "measure: { trials: 2 }\n"
+                        + "sweep: { services.api.servers.faults: { none: [], late: [ { at: 1s, pause: s1, for: 9ms } ], "
+                        + DEAD + " } }\n"
+                        + service("100/s", "balancer: { policy: random }, servers: { count: 4 }"),
+                "--by",
+                "services.api.servers.faults");
+
+        assertThat(run.answer()).contains("for want of a value: dead.").endsWith("dead, 100 % of the requests failed.");
+    }
+
+    @Test
+    void singleTrialsShowNoBestInAnyComparison() {
+        Answered run = compare(
+                "duration: 2s\nsweep: { services.api.servers.count: [4, 5] }\n" + service("300/s", TWO_POLICIES),
+                "--trials",
+                1);
+
+        assertThat(run.answer()).endsWith(": no clear best in both comparisons.");
+    }
+
+    @Test
+    void variantsThatAreAllOverloadedHaveNoRanking() {
+        Answered run = compare("duration: 4s\nmeasure: { trials: 3 }\nsweep: { services.api.servers.count: [2, 8] }\n"
+                + service("300/s", TWO_POLICIES));
+
+        assertThat(run.answer()).contains(": no ranking with count = 2;", "without a steady state");
+    }
+}
