@@ -18,12 +18,17 @@ group_worked='all(.variants[];
 # shellcheck disable=SC2016 # The variable is jq's.
 service_worked='.machineTooBusy as $busy | all(.variants[]; .measures.goodput.min > 0 and (.measures.lost.max == 0 or $busy))'
 
+# The filter is not true of the results that were just printed, but the machine was too busy.
+was_too_short() {
+  [ "$(jq "($1 | not) and .machineTooBusy" "$work/out")" = true ]
+}
+
 # lives FILTER drydock live ...: the filter must be true of the results. A machine that was too busy gets a longer run.
 lives() {
   local filter=$1
   shift
   ends 0,1 "$@" --json
-  if [ "$(jq "($filter | not) and .machineTooBusy" "$work/out")" = true ]; then
+  if was_too_short "$filter"; then
     ends 0,1 "$@" --json --set duration=60s
   fi
   holds "$filter"
@@ -50,8 +55,14 @@ grep -qE '[0-9]+ journal syncs' model.yaml || fail "the model must have the disk
 policies=(policies-on-eight-servers "${shortened[@]}" --set 'services.api.balancer.policy=[random, least-outstanding]')
 # Processes without the image's archive of classes take long to start.
 [ "$fleet" = docker ] || policies+=(--set 'services.api.servers.groups=[{count: 1, speed: 2}, {count: 1, speed: 0.5}]')
-lives "$service_worked" drydock live "${policies[@]}" --set services.api.traffic.load=30% --out policies --no-report
-ends 0,1 drydock compare-live policies
+for length in 8s 60s; do
+  ends 0,1 drydock live "${policies[@]}" --set services.api.traffic.load=30% --set duration=$length --out policies --no-report
+  mv "$work/out" ranking.txt
+  ends 0,1 drydock report policies --json
+  was_too_short "$service_worked" || break
+done
+holds "$service_worked"
+mv ranking.txt "$work/out"
 prints '^Sojourn time, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
 
 plugins
