@@ -6,6 +6,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Losses;
+import dev.drydock.report.wording.Overload;
 import dev.drydock.report.wording.Variants;
 import dev.drydock.report.wording.Words;
 import dev.drydock.stats.PairedDifference;
@@ -79,7 +80,7 @@ final class KeyEffects {
         return byRest.values().stream().filter(group -> group.size() > 1).toList();
     }
 
-    /** Tests the lowest against the highest, with Bonferroni's correction for all the pairs that they were picked from. */
+    /** Tests the lowest against each of the others, with Bonferroni's correction for all the pairs that they were picked from. */
     private static Effect effect(List<VariantRecord> group, Measure measure, int groups) {
         List<MeasureSummary> all = group.stream()
                 .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
@@ -93,21 +94,31 @@ final class KeyEffects {
         if (all.stream().allMatch(summary -> summary.samples().equals(lowest.samples()))) {
             return Effect.NONE;
         }
-        if (lowest.samples().size() < 2
-                || lowest.samples().size() != highest.samples().size()) {
-            return Effect.CHANGES;
-        }
-        double confidence = lowest.mean().confidence();
+        boolean paired = lowest.samples().size() > 1
+                && all.stream()
+                        .allMatch(other ->
+                                other.samples().size() == lowest.samples().size());
         double pairs = groups * (all.size() * (all.size() - 1.0) / 2);
-        double p = PairedDifference.of(Losses.numbers(highest.samples()), Losses.numbers(lowest.samples()), confidence)
-                .tTest();
-        // Two or three trials leave the test little power, but ranges that are far apart need none.
-        double spread = Math.max(highest.max() - highest.min(), lowest.max() - lowest.min());
-        if (p * pairs < 1 - confidence || highest.min() - lowest.max() > spread) {
+        if (!paired
+                || group.stream()
+                                .map(variant -> Overload.affects(measure, variant))
+                                .distinct()
+                                .count()
+                        > 1
+                || all.stream().skip(1).anyMatch(higher -> differ(lowest, higher, pairs))) {
             return Effect.CHANGES;
         }
         return highest.mean().value() > (1 + LARGE) * lowest.mean().value()
                 ? Effect.LARGE_BUT_NOT_SIGNIFICANT
                 : Effect.SMALL_AND_NOT_SIGNIFICANT;
+    }
+
+    private static boolean differ(MeasureSummary lower, MeasureSummary higher, double pairs) {
+        double confidence = lower.mean().confidence();
+        double p = PairedDifference.of(Losses.numbers(higher.samples()), Losses.numbers(lower.samples()), confidence)
+                .tTest();
+        // Two or three trials leave the test little power, but ranges that are far apart need none.
+        double spread = Math.max(higher.max() - higher.min(), lower.max() - lower.min());
+        return p * pairs < 1 - confidence || higher.min() - lower.max() > spread;
     }
 }

@@ -188,7 +188,7 @@ public final class ComparisonText {
         boolean open = (pair.difference().mean().samples() < 2
                         && pair.difference().mean().value() != 0)
                 || contest.rows().stream()
-                        .filter(Row::isOpen)
+                        .filter(Row::mayBeFarFromBest)
                         .flatMap(row -> row.againstBest().stream())
                         .anyMatch(other -> both.contains(other.left()) && both.contains(other.right()));
         return open ? "? " : "≈ ";

@@ -96,14 +96,18 @@ public record Contest(
 
         /** Returns true if it is not significantly worse than the best only because the trials are too few. */
         boolean isOpen() {
-            return isBesideBest()
-                    && againstBest
-                            .map(Pair::difference)
-                            .map(PairedDifference::mean)
-                            .filter(more -> more.samples() < 2
-                                    ? more.value() != 0
-                                    : Math.max(more.high(), -more.low()) > CLOSE * (mean.value() - more.value()))
-                            .isPresent();
+            return isBesideBest() && mayBeFarFromBest();
+        }
+
+        /** Returns true if the interval of its difference from the best is wide; also for a reference. */
+        boolean mayBeFarFromBest() {
+            return againstBest
+                    .map(Pair::difference)
+                    .map(PairedDifference::mean)
+                    .filter(more -> more.samples() < 2
+                            ? more.value() != 0
+                            : Math.max(more.high(), -more.low()) > CLOSE * (mean.value() - more.value()))
+                    .isPresent();
         }
     }
 

@@ -84,15 +84,16 @@ public final class RankingAnswer {
             Row least =
                     ranked.stream().min(Comparator.comparingDouble(Row::lost)).orElseThrow();
             Row most = losing.getLast();
-            sentences.add(most.name() + " loses " + Contests.lost(most) + " of the requests and " + least.name() + " "
-                    + Contests.lost(least)
-                    + (losing.size() == 1
-                            ? "."
-                            : "; "
-                                    + (losing.size() == 2
-                                            ? "another also loses"
-                                            : (losing.size() - 1) + " others also lose")
-                                    + " more than " + least.name() + "."));
+            sentences.add(
+                    most.name() + " loses " + Contests.lost(most) + " of the requests, and " + least.name() + " loses "
+                            + Contests.lost(least)
+                            + (losing.size() == 1
+                                    ? "."
+                                    : "; "
+                                            + (losing.size() == 2
+                                                    ? "another also loses"
+                                                    : (losing.size() - 1) + " others also lose")
+                                            + " more than " + least.name() + "."));
         }
         List<String> overloaded =
                 having(ranked, Drawback.NO_STEADY_STATE).stream().map(Row::name).toList();

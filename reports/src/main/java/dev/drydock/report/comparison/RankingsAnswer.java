@@ -100,7 +100,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
                                 .filter(Row::competes)
                                 .findFirst()
                                 .filter(best -> best.at() != row.at())
-                                .map(best -> " and " + worst.spelledOut(best).name() + " " + Contests.lost(best))
+                                .map(best -> " and " + worst.spelledOut(best).name() + " loses " + Contests.lost(best))
                                 .orElse(""));
     }
 

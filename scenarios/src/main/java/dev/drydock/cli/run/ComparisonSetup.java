@@ -24,6 +24,7 @@ import java.util.function.Function;
 public final class ComparisonSetup {
     private static final String WORST = "random";
     private static final String BEST = "clairvoyant";
+    private static final String TAIL = "sojourn.p99";
     private static final String PROTOCOL = "nodes.group.protocol";
 
     private final ScenarioText text;
@@ -67,7 +68,7 @@ public final class ComparisonSetup {
      */
     public void ranked(String wanted, int usualTrials) {
         Scenario scenario = loaded.scenario();
-        measure = wanted != null ? checked(wanted, scenario) : usualMeasure(scenario);
+        measure = wanted != null ? checked(wanted, scenario) : null;
         boolean typed = replacements.stream().anyMatch(each -> each.startsWith("measure.trials="));
         if (scenario.measure().trials() == 1 && !typed) {
             replacements.add("measure.trials=" + usualTrials);
@@ -75,11 +76,35 @@ public final class ComparisonSetup {
         }
     }
 
-    private static String usualMeasure(Scenario scenario) {
-        if (!scenario.services().isEmpty()) {
-            return "sojourn.p99";
+    /**
+     * Returns the tail latency of what the compared key belongs to. If that is not the first service, but another with traffic
+     * or a group beside it, a measure that the scenario names as its answer comes first.
+     */
+    private String usualMeasure(Scenario scenario) {
+        String ofGroup = scenario.workload().isPresent() ? "all.p99" : Measures.FIRST_LEADER;
+        List<String> entries = scenario.services().stream()
+                .filter(service -> service.traffic().isPresent())
+                .map(ServiceSpec::name)
+                .toList();
+        if (entries.isEmpty()) {
+            return ofGroup;
         }
-        return scenario.workload().isPresent() ? "all.p99" : Measures.FIRST_LEADER;
+        Optional<String> other = entries.stream()
+                .skip(1)
+                .filter(name -> key.startsWith("services." + name + "."))
+                .map(name -> name + "." + TAIL)
+                .findFirst()
+                .or(() -> Optional.of(ofGroup)
+                        .filter(any -> scenario.workload().isPresent() && !key.startsWith("services.")));
+        return other.map(usual -> scenario.answer().stream()
+                        .filter(name -> protocols
+                                .measures()
+                                .named(name)
+                                .filter(known -> known.better() != Measure.Better.NEITHER)
+                                .isPresent())
+                        .findFirst()
+                        .orElse(usual))
+                .orElse(TAIL);
     }
 
     private String checked(String wanted, Scenario scenario) {
@@ -123,7 +148,9 @@ public final class ComparisonSetup {
             key = swept(by);
         } else if (service.isPresent()) {
             key = "services." + service.get().name() + ".balancer.policy";
-            policies(service.get().name(), policies, withReferences);
+            if (policies != null || !isInSweep()) {
+                policies(service.get().name(), policies, withReferences);
+            }
         } else {
             key = onlyKey();
         }
@@ -190,8 +217,16 @@ public final class ComparisonSetup {
         if (oracle && all.size() > 2) {
             references.add(BEST);
         }
-        replacements.add(key + "=[" + String.join(", ", all) + "]");
+        replacements.add((isInSweep() ? "sweep." : "") + key + "=[" + String.join(", ", all) + "]");
         loaded = load();
+    }
+
+    private boolean isInSweep() {
+        return text.document(settings.apply(replacements))
+                .root()
+                .under("sweep")
+                .filter(sweep -> sweep.entries().containsKey(key))
+                .isPresent();
     }
 
     /** Policies as written in the file and the settings. */
@@ -227,7 +262,13 @@ public final class ComparisonSetup {
         List<String> names = names();
         String against = baseline == null ? "" : contender(baseline, names);
         boolean gap = names.contains(WORST) && names.contains(BEST);
-        return new Comparing(key, measure, against, gap ? WORST : "", gap ? BEST : "", references);
+        return new Comparing(
+                key,
+                measure == null ? usualMeasure(loaded.scenario()) : measure,
+                against,
+                gap ? WORST : "",
+                gap ? BEST : "",
+                references);
     }
 
     /** Finds a policy or protocol by name, with or without its options. */

@@ -29,6 +29,7 @@ import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads scenario files, fills in every default and expands sweeps. */
 public final class ScenarioLoader {
@@ -90,6 +91,7 @@ public final class ScenarioLoader {
                     "it changes nothing in this scenario",
                     "leave the key out, or name a model of this scenario's network, nodes or services"));
         }
+        remarks.addAll(overruled(settings, document));
         UnmatchedExpectations expectations = UnmatchedExpectations.of(scenario, variants);
         if (expectations.unmatched().isEmpty()) {
             return new Loaded(scenario, variants, remarks);
@@ -97,6 +99,22 @@ public final class ScenarioLoader {
         expectations.refuseAllBut(settings.isEmpty() ? List.of() : expectationsAsWritten(text, composing), document);
         remarks.add(expectations.remark());
         return new Loaded(expectations.without(), variants, remarks);
+    }
+
+    /** Finds settings of keys whose values come from the sweep. */
+    private static List<Remark> overruled(List<Setting> settings, Document document) {
+        Set<String> swept = document.root()
+                .under("sweep")
+                .map(sweep -> sweep.entries().keySet())
+                .orElse(Set.of());
+        return settings.stream()
+                .flatMap(setting -> swept.stream()
+                        .filter(key -> (setting.path() + ".").startsWith(key + "."))
+                        .map(key -> Remark.withoutEffect(
+                                setting.path(),
+                                "the sweep replaces the value that was set",
+                                "set sweep." + key + " to a list instead")))
+                .toList();
     }
 
     /** Returns the expectations of a file without settings; none if it is only valid with them. */

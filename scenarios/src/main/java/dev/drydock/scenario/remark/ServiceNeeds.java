@@ -1,7 +1,11 @@
 package dev.drydock.scenario.remark;
 
 import dev.drydock.balance.caller.CallerOptions;
+import dev.drydock.balance.caller.HedgeOptions;
+import dev.drydock.balance.health.EjectionOptions;
+import dev.drydock.balance.health.FailurePercentage;
 import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.balance.health.SuccessRate;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.Policy.Weights;
@@ -12,6 +16,7 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -91,6 +96,30 @@ final class ServiceNeeds implements RemarkRule {
                     "the caller never gives up an attempt",
                     "add caller.timeout, caller.deadline or caller.hedge"),
             Need.of(
+                    "caller.timeout",
+                    part -> part.isBeforeDeadline(CallerOptions::timeoutNanos),
+                    "the deadline always comes first",
+                    "shorten it"),
+            Need.of(
+                    "caller.hedge",
+                    part -> part.isBeforeDeadline(caller -> caller.hedge()
+                            .map(HedgeOptions::after)
+                            .map(after -> after instanceof HedgeOptions.Fixed fixed ? fixed.nanos() : null)),
+                    "the deadline always comes first",
+                    "hedge earlier"),
+            Need.of(
+                    "balancer.health.outliers.successRate",
+                    part -> part.hasServers(
+                            outliers -> outliers.rules().successRate().map(SuccessRate::minimumServers)),
+                    "there are fewer servers than its minimumServers",
+                    "lower minimumServers"),
+            Need.of(
+                    "balancer.health.outliers.failurePercentage",
+                    part -> part.hasServers(
+                            outliers -> outliers.rules().failurePercentage().map(FailurePercentage::minimumServers)),
+                    "there are fewer servers than its minimumServers",
+                    "lower minimumServers"),
+            Need.of(
                     "holdsCore",
                     part -> !part.service().calls().calls().isEmpty(),
                     "the service calls no other",
@@ -120,6 +149,20 @@ final class ServiceNeeds implements RemarkRule {
 
         Optional<CallerOptions> caller() {
             return service.caller().filter(CallerOptions.class::isInstance).map(CallerOptions.class::cast);
+        }
+
+        boolean isBeforeDeadline(Function<CallerOptions, Optional<Long>> time) {
+            return caller().flatMap(time).orElse(0L)
+                    <= caller().flatMap(CallerOptions::deadlineNanos).orElse(Long.MAX_VALUE);
+        }
+
+        /** Containers may become more. */
+        boolean hasServers(Function<EjectionOptions, Optional<Integer>> minimum) {
+            return service.servers().containers().isPresent()
+                    || health().flatMap(HealthOptions::outliers)
+                                    .flatMap(minimum)
+                                    .orElse(0)
+                            <= service.servers().servers().size();
         }
 
         /** True if this service, or one that it calls directly or through others, satisfies the condition. */

@@ -3,6 +3,7 @@ package dev.drydock.scenario.remark;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
+import dev.drydock.sim.service.spec.TrafficSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +24,20 @@ final class UnusedSweep {
                         "sweep." + key,
                         "all its values produce the same run",
                         "sweep over a key that this scenario uses"));
+            } else if (variants.stream().allMatch(variant -> isScaledRate(key, variant))) {
+                remarks.add(Remark.withoutEffect(
+                        "sweep." + key, "traffic.load sets the rate", "remove load, or sweep over load instead"));
             }
         }
         return remarks;
+    }
+
+    private static boolean isScaledRate(String key, Variant variant) {
+        return variant.scenario().services().stream()
+                .anyMatch(service -> key.matches("services\\.[^.]+\\.traffic\\.arrivals\\.[a-z]+")
+                        && key.startsWith("services." + service.name() + ".")
+                        && variant.settings().get(key).matches("[\\d.eE+]+ ?/[smh]")
+                        && service.traffic().flatMap(TrafficSpec::load).isPresent());
     }
 
     /** True if there are variants that differ only in this key, and they are all equal. */

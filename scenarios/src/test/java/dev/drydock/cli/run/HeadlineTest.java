@@ -401,4 +401,37 @@ class HeadlineTest {
         assertThat(retries.json().at("/warnings/0").asString()).contains("there is no timeout");
         assertThat(faults.json().at("/warnings/0").asString()).contains("may never happen");
     }
+
+    @Test
+    void valuesThatOthersOverruleAreWarnedOf() {
+        Answered run = run("""
+            duration: 1s
+            sweep: { services.api.traffic.arrivals.poisson: [20/s, 2000/s] }
+            services:
+              api:
+                traffic: { load: 50% }
+                servers: { count: 2 }
+                balancer: { policy: random, health: { outliers: { alwaysEjectOne: true, failurePercentage: {} } } }
+                caller: { timeout: 2s, deadline: 500ms, hedge: { after: 1s } }
+            """, "--set", "services.api.traffic.arrivals.poisson=5/s");
+
+        assertThat(run.json().path("warnings").toString())
+                .contains(
+                        "traffic.load sets the rate",
+                        "the sweep replaces the value that was set",
+                        "failurePercentage has no effect: there are fewer servers",
+                        "caller.timeout has no effect: the deadline always comes first",
+                        "caller.hedge has no effect: the deadline always comes first");
+    }
+
+    @Test
+    void aKeyThatOverloadsTheServiceMatters() {
+        Answered run = run("duration: 6s\nmeasure: { trials: 5 }\nanswer: sojourn.p50\n"
+                + service(
+                        "150/s",
+                        "servers: { groups: [ { count: 1, speed: 1.4 }, { count: 1, speed: 0.4 } ] },"
+                                + " balancer: { policy: [round-robin, random, least-outstanding] }"));
+
+        assertThat(run.answer()).contains("the backlog kept growing").doesNotContain("too few");
+    }
 }

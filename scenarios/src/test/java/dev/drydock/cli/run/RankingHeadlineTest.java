@@ -31,7 +31,7 @@ class RankingHeadlineTest {
                                         + " [ { at: 0s, sinkhole: s1 } ] }"));
 
         assertThat(run.answer())
-                .matches("least-outstanding loses 5\\d.\\d % of the requests and round-robin 33.3 %\\..*")
+                .matches("least-outstanding loses 5\\d.\\d % of the requests, and round-robin loses 33.3 %\\..*")
                 .doesNotContain("lowest", "worse");
         assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
         assertThat(run.json().at("/comparisons/0/ranking/0/name").asString()).isEqualTo("round-robin");
@@ -62,8 +62,8 @@ class RankingHeadlineTest {
                 folder,
                 "compare",
                 "duration: 10s\n"
-                        + "measure: { trials: 6 }\n"
-                        + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
+                    + "measure: { trials: 6 }\n"
+                    + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
                         + service(
                                 "250/s",
                                 "work: { exponential: 10ms }, balancer: { policy: [random, round-robin, jsq] },"
@@ -73,7 +73,7 @@ class RankingHeadlineTest {
                 .isEqualTo(
                         "Lowest 99th percentile of the sojourn time: jsq with faults = none; round-robin with faults ="
                                 + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
-                                + " jsq loses 45.0 % and round-robin 25.0 %.");
+                                + " jsq loses 45.0 % and round-robin loses 25.0 %.");
     }
 
     @Test
@@ -104,8 +104,8 @@ class RankingHeadlineTest {
     void theLossesOfAVariantWithoutAValueAreNamed() {
         Answered run = compare(
                 "duration: 2s\n"
-                        + "measure: { trials: 2 }\n"
-                        + "sweep: { services.api.servers.faults: { none: [], late: [ { at: 1s, pause: s1, for: 9ms } ], "
+                    + "measure: { trials: 2 }\n"
+                    + "sweep: { services.api.servers.faults: { none: [], late: [ { at: 1s, pause: s1, for: 9ms } ], "
                         + DEAD + " } }\n"
                         + service("100/s", "balancer: { policy: random }, servers: { count: 4 }"),
                 "--by",
@@ -130,5 +130,38 @@ class RankingHeadlineTest {
                 + service("300/s", TWO_POLICIES));
 
         assertThat(run.answer()).contains(": no ranking with count = 2;", "without a steady state");
+    }
+
+    @Test
+    void theMeasureIsOfWhatTheComparedKeyBelongsTo() {
+        String web =
+                "web: { traffic: { arrivals: { poisson: 20/s } }, servers: { count: 2 }, balancer: { policy: random }"
+                        + " }";
+        String start = "duration: 3s\nmeasure: { trials: 2 }\n";
+
+        Answered ofService = compare(start + service("100/s", TWO_POLICIES).replace("{ api:", "{ " + web + ", api:"));
+        Answered ofGroup = compare(
+                start + "services: { " + web
+                        + " }\n"
+                        + "answer: [linearizable, outage]\n"
+                        + "workload: { arrivals: { poisson: 20/s } }\n"
+                        + "nodes: { group: { protocol: raft, count: 3 } }\n"
+                        + "sweep: { nodes.raft.heartbeat: [20ms, 50ms] }",
+                "--by",
+                "nodes.raft.heartbeat");
+
+        assertThat(ofService.run().comparing().measure()).isEqualTo("api.sojourn.p99");
+        assertThat(ofGroup.run().comparing().measure()).isEqualTo("outage");
+    }
+
+    @Test
+    void policiesOnTheCommandLineReplaceThoseOfTheSweep() {
+        Answered run = compare(
+                "duration: 1s\nmeasure: { trials: 2 }\nsweep: { services.api.balancer.policy: [random, jsq] }\n"
+                        + service("50/s", "balancer: { policy: random }, servers: { count: 4 }"),
+                "--policies",
+                "round-robin,two-choices");
+
+        assertThat(run.text()).contains("round-robin", "two-choices").doesNotContain("jsq", "Warning");
     }
 }
