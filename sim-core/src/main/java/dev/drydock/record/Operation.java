@@ -10,7 +10,8 @@ package dev.drydock.record;
  * @param completedNanos when its outcome was known; {@link Long#MAX_VALUE} if that never happened
  */
 public record Operation(
-        int process, Action action, long intendedNanos, long invokedNanos, long completedNanos, Outcome outcome) {
+        int process, Action action, long intendedNanos, long invokedNanos, long completedNanos, Outcome outcome)
+        implements ClientOperation {
     public Operation {
         if (invokedNanos > completedNanos || intendedNanos > invokedNanos) {
             throw new IllegalArgumentException(

@@ -1,9 +1,9 @@
 package dev.drydock.record.edn;
 
 import dev.drydock.record.Action;
-import java.util.HashMap;
+import dev.drydock.record.Outcome;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,14 +26,16 @@ final class ActionDecoder {
 
     private final boolean keyed;
     private final boolean versioned;
-    /** Texts assembled from parts; most are repeated, and each is stored once. */
-    private final Map<String, String> texts = new HashMap<>();
+    private final ReadingNotes notes;
+    /** Texts assembled from parts; most are repeated. */
+    private final Recent<String> texts = new Recent<>();
 
     /**
      * @param keyed true if operations name keys, as {@code :key} or in the value
      * @param versioned true if values are pairs of a version, which is ignored, and the actual value
      */
-    ActionDecoder(boolean keyed, boolean versioned) {
+    ActionDecoder(boolean keyed, boolean versioned, ReadingNotes notes) {
+        this.notes = notes;
         this.keyed = keyed;
         this.versioned = versioned;
     }
@@ -44,10 +46,17 @@ final class ActionDecoder {
      * @param completion null if there is none
      */
     Action action(ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
+        RegisterFunction function = RegisterFunction.of(invocation);
         String key = ONE_OBJECT;
         EdnValue value = invocation.value();
         if (invocation.key() != null) {
             key = text(invocation.key(), invocation);
+        } else if (keyed
+                && function == RegisterFunction.DELETE
+                && value != null
+                && !value.isNil()
+                && KeyDetector.pair(value) == null) {
+            key = text(value, invocation);
         } else if (keyed) {
             List<EdnValue> pair = KeyDetector.pair(value);
             if (pair == null) {
@@ -61,7 +70,7 @@ final class ActionDecoder {
         if (completion != null) {
             requireKey(key, invocation, completion);
         }
-        return switch (invocation.call()) {
+        return switch (function) {
             case READ -> new Action.Read(key, returned(key, invocation, completion));
             case WRITE -> {
                 if (value == null) {
@@ -73,21 +82,56 @@ final class ActionDecoder {
                 List<EdnValue> pair = expectedAndNew(value, invocation);
                 yield new Action.Cas(key, text(pair.get(0), invocation), text(pair.get(1), invocation));
             }
+            case DELETE -> new Action.Write(key, EdnValue.Scalar.NIL.text());
             case NOTHING -> throw new IllegalStateException("an operation that does nothing has no action");
         };
     }
 
     private void requireKey(String key, ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
         if (completion.key() != null && !text(completion.key(), completion).equals(key)) {
-            throw another(invocation, completion);
+            throw PairedEvents.another(invocation, completion);
         }
     }
 
-    /** Creates the error for a completion that does not match the operation that its process invoked. */
-    static HistoryFormatException another(ClientEvent invocation, ClientEvent completion) {
-        return new HistoryFormatException(
-                completion.place(),
-                "this does not match the operation that its process started in line " + invocation.line());
+    /**
+     * Returns the outcome of an operation that is recorded as a success, whose answer may say otherwise: a client that passes on
+     * the store's answer records a compare-and-set that did not swap as {@code :ok} with {@code false}.
+     */
+    Outcome outcome(Action action, ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
+        EdnValue answer = completion.value();
+        if (action instanceof Action.Read || answer == null || answer.equals(invocation.value())) {
+            return Outcome.OK;
+        }
+        List<EdnValue> pair = keyed && invocation.key() == null ? KeyDetector.pair(answer) : null;
+        if (pair != null && text(pair.get(0), completion).equals(action.key())) {
+            answer = pair.get(1);
+        }
+        answer = withoutVersion(answer);
+        boolean refused = answer.isFalse() || answer.equals(EdnValue.Scalar.REFUSED);
+        if (refused && action instanceof Action.Cas) {
+            return Outcome.FAIL;
+        }
+        boolean echo = answer.text().equals(action instanceof Action.Write write ? write.value() : "")
+                || (action instanceof Action.Cas cas
+                        && answer.bare() instanceof EdnValue.Sequence swap
+                        && swap.elements().stream()
+                                .map(EdnValue::text)
+                                .toList()
+                                .equals(List.of(cas.expected(), cas.value())));
+        if (echo
+                || answer.isNil()
+                || List.of("true", "ok", "\"\"").contains(answer.name().toLowerCase(Locale.ROOT))) {
+            return Outcome.OK;
+        }
+        String shown = ReadingNotes.brief(answer.edn());
+        boolean unknown = refused && RegisterFunction.of(invocation) != RegisterFunction.DELETE;
+        notes.add(
+                invocation.function() + unknown,
+                () -> "This ignores the answer " + shown + " in line " + completion.line() + " and others like it: the "
+                        + invocation.function().toLowerCase(Locale.ROOT)
+                        + (unknown ? " may or may not have taken effect" : " counts as done")
+                        + ". Record :fail if it had no effect.");
+        return unknown ? Outcome.INFO : Outcome.OK;
     }
 
     private Optional<String> returned(String key, ClientEvent invocation, ClientEvent completion)
@@ -96,11 +140,18 @@ final class ActionDecoder {
             return Optional.empty();
         }
         EdnValue value = completion.value();
+        if (value.equals(EdnValue.Scalar.REFUSED)) {
+            notes.add(
+                    "absent",
+                    () -> "A read that is not ok and has no error, as in line " + completion.line()
+                            + ", counts as one that found no value.");
+            return Optional.empty();
+        }
         if (keyed && invocation.key() == null) {
             // Some clients answer with the value only; the key is then that of the invocation.
             List<EdnValue> pair = KeyDetector.pair(value);
             if (pair != null && !text(pair.get(0), completion).equals(key)) {
-                throw another(invocation, completion);
+                throw PairedEvents.another(invocation, completion);
             }
             value = pair == null ? value : pair.get(1);
         }
@@ -143,7 +194,7 @@ final class ActionDecoder {
                     wrong.place() == null ? event.place() : wrong.place(),
                     (word.length() > 40 ? word.substring(0, 40) + "..." : word) + " is not a valid EDN value");
         }
-        return texts.computeIfAbsent(value.text(), text -> text);
+        return texts.shared(value.text());
     }
 
     /**
@@ -152,7 +203,7 @@ final class ActionDecoder {
      */
     static boolean mismatched(ClientEvent failure) {
         String error = failure.error();
-        if (error == null) {
+        if (error == null || failure.type() == EventType.OK) {
             return !(failure.value() instanceof EdnValue.Keyword);
         }
         int from = 0;

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,9 +17,9 @@ import java.util.Optional;
  * ({@code :nemesis}) are kept separately. The reader detects whether operations name keys, and treats a transaction
  * with a single operation as that operation.
  *
- * <p>Operations are ordered by {@code :index} if all have one, otherwise by {@code :time} if all have one, otherwise by
- * line. They keep the times given in the history, shifted by as many nanoseconds as are needed to make all times
- * different, because in Jepsen's format only the order counts.
+ * <p>A record may also be a whole operation with its start and its end. Operations are ordered by {@code :index} if each
+ * has its own, otherwise by {@code :time} if all have one, otherwise by line. Where lines or indexes decide, times are
+ * shifted by as many nanoseconds as are needed to make them all different.
  */
 public final class EdnHistory {
     private static final long MOST_CHARACTERS = 1L << 31;
@@ -63,11 +65,43 @@ public final class EdnHistory {
     /** Reads a history with all other information in its text. Does not close the reader. */
     public static RecordedHistory recorded(Reader reader, Optional<HistoryForm> form)
             throws IOException, HistoryFormatException {
+        RegisterReading reading = new RegisterReading(form.orElse(HistoryForm.CAS_REGISTER));
+        return reading.history(events(reader, reading));
+    }
+
+    /**
+     * Reads the history of an object of any type. Does not close the reader.
+     *
+     * @param functions of the object; case, hyphens and underscores do not matter in the file
+     * @throws HistoryFormatException if it is not a history, or has another function
+     */
+    public static RecordedCalls calls(Reader reader, List<String> functions)
+            throws IOException, HistoryFormatException {
+        CallReading reading = new CallReading(functions);
+        return reading.calls(events(reader, reading));
+    }
+
+    /**
+     * Returns the value that a {@link dev.drydock.record.Call} would have.
+     *
+     * @param written see {@link #value}
+     */
+    public static Object plainValue(String written) {
+        try {
+            String edn = EdnText.written(value(written));
+            return PlainValues.of(
+                    new EdnReader(new Characters(new StringReader(edn), edn.length(), edn.length() + 1)).next(),
+                    new TextPlace(1, 1));
+        } catch (IOException | HistoryFormatException e) {
+            return written;
+        }
+    }
+
+    private static EventLog events(Reader reader, Vocabulary vocabulary) throws IOException, HistoryFormatException {
         Characters in = new Characters(reader, MOST_CHARACTERS);
         EdnReader edn = new EdnReader(in);
-        HistoryForm understood = form.orElse(HistoryForm.CAS_REGISTER);
-        HistoryBuilder builder = new HistoryBuilder();
-        EventDecoder decoder = new EventDecoder(understood, builder);
+        EventLog events = new EventLog();
+        EventDecoder decoder = new EventDecoder(vocabulary, events);
         TextPlace start = edn.skipToValue();
         if (in.peek() == Characters.END) {
             throw new HistoryFormatException(start, "this text is empty");
@@ -80,12 +114,12 @@ public final class EdnHistory {
         } else {
             new HistoryMaps(in, edn).read(decoder);
         }
-        if (builder.isEmpty()) {
+        if (events.size() == 0 && events.nemesis.isEmpty()) {
             throw new HistoryFormatException(
                     start,
                     (lines ? "not a history, which is a sequence of maps such as " : "no operation found, such as ")
                             + EventDecoder.EXAMPLE);
         }
-        return builder.history(understood);
+        return events;
     }
 }

@@ -21,6 +21,9 @@ sealed interface EdnValue {
     /** A number, character, boolean or nil. */
     record Scalar(String edn) implements EdnValue {
         static final Scalar NIL = new Scalar("nil");
+
+        /** The value of a completion whose status is false. No text has it. */
+        static final Scalar REFUSED = new Scalar("not ok");
     }
 
     /**
@@ -112,6 +115,14 @@ sealed interface EdnValue {
 
     default boolean isNil() {
         return this instanceof Scalar scalar && scalar.edn().equals("nil");
+    }
+
+    default boolean isFalse() {
+        return this instanceof Scalar scalar && scalar.edn().equals("false");
+    }
+
+    default boolean isBoolean() {
+        return this instanceof Scalar scalar && (isFalse() || scalar.edn().equals("true"));
     }
 
     /** Returns the value without its tags. */

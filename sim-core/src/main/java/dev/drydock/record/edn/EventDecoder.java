@@ -1,134 +1,178 @@
 package dev.drydock.record.edn;
 
-import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
-/** Converts the lines of a history to {@link ClientEvent}s and events of the nemesis. */
+/**
+ * Converts the records of a history to {@link ClientEvent}s and events of the nemesis. The first record of a client decides
+ * whether each is an invocation or a completion, or a whole operation with its start and its end.
+ */
 final class EventDecoder {
     static final String EXAMPLE = "{:process 0, :type :invoke, :f :write, :value 3}";
 
-    private static final EdnValue TRANSACTION = new EdnValue.Scalar("txn");
-
-    private final HistoryForm form;
-    private final Set<Call> known = EnumSet.noneOf(Call.class);
-    private final HistoryBuilder builder;
+    private final Vocabulary vocabulary;
+    private final EventLog log;
     private final Map<String, Integer> names = new HashMap<>();
-    private final Map<String, String> errors = new HashMap<>();
 
-    /** True if times are in seconds, which is assumed if one of them has a fraction. */
-    private boolean seconds;
-    /** True if the lines have no function, which is optional in histories of transactions. */
-    private boolean nameless;
+    /** True if invocations have their time as a start, and completions as an end. */
+    private boolean startsAndEnds;
 
-    EventDecoder(HistoryForm form, HistoryBuilder builder) {
-        this.form = form;
-        this.builder = builder;
-        for (Call call : Call.values()) {
-            if (form.functions().contains(call.word())) {
-                known.add(call);
-            }
-        }
+    EventDecoder(Vocabulary vocabulary, EventLog log) {
+        this.vocabulary = vocabulary;
+        this.log = log;
     }
 
-    /** Adds a line to the history. A line without any field of an operation, such as a heading in JSON, is ignored. */
+    /** Adds a record. One without any field of an operation is ignored: a heading in silence, others with a note. */
     void add(RawOperation draft) throws HistoryFormatException {
-        if (draft.process == null && draft.type == null && draft.function == null) {
+        if (draft.process == null && draft.type == null && draft.function == null && draft.input == null) {
+            if (log.size() > 0) {
+                log.notes.add(
+                        "records",
+                        () -> "This ignores records without a process, type or function, such as that of line "
+                                + draft.line + ".");
+            }
             return;
         }
-        if (draft.fractional && !seconds) {
-            seconds = true;
-            builder.timesAreSeconds();
-        } else if (seconds && !draft.fractional) {
-            draft.time = RawOperation.nanosOfSeconds(draft.time);
-        }
-        EdnValue process = required(draft.process, "process", draft);
-        if (process instanceof EdnValue.Keyword || process.name().equals("nemesis")) {
-            builder.addNemesis(draft);
+        if (isOfNemesis(draft)) {
+            log.nemesis.add(draft, log.size());
             return;
         }
-        EventType type = type(required(draft.type, "type", draft), draft);
-        nameless |= draft.function == null && Transactions.isOne(draft.value);
-        EdnValue function = nameless ? TRANSACTION : required(draft.function, "f", draft);
-        EdnValue key = draft.key == null || draft.key.isNil() ? null : draft.key;
-        EdnValue value = draft.value;
-        Call call = Call.named(function.name());
-        if (function.name().equals(TRANSACTION.text()) || Transactions.looksLikeOne(value)) {
-            Transactions.Single single = Transactions.single(value, type, draft);
-            call = single.call();
-            key = single.key();
-            value = single.value();
+        if (log.size() == 0) {
+            boolean invocation = draft.type != null && EventType.named(draft.type) == EventType.INVOKE;
+            log.ofWholeOperations =
+                    !invocation && (draft.start.isGiven() || (draft.time.isGiven() && draft.end.isGiven()));
+            startsAndEnds = draft.start.isGiven() && !draft.time.isGiven();
         }
-        if (type == EventType.INVOKE && call == Call.READ) {
-            requireOneKey(value, draft);
+        if (log.ofWholeOperations) {
+            addWhole(draft);
+        } else {
+            addEvent(draft);
         }
-        if (call == null
-                ? !function.name().equals(TRANSACTION.text())
-                : call != Call.NOTHING && !known.contains(call)) {
-            throw new HistoryFormatException(
-                    draft.functionPlace(), Call.refusal(function.text(), function.name(), form.functions()));
-        }
-        builder.add(new ClientEvent(
-                draft.line,
-                draft.column,
-                type,
-                number(process),
-                call,
-                key,
-                value,
-                draft.error == null ? null : errors.computeIfAbsent(draft.error, error -> error),
-                draft.time,
-                draft.index));
+        draft.unused.forEach(log.notes::ignores);
     }
 
-    /** Rejects reads of several registers at once, {@code {:x nil, :y nil}}. */
-    private static void requireOneKey(EdnValue value, RawOperation draft) throws HistoryFormatException {
-        if (value instanceof EdnValue.Mapping map
-                && map.entries().size() > 1
-                && map.get("key") == null
-                && map.entries().values().stream().allMatch(EdnValue::isNil)) {
+    /** Jepsen names only its nemesis by a keyword, and gives its events the type :info. Others name clients so. */
+    private boolean isOfNemesis(RawOperation draft) {
+        return draft.process != null
+                && (draft.process.name().equals("nemesis")
+                        || (draft.process instanceof EdnValue.Keyword
+                                && !names.containsKey(draft.process.text())
+                                && (draft.process.name().contains("nemesis")
+                                        || (draft.type != null && EventType.named(draft.type) == EventType.INFO))));
+    }
+
+    private void addEvent(RawOperation draft) throws HistoryFormatException {
+        int process = number(draft.required(draft.process, "process"));
+        if (draft.type == null) {
+            throw new HistoryFormatException(
+                    draft.place(), "this operation has no :type, and no start and end; example: " + EXAMPLE);
+        }
+        EventType type = EventType.named(draft.type);
+        if (type == null) {
             throw new HistoryFormatException(
                     draft.place(),
-                    "this reads " + map.entries().size()
-                            + " keys at once; check only supports operations on a single key");
+                    "the :type of this operation must be :invoke, :ok, :fail or :info, not " + draft.type.text());
         }
-    }
-
-    private static EdnValue required(EdnValue value, String name, RawOperation draft) throws HistoryFormatException {
-        if (value == null) {
-            throw new HistoryFormatException(draft.place(), "this operation has no :" + name + "; example: " + EXAMPLE);
+        if (startsAndEnds && !draft.time.isGiven()) {
+            draft.time = type == EventType.INVOKE ? draft.start : draft.end;
+        } else if (!draft.time.isGiven() && (draft.start.isGiven() || draft.end.isGiven())) {
+            draft.unused.add(draft.start.isGiven() ? "start" : "return");
         }
-        return value;
-    }
-
-    private static EventType type(EdnValue value, RawOperation draft) throws HistoryFormatException {
-        String name = value.name();
-        return switch (name) {
-            case "invoke" -> EventType.INVOKE;
-            case "ok" -> EventType.OK;
-            case "fail" -> EventType.FAIL;
-            case "info" -> EventType.INFO;
-            default -> {
-                String lower = name.toLowerCase(Locale.ROOT);
-                if (!lower.equals(name)) {
-                    yield type(new EdnValue.Symbol(lower), draft);
-                }
-                throw new HistoryFormatException(
-                        draft.place(),
-                        "the :type of this operation must be :invoke, :ok, :fail or :info, not " + value.text());
+        InputAndOutput.unpackInput(draft);
+        if (type == EventType.OK && (draft.output != null || draft.status != null)) {
+            if (draft.output != null && draft.value != null && draft.input == null && !draft.output.isBoolean()) {
+                draft.unused.add("output");
+                draft.output = null;
             }
-        };
+            type = outcome(draft);
+        }
+        add(draft, type, process);
+    }
+
+    private void addWhole(RawOperation draft) throws HistoryFormatException {
+        GivenTime start = draft.start.isGiven() ? draft.start : draft.time;
+        if (!start.isGiven()) {
+            throw new HistoryFormatException(draft.place(), "this operation must have a start, as the first one has");
+        }
+        // Without a client, each operation is a process of its own.
+        int process = draft.process == null ? log.size() / 2 : number(draft.process);
+        if (draft.type != null && draft.function == null && draft.input == null) {
+            draft.function = draft.type;
+        } else if (draft.status == null) {
+            draft.status = draft.type;
+        }
+        InputAndOutput.unpackInput(draft);
+        EdnValue key = draft.key;
+        EdnValue value = draft.value;
+        draft.time = start;
+        add(draft, EventType.INVOKE, process);
+        draft.key = key;
+        draft.value = value;
+        EventType type = outcome(draft);
+        boolean never = !draft.end.isGiven()
+                || (draft.end.kind() == GivenTime.Kind.NUMBER && draft.end.whole() <= 0 && draft.end.isBefore(start));
+        if (!never && draft.end.kind() == start.kind() && draft.end.isBefore(start)) {
+            throw new HistoryFormatException(draft.place(), "an operation must not end before it starts, as this does");
+        }
+        draft.time = never ? start : draft.end;
+        add(draft, never && type == EventType.OK ? EventType.INFO : type, process);
+    }
+
+    /** An error does not prove that an operation had no effect, so only "fail" means that. */
+    private static EventType outcome(RawOperation draft) throws HistoryFormatException {
+        boolean known = InputAndOutput.unpackOutput(draft);
+        EdnValue status = draft.status;
+        if (status == null || status.isNil()) {
+            return known && draft.error == null ? EventType.OK : EventType.INFO;
+        }
+        if (status.isBoolean()) {
+            if (!known || draft.error != null) {
+                return EventType.INFO;
+            }
+            draft.refused = status.isFalse();
+            return EventType.OK;
+        }
+        EventType type = EventType.named(status);
+        if (status.name().matches("(?i)error|failed|[1-5]\\d\\d")) {
+            type = status.name().startsWith("2") ? EventType.OK : EventType.INFO;
+        }
+        if (type == null || type == EventType.INVOKE) {
+            throw new HistoryFormatException(
+                    draft.place(),
+                    "the status of an operation must be ok, fail (it had no effect) or unknown, not "
+                            + ReadingNotes.brief(status.text()));
+        }
+        return known ? type : EventType.INFO;
+    }
+
+    private void add(RawOperation draft, EventType type, int process) throws HistoryFormatException {
+        if (draft.key != null && draft.key.isNil()) {
+            draft.key = null;
+        }
+        if (type == EventType.OK && draft.refused) {
+            draft.value = EdnValue.Scalar.REFUSED;
+        }
+        String function = vocabulary.interpret(draft, type);
+        log.add(
+                new ClientEvent(
+                        draft.line,
+                        draft.column,
+                        type,
+                        process,
+                        function,
+                        draft.key,
+                        draft.value,
+                        draft.error,
+                        draft.index),
+                draft);
     }
 
     /** Returns the process's number, or a unique negative number if the process has a name instead. */
     private int number(EdnValue process) {
-        String text = process.text();
-        try {
+        String text = process instanceof EdnValue.Quoted quoted ? quoted.content() : process.text();
+        if (!text.isEmpty() && text.length() < 10 && EdnNumber.isPlain(text)) {
             return Integer.parseInt(text);
-        } catch (NumberFormatException e) {
-            return names.computeIfAbsent(text, name -> -1 - names.size());
         }
+        return names.computeIfAbsent(text, name -> -1 - names.size());
     }
 }

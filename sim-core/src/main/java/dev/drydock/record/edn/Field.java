@@ -13,7 +13,13 @@ enum Field {
     TIME(64),
     INDEX(128),
     /** The message of a log in JSON, which may contain an operation. */
-    MESSAGE(256);
+    MESSAGE(256),
+    /** This and the others belong to records of whole operations, such as Porcupine's. */
+    START(512),
+    END(1024),
+    INPUT(2048),
+    OUTPUT(4096),
+    STATUS(8192);
 
     /** The bit that represents it in a set of fields. */
     final int bit;
@@ -39,16 +45,43 @@ enum Field {
 
     /** Returns the field with this name in other tools' JSON; null if there is none. */
     static Field alias(String name) {
-        return switch (name.toLowerCase(Locale.ROOT)) {
-            case "process", "p", "pid", "client", "clientid", "client_id", "worker" -> PROCESS;
+        return switch (letters(name)) {
+            case "process", "processid", "p", "pid", "client", "clientid", "worker", "workerid" -> PROCESS;
             case "type", "kind" -> TYPE;
             case "f", "func", "function", "op", "operation" -> FUNCTION;
             case "key", "k" -> KEY;
             case "value", "v", "val" -> VALUE;
             case "error", "err" -> ERROR;
-            case "time", "t", "ts", "timestamp" -> TIME;
+            case "t" -> TIME;
             case "index" -> INDEX;
             case "message" -> MESSAGE;
+            default -> beyondJepsen(name);
+        };
+    }
+
+    /** Returns a name in lower case without its separators, so that ClientId and client_id are the same. */
+    static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "").replace("@", "");
+    }
+
+    /** Returns the field for a name that means the same in EDN as in JSON; null if there is none. */
+    static Field beyondJepsen(String name) {
+        String letters = letters(name);
+        if (letters.matches("(time|ts|timestamp|datetime)(ns|us|ms|nanos|micros|millis)?")) {
+            return TIME;
+        }
+        return switch (letters.replaceFirst("(time|timestamp|ts|at)?(ns|us|ms|nanos|micros|millis)?$", "")) {
+            case "call", "start", "started", "begin", "invoke", "invoked" -> START;
+            case "return", "returned", "end", "ended", "complete", "completed", "finish", "finished" -> END;
+            default -> beyondTimes(letters);
+        };
+    }
+
+    private static Field beyondTimes(String letters) {
+        return switch (letters) {
+            case "input" -> INPUT;
+            case "output", "result" -> OUTPUT;
+            case "status", "outcome", "ok", "success" -> STATUS;
             default -> null;
         };
     }

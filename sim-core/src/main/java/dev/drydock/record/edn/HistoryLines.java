@@ -1,7 +1,6 @@
 package dev.drydock.record.edn;
 
-import dev.drydock.record.Operation;
-import java.util.Arrays;
+import dev.drydock.record.ClientOperation;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -10,44 +9,54 @@ import java.util.OptionalLong;
 final class HistoryLines {
     private static final int NO_LINE = 0;
 
-    private final long[] invoked;
-    private final int[] invokedLine;
-    private final int[] completedLine;
-    private final long[] index;
-    private final String[] error;
+    private final Columns.Of<ClientOperation> operations = new Columns.Of<>();
+    private final Columns.Ints invokedLines = new Columns.Ints();
+    private final Columns.Ints completedLines = new Columns.Ints();
+    /** One more than the index, so that 0 means none. */
+    private final Columns.Longs indexes = new Columns.Longs();
+
+    private final Columns.Of<String> errors = new Columns.Of<>();
     private int size;
 
-    HistoryLines(int most) {
-        invoked = new long[most];
-        invokedLine = new int[most];
-        completedLine = new int[most];
-        index = new long[most];
-        error = new String[most];
-    }
-
     /**
-     * Adds an operation, which must be invoked after all others.
+     * Adds an operation, which must not be invoked before any other.
      *
      * @param completion null if the file has none
      */
-    void add(long invokedNanos, ClientEvent invocation, ClientEvent completion) {
-        invoked[size] = invokedNanos;
-        invokedLine[size] = invocation.line();
-        completedLine[size] = completion == null ? NO_LINE : completion.line();
-        index[size] = invocation.index();
-        error[size] = completion == null || completion.type() == EventType.OK ? null : completion.error();
+    void add(ClientOperation operation, ClientEvent invocation, ClientEvent completion) {
+        operations.set(size, operation);
+        invokedLines.set(size, invocation.line());
+        completedLines.set(size, completion == null ? NO_LINE : completion.line());
+        indexes.set(size, invocation.index() < 0 ? 0 : invocation.index() + 1);
+        errors.set(size, completion == null || completion.type() == EventType.OK ? null : completion.error());
         size++;
     }
 
-    OperationLines of(Operation operation) {
-        int found = Arrays.binarySearch(invoked, 0, size, operation.invokedNanos());
+    OperationLines of(ClientOperation operation) {
+        int found = find(operation);
+        return new OperationLines(
+                invokedLines.get(found),
+                completedLines.get(found) == NO_LINE ? OptionalInt.empty() : OptionalInt.of(completedLines.get(found)),
+                indexes.get(found) == 0 ? OptionalLong.empty() : OptionalLong.of(indexes.get(found) - 1),
+                Optional.ofNullable(errors.get(found)));
+    }
+
+    /** A check may have copied the operation with another outcome; then its process and its start identify it. */
+    private int find(ClientOperation operation) {
+        int found = -1;
+        for (int at = Ties.firstAtLeast(each -> operations.get(each).invokedNanos(), size, operation.invokedNanos());
+                at < size && operations.get(at).invokedNanos() == operation.invokedNanos();
+                at++) {
+            if (operations.get(at).process() == operation.process()) {
+                if (operations.get(at).equals(operation)) {
+                    return at;
+                }
+                found = at;
+            }
+        }
         if (found < 0) {
             throw new IllegalArgumentException("this operation belongs to another history: " + operation);
         }
-        return new OperationLines(
-                invokedLine[found],
-                completedLine[found] == NO_LINE ? OptionalInt.empty() : OptionalInt.of(completedLine[found]),
-                index[found] == ClientEvent.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(index[found]),
-                Optional.ofNullable(error[found]));
+        return found;
     }
 }

@@ -33,7 +33,7 @@ final class HistoryMaps {
                                 : "an operation must be a map such as " + EventDecoder.EXAMPLE);
             }
             RawOperation draft = operations.read();
-            if (draft.message != null && draft.type == null) {
+            if (draft.message != null && draft.type == null && !draft.start.isGiven()) {
                 LoggedOperations.readMessage(draft.message, draft.place(), decoder);
             } else {
                 decoder.add(draft);

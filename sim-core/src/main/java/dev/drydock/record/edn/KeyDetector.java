@@ -17,20 +17,22 @@ final class KeyDetector {
     private boolean otherOfOne;
     private boolean otherOfPair;
 
+    /** Looks at an invocation. */
     void add(ClientEvent event) {
-        if (event.type() != EventType.INVOKE || event.call() == null) {
+        RegisterFunction function = RegisterFunction.of(event);
+        named |= event.key() != null;
+        if (function == RegisterFunction.DELETE) {
             return;
         }
-        named |= event.key() != null;
         List<EdnValue> pair = event.key() == null ? pair(event.value()) : null;
-        if (event.call() == Call.READ) {
+        if (function == RegisterFunction.READ) {
             boolean version = isUnknownVersion(pair);
             versioned |= version || isUnknownVersion(event.value()) || (pair != null && isUnknownVersion(pair.get(1)));
             readOfKey |= !version && pair != null && (pair.get(1).isNil() || isUnknownVersion(pair.get(1)));
             readOfPair |= !version && pair != null;
             readOfOne |= version || pair == null;
         } else {
-            boolean keyed = pair != null && (event.call() == Call.WRITE || pair(pair.get(1)) != null);
+            boolean keyed = pair != null && (function == RegisterFunction.WRITE || pair(pair.get(1)) != null);
             otherOfPair |= keyed;
             otherOfOne |= !keyed;
         }

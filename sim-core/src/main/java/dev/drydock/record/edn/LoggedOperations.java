@@ -21,7 +21,8 @@ final class LoggedOperations {
 
     private static final Pattern PROCESS = Pattern.compile("[0-9]+|:?[A-Za-z][\\w./-]*|\"[^\"]*\"");
     private static final int LOOKED_AT = 1000;
-    private static final Pattern MAP = Pattern.compile("\\s*[\\[(]?\\s*(#[\\w.]+)?\\{.*[:\"]type\\b");
+    private static final Pattern MAP =
+            Pattern.compile("\\s*[\\[(]?\\s*(#[\\w.]+)?\\{.*[:\"](type|Input|input|start)\\b");
 
     private final Characters in;
     private final EdnReader edn;

@@ -1,15 +1,18 @@
 package dev.drydock.record.edn;
 
 import java.io.IOException;
-import java.util.regex.Pattern;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Reads the maps of a history. Fields that are not needed are skipped without decoding them. */
 final class OperationReader {
     private static final int MOST_REMEMBERED = 16;
     private static final int MOST_DIGITS = 18;
-    private static final int MOST_CHARACTERS = 40;
-    private static final Pattern DECIMAL = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
-    private static final double NANOS = 1e9;
+    private static final Set<String> NO_ERRORS = Set.of("nil", "null", "false", "\"\"");
+    private static final int MOST_NAMES = 1000;
 
     private final Characters in;
     private final EdnReader edn;
@@ -26,8 +29,8 @@ final class OperationReader {
     private final EdnValue.Keyword[] usualKeys = new EdnValue.Keyword[MOST_REMEMBERED];
 
     private final char[][] usualWords = new char[MOST_REMEMBERED][];
-    /** True if the last number had a fraction. */
-    private boolean fractional;
+    /** The field for each key that is not Jepsen's. */
+    private final Map<EdnValue, Optional<Field>> aliases = new HashMap<>();
 
     OperationReader(Characters in, EdnReader edn) {
         this.in = in;
@@ -84,13 +87,18 @@ final class OperationReader {
                 usualKeys[number] = keyword;
                 usualWords[number] = keyword.edn().toCharArray();
             }
+            if (field == null) {
+                exact = false;
+                field = alias(key, Field::beyondJepsen);
+            }
         } else if (first == '"') {
             edn.takeColon();
             field = Field.named(key.text());
             exact = field != null;
-            field = exact ? field : Field.alias(key.text());
+            field = exact ? field : alias(key, Field::alias);
         }
         if (field == null) {
+            draft.unused.add(key.text());
             return null;
         }
         if (exact && (plain & field.bit) != 0) {
@@ -102,6 +110,14 @@ final class OperationReader {
         plain |= exact ? field.bit : 0;
         others |= exact ? 0 : field.bit;
         return field;
+    }
+
+    private Field alias(EdnValue key, Function<String, Field> lookUp) {
+        if (aliases.size() > MOST_NAMES) {
+            aliases.clear();
+        }
+        return aliases.computeIfAbsent(key, other -> Optional.ofNullable(lookUp.apply(other.name())))
+                .orElse(null);
     }
 
     private void read(Field field) throws IOException, HistoryFormatException {
@@ -117,50 +133,39 @@ final class OperationReader {
             case VALUE -> draft.value = edn.needed(draft);
             case ERROR -> {
                 String error = ValueSkipper.text(in, draft.place());
-                draft.error = error.equals("nil") || error.equals("null") ? null : error;
+                draft.error = NO_ERRORS.contains(error) ? null : error;
             }
-            case TIME -> {
-                fractional = false;
-                draft.time = number();
-                draft.fractional = fractional;
+            case TIME -> draft.time = time();
+            case START -> draft.start = time();
+            case END -> draft.end = time();
+            case INDEX -> {
+                GivenTime number = time();
+                boolean whole = number.kind() == GivenTime.Kind.NUMBER && number.billionths() == 0;
+                draft.index = whole ? number.whole() : ClientEvent.UNKNOWN;
             }
-            case INDEX -> draft.index = number();
+            case INPUT -> draft.input = edn.needed(draft);
+            case OUTPUT -> draft.output = edn.needed(draft);
+            case STATUS -> draft.status = edn.needed(draft);
             case MESSAGE -> draft.message = edn.needed(draft) instanceof EdnValue.Quoted text ? text.content() : null;
         }
     }
 
-    /** Consumes the next value and returns it if it is an integer. */
-    private long number() throws IOException, HistoryFormatException {
+    /** Consumes a time. Most are plain digits, which need no parser. */
+    private GivenTime time() throws IOException, HistoryFormatException {
         int length = in.wordLength();
         char[] text = in.buffer();
         int from = in.position();
-        boolean negative = length > 1 && text[from] == '-';
+        boolean plain = length > 0 && length <= MOST_DIGITS;
         long number = 0;
-        for (int i = negative ? 1 : 0; i < length; i++) {
+        for (int i = 0; plain && i < length; i++) {
             int digit = text[from + i] - '0';
-            if (digit < 0 || digit > 9 || length > MOST_DIGITS) {
-                return fraction();
-            }
+            plain = digit >= 0 && digit <= 9;
             number = number * 10 + digit;
         }
-        if (length == 0) {
-            ValueSkipper.skip(in, draft.place());
-            return ClientEvent.UNKNOWN;
+        if (!plain) {
+            return GivenTime.parse(ValueSkipper.text(in, draft.place()));
         }
         in.advance(length);
-        return negative ? -number : number;
-    }
-
-    /** Converts seconds with a fraction to nanoseconds; {@link ClientEvent#UNKNOWN} for any other text. */
-    private long fraction() throws IOException, HistoryFormatException {
-        String word = ValueSkipper.text(in, draft.place());
-        if (word.length() <= MOST_CHARACTERS && DECIMAL.matcher(word).matches()) {
-            double nanos = Double.parseDouble(word) * NANOS;
-            if (Math.abs(nanos) < Long.MAX_VALUE) {
-                fractional = true;
-                return Math.round(nanos);
-            }
-        }
-        return ClientEvent.UNKNOWN;
+        return GivenTime.of(number);
     }
 }

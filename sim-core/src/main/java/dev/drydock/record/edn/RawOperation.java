@@ -1,9 +1,10 @@
 package dev.drydock.record.edn;
 
-/** The fields of one line of a history before they are interpreted. One object is reused for all lines. */
-final class RawOperation {
-    private static final long NANOS = 1_000_000_000;
+import java.util.ArrayList;
+import java.util.List;
 
+/** The fields of one record of a history before they are interpreted. One object is reused for all records. */
+final class RawOperation {
     int line;
     int column;
     EdnValue process;
@@ -15,11 +16,20 @@ final class RawOperation {
     EdnValue value;
     String error;
     String message;
-    long time;
-    /** True if the time has a fraction, which means that it is in seconds. */
-    boolean fractional;
-
+    GivenTime time;
     long index;
+
+    GivenTime start;
+    GivenTime end;
+    EdnValue input;
+    EdnValue output;
+    EdnValue status;
+
+    /** True if the status is false, which the function must interpret: not swapped, not found, not acquired. */
+    boolean refused;
+
+    /** Names of the fields that were skipped. */
+    final List<String> unused = new ArrayList<>();
 
     /** Clears all fields and starts the next operation. */
     void begin(Characters in) {
@@ -28,17 +38,30 @@ final class RawOperation {
         process = null;
         type = null;
         function = null;
+        functionLine = line;
+        functionColumn = column;
         key = null;
         value = null;
         error = null;
         message = null;
-        time = ClientEvent.UNKNOWN;
-        fractional = false;
+        time = GivenTime.NONE;
         index = ClientEvent.UNKNOWN;
+        start = GivenTime.NONE;
+        end = GivenTime.NONE;
+        input = null;
+        output = null;
+        status = null;
+        refused = false;
+        unused.clear();
     }
 
-    static long nanosOfSeconds(long seconds) {
-        return Math.abs(seconds) < Long.MAX_VALUE / NANOS ? seconds * NANOS : ClientEvent.UNKNOWN;
+    /** Returns a field that every operation must have. */
+    EdnValue required(EdnValue field, String name) throws HistoryFormatException {
+        if (field == null) {
+            throw new HistoryFormatException(
+                    place(), "this operation has no :" + name + "; example: " + EventDecoder.EXAMPLE);
+        }
+        return field;
     }
 
     TextPlace place() {

@@ -5,30 +5,22 @@ import dev.drydock.record.Operation;
 import java.util.List;
 
 /**
- * A history with the other information in its file: line numbers, errors, faults. Operations are identified by their
- * time of invocation, which is unique in a history that was read from a file.
+ * A history with the other information in its file: line numbers, errors, faults.
  */
 public final class RecordedHistory {
     private final History history;
     private final HistoryForm form;
     private final boolean versioned;
     private final List<Operation> failed;
-    private final List<NemesisEvent> nemesis;
-    private final HistoryLines origins;
+    private final HistorySource source;
 
     RecordedHistory(
-            History history,
-            HistoryForm form,
-            boolean versioned,
-            List<Operation> failed,
-            List<NemesisEvent> nemesis,
-            HistoryLines origins) {
+            History history, HistoryForm form, boolean versioned, List<Operation> failed, HistorySource source) {
         this.history = history;
         this.form = form;
         this.versioned = versioned;
         this.failed = List.copyOf(failed);
-        this.nemesis = List.copyOf(nemesis);
-        this.origins = origins;
+        this.source = source;
     }
 
     /**
@@ -67,7 +59,12 @@ public final class RecordedHistory {
 
     /** Returns the events of the nemesis, in order of time. */
     public List<NemesisEvent> nemesis() {
-        return nemesis;
+        return source.nemesis();
+    }
+
+    /** Returns what else the file has, and how it was read. */
+    public HistorySource source() {
+        return source;
     }
 
     /**
@@ -77,6 +74,6 @@ public final class RecordedHistory {
      * @throws IllegalArgumentException if it belongs to another history
      */
     public OperationLines origin(Operation operation) {
-        return origins.of(operation);
+        return source.origin(operation);
     }
 }

@@ -4,14 +4,14 @@ import java.util.List;
 
 /**
  * Interprets transactions as Jepsen's tests write them, {@code :value [[:r 9 nil] [:w 8 1]]}. One with a single read,
- * write or compare-and-set is treated as that operation on its key. Longer ones are rejected; they need a checker for
- * transactions.
+ * write or compare-and-set is treated as that operation on its key. Longer ones are rejected; they need the model of
+ * several registers.
  */
 final class Transactions {
     private static final int PARTS = 3;
 
     /** The only call of a transaction, or none. */
-    record Single(Call call, EdnValue key, EdnValue value) {}
+    record Single(RegisterFunction call, EdnValue key, EdnValue value) {}
 
     private Transactions() {}
 
@@ -22,7 +22,7 @@ final class Transactions {
                 && list.elements().getFirst() instanceof EdnValue.Sequence first
                 && first.elements().size() == PARTS
                 && first.elements().getFirst() instanceof EdnValue.Keyword name
-                && Call.named(name.simpleName()) != null;
+                && RegisterFunction.named(name.simpleName()) != null;
     }
 
     /** Returns true if a value can be that of a transaction: a list of operations with three elements each. */
@@ -42,18 +42,18 @@ final class Transactions {
             return new Single(null, null, value);
         }
         if (operations.isEmpty()) {
-            return new Single(Call.NOTHING, null, null);
+            return new Single(RegisterFunction.NOTHING, null, null);
         }
         if (operations.size() > 1) {
             throw new HistoryFormatException(
                     draft.place(),
                     "this transaction has " + operations.size()
-                            + " operations; check only supports transactions with a single read or write, use Elle"
-                            + " for longer ones");
+                            + " operations, which needs --model multi-register; use Elle for weaker levels of"
+                            + " isolation");
         }
         List<EdnValue> parts = ((EdnValue.Sequence) operations.getFirst()).elements();
         String name = parts.getFirst().name();
-        Call call = Call.named(name);
+        RegisterFunction call = RegisterFunction.named(name);
         if (call == null) {
             throw new HistoryFormatException(
                     draft.place(),

@@ -1,5 +1,6 @@
 package dev.drydock.record.edn;
 
+import java.util.Arrays;
 import java.util.function.Function;
 
 /**
@@ -14,6 +15,7 @@ final class WordCache {
     private static final int MOST_TRIES = 32;
 
     private static final int LONGEST = 64;
+    private static final int MOST_WORDS = 1 << 17;
 
     private final Function<String, EdnValue> decoder;
     private String[] words = new String[1 << 10];
@@ -65,6 +67,13 @@ final class WordCache {
 
     private EdnValue put(int slot, String word) {
         EdnValue value = decoder.apply(word);
+        if (size >= MOST_WORDS) {
+            // Values that are used once would fill the memory; the frequent words come back at once.
+            Arrays.fill(words, null);
+            Arrays.fill(values, null);
+            size = 0;
+            return value;
+        }
         words[slot] = word;
         values[slot] = value;
         size++;

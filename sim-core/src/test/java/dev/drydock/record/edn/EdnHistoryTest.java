@@ -177,7 +177,7 @@ class EdnHistoryTest {
         fails(invoke.replace(":write", ":swim"), "line 1, column 32: unknown function :swim; the model has");
         fails(
                 invoke.replace(":write", ":acquire"),
-                "column 32: check does not support :acquire, a function of a lock;");
+                "unknown function :acquire; the model has :read, :write, :cas; this needs --model mutex");
         fails(
                 invoke.replace(":invoke", ":began"),
                 "line 1, column 1: the :type of this operation must be :invoke, :ok, :fail or :info, not :began");
@@ -213,7 +213,8 @@ class EdnHistoryTest {
     @Test
     void registersHaveNoCas() {
         assertThatThrownBy(() -> read(HistoryForm.REGISTER, "{:process 0, :type :invoke, :f :cas, :value [1 2]}"))
-                .hasMessage("line 1, column 32: unknown function :cas; the model has :read, :write");
+                .hasMessage("line 1, column 32: unknown function :cas; the model has :read, :write; this needs --model"
+                        + " cas-register");
     }
 
     @Test

@@ -37,21 +37,21 @@ class KeyedHistoryTest {
                     {:process 1, :type :invoke, :f :read, :key 7, :value nil}
                     {:process 1, :type :ok, :f :read, :key 7, :value 1}
                     """, """
-                                {:process 0, :type :invoke, :f :txn, :value [[:w 7 1]]}
-                                {:process 0, :type :ok, :f :txn, :value [[:w 7 1]]}
-                                {:process 1, :type :invoke, :f :txn, :value [[:r 7 nil]]}
-                                {:process 1, :type :ok, :f :txn, :value [[:r 7 1]]}
-                                """, """
-                                {:process 0, :type :invoke, :f :txn, :value [:w 7 1]}
-                                {:process 0, :type :ok, :f :txn, :value [:w 7 1]}
-                                {:process 1, :type :invoke, :f :read, :value [[:r 7 nil]]}
-                                {:process 1, :type :ok, :f :read, :value [[:r 7 1]]}
-                                """, """
-                                {"process":0,"type":"invoke","f":"put","key":7,"value":1}
-                                {"process":0,"type":"ok","f":"put","key":7,"value":1}
-                                {"process":1,"type":"invoke","f":"get","key":7,"value":null}
-                                {"process":1,"type":"ok","f":"get","key":7,"value":1}
-                                """})
+                        {:process 0, :type :invoke, :f :txn, :value [[:w 7 1]]}
+                        {:process 0, :type :ok, :f :txn, :value [[:w 7 1]]}
+                        {:process 1, :type :invoke, :f :txn, :value [[:r 7 nil]]}
+                        {:process 1, :type :ok, :f :txn, :value [[:r 7 1]]}
+                        """, """
+                                    {:process 0, :type :invoke, :f :txn, :value [:w 7 1]}
+                                    {:process 0, :type :ok, :f :txn, :value [:w 7 1]}
+                                    {:process 1, :type :invoke, :f :read, :value [[:r 7 nil]]}
+                                    {:process 1, :type :ok, :f :read, :value [[:r 7 1]]}
+                                    """, """
+                                    {"process":0,"type":"invoke","f":"put","key":7,"value":1}
+                                    {"process":0,"type":"ok","f":"put","key":7,"value":1}
+                                    {"process":1,"type":"invoke","f":"get","key":7,"value":null}
+                                    {"process":1,"type":"ok","f":"get","key":7,"value":1}
+                                    """})
     void keysAreRecognised(String text) throws Exception {
         RecordedHistory read = read(text);
         assertThat(read.keyed()).isTrue();
@@ -110,7 +110,8 @@ class KeyedHistoryTest {
     void longerTransactionsAndListsAreNamed() {
         assertThatThrownBy(() -> read("{:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:r :y nil]]}"))
                 .isInstanceOf(HistoryFormatException.class)
-                .hasMessageContaining("line 1, column 1: this transaction has 2 operations;")
+                .hasMessageContaining(
+                        "line 1, column 1: this transaction has 2 operations, which needs --model multi-register")
                 .hasMessageContaining("Elle");
         assertThatThrownBy(() -> read("{:process 0, :type :invoke, :f :txn, :value [[:append :x 1]]}"))
                 .hasMessageContaining("this transaction contains the operation :append;")

@@ -1,0 +1,104 @@
+package dev.drydock.record.edn;
+
+import dev.drydock.record.Call;
+import dev.drydock.record.Outcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads a history as calls of an object of any type. Calls name a key by {@code :key}, or as in Jepsen's independent tests:
+ * then every invocation has a {@code :value [key value]}, and in some the value is nil or a list of lists.
+ */
+final class CallReading implements Vocabulary {
+    private static final String TRANSACTION = "txn";
+
+    private final List<String> functions;
+    private final Map<String, String> known = new HashMap<>();
+    private final List<Call> calls = new ArrayList<>();
+    private final Recent<Object> values = new Recent<>();
+
+    private boolean named;
+    private boolean allPairs = true;
+    private boolean telling;
+
+    CallReading(List<String> functions) {
+        this.functions = functions;
+        functions.forEach(function -> known.put(Field.letters(function), function));
+    }
+
+    @Override
+    public String interpret(RawOperation draft, EventType type) throws HistoryFormatException {
+        if (draft.function == null && type != EventType.INVOKE) {
+            return null;
+        }
+        if (draft.function == null && Transactions.isOne(draft.value) && known.containsKey(TRANSACTION)) {
+            return TRANSACTION;
+        }
+        String name = draft.required(draft.function, "f").name();
+        String function = known.get(Field.letters(name));
+        if (function == null) {
+            throw new HistoryFormatException(
+                    draft.functionPlace(), RegisterFunction.refusal(draft.function.text(), name, functions));
+        }
+        return function;
+    }
+
+    RecordedCalls calls(EventLog log) throws HistoryFormatException {
+        PairedEvents events = new PairedEvents(log);
+        events.invocations(this::look);
+        HistorySource source = events.convert(this::add);
+        return new RecordedCalls(calls, named || isInPairs(), source);
+    }
+
+    private void look(ClientEvent invocation) {
+        named |= invocation.key() != null;
+        List<EdnValue> pair = keyAndValue(invocation.value());
+        allPairs &= pair != null;
+        telling |= pair != null && (pair.get(1).isNil() || Transactions.looksLikeOne(pair.get(1)));
+    }
+
+    private boolean isInPairs() {
+        return !named && allPairs && telling;
+    }
+
+    private static List<EdnValue> keyAndValue(EdnValue value) {
+        List<EdnValue> pair = KeyDetector.pair(value);
+        boolean ofOneEntry = pair != null && value.bare() instanceof EdnValue.Mapping map && map.get("key") == null;
+        return pair == null || ofOneEntry || pair.get(0) instanceof EdnValue.Sequence ? null : pair;
+    }
+
+    private Call add(PairedEvents.Pair pair) throws HistoryFormatException {
+        ClientEvent invocation = pair.invocation();
+        ClientEvent completion = pair.completion();
+        EdnValue key = invocation.key();
+        EdnValue input = invocation.value();
+        EdnValue output = pair.outcome() == Outcome.OK ? completion.value() : null;
+        if (named && key == null) {
+            throw new HistoryFormatException(invocation.place(), "this operation must have a :key, as others have");
+        } else if (completion != null
+                && completion.key() != null
+                && !completion.key().equals(key)) {
+            throw PairedEvents.another(invocation, completion);
+        } else if (isInPairs()) {
+            key = keyAndValue(input).get(0);
+            input = keyAndValue(input).get(1);
+            List<EdnValue> answer = keyAndValue(output);
+            output = answer != null && answer.get(0).equals(key) ? answer.get(1) : output;
+        }
+        // An operation that says only that it was not ok, such as a dequeue from an empty queue, had no effect.
+        boolean refused = EdnValue.Scalar.REFUSED.equals(output);
+        Call call = new Call(
+                invocation.process(),
+                key == null ? "" : key.text(),
+                invocation.function(),
+                values.shared(PlainValues.of(input, invocation.place())),
+                output == null || refused ? null : values.shared(PlainValues.of(output, completion.place())),
+                pair.invoked(),
+                pair.completed(),
+                refused ? Outcome.FAIL : pair.outcome());
+        calls.add(call);
+        return call;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.drydock.record.edn;
+
+import java.util.BitSet;
+
+/** The events of a history in the order of its file. They are stored in columns, at about 35 bytes each. */
+final class EventLog {
+
+    final EventTimes times = new EventTimes();
+    final NemesisLog nemesis = new NemesisLog();
+    final ReadingNotes notes = new ReadingNotes();
+
+    /** True if each record of the file is a whole operation, whose completion is the event after its invocation. */
+    boolean ofWholeOperations;
+
+    private final Columns.Ints lines = new Columns.Ints();
+    private final Columns.Ints indents = new Columns.Ints();
+    private final Columns.Of<EventType> types = new Columns.Of<>();
+    private final Columns.Ints processes = new Columns.Ints();
+    private final Columns.Of<String> functions = new Columns.Of<>();
+    private final Columns.Of<EdnValue> keys = new Columns.Of<>();
+    private final Columns.Of<EdnValue> values = new Columns.Of<>();
+    private final Columns.Of<String> errors = new Columns.Of<>();
+    private final Columns.Longs indexes = new Columns.Longs();
+    private final BitSet indexed = new BitSet();
+    private final Recent<EdnValue> recentValues = new Recent<>();
+    private final Recent<String> recentErrors = new Recent<>();
+    private int size;
+
+    void add(ClientEvent event, RawOperation source) {
+        lines.set(size, event.line());
+        indents.set(size, event.column() - 1);
+        types.set(size, event.type());
+        processes.set(size, event.process());
+        functions.set(size, event.function());
+        keys.set(size, event.key());
+        values.set(size, recentValues.shared(event.value()));
+        errors.set(size, recentErrors.shared(event.error()));
+        if (event.index() != ClientEvent.UNKNOWN) {
+            indexes.set(size, event.index());
+            indexed.set(size);
+        }
+        times.set(size++, source.time, source);
+    }
+
+    int size() {
+        return size;
+    }
+
+    ClientEvent get(int event) {
+        return new ClientEvent(
+                line(event),
+                indents.get(event) + 1,
+                type(event),
+                process(event),
+                functions.get(event),
+                keys.get(event),
+                values.get(event),
+                errors.get(event),
+                indexed.get(event) ? index(event) : ClientEvent.UNKNOWN);
+    }
+
+    /** Returns an event for the last time, and frees its value. */
+    ClientEvent take(int event) {
+        ClientEvent taken = get(event);
+        values.set(event, null);
+        return taken;
+    }
+
+    int line(int event) {
+        return lines.get(event);
+    }
+
+    EventType type(int event) {
+        return types.get(event);
+    }
+
+    int process(int event) {
+        return processes.get(event);
+    }
+
+    void process(int event, int process) {
+        processes.set(event, process);
+    }
+
+    long index(int event) {
+        return indexes.get(event);
+    }
+
+    boolean isIndexed() {
+        return indexed.cardinality() == size;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.drydock.record.edn;
+
+import dev.drydock.record.ClientOperation;
+import java.util.List;
+
+/** What the file of a history has besides its operations, and how it was read. */
+public final class HistorySource {
+    private final HistoryLines origins;
+    private final List<NemesisEvent> nemesis;
+    private final boolean timed;
+    private final Ties ties;
+    private final List<String> notes;
+
+    HistorySource(HistoryLines origins, List<NemesisEvent> nemesis, boolean timed, Ties ties, List<String> notes) {
+        this.origins = origins;
+        this.nemesis = List.copyOf(nemesis);
+        this.timed = timed;
+        this.ties = ties;
+        this.notes = List.copyOf(notes);
+    }
+
+    /**
+     * Returns the position of an operation in the file, with its recorded end.
+     *
+     * @throws IllegalArgumentException if it belongs to another history
+     */
+    public OperationLines origin(ClientOperation operation) {
+        return origins.of(operation);
+    }
+
+    /** Returns the events of the nemesis, in order of time. */
+    public List<NemesisEvent> nemesis() {
+        return nemesis;
+    }
+
+    /** Returns false if the file has no times, so that operations have the positions of their events instead. */
+    public boolean isTimed() {
+        return timed;
+    }
+
+    /** Returns true if some events have the same time, and were moved apart in the order of their lines. */
+    public boolean hasBrokenTies() {
+        return !ties.isEmpty();
+    }
+
+    /** Returns the time that an event had before ties were broken. */
+    public long givenTime(long nanos) {
+        return ties.given(nanos);
+    }
+
+    /** Returns a sentence for each thing that was ignored or assumed, and that could change a verdict. */
+    public List<String> notes() {
+        return notes;
+    }
+}

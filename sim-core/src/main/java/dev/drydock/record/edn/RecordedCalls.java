@@ -1,0 +1,16 @@
+package dev.drydock.record.edn;
+
+import dev.drydock.record.Call;
+import java.util.List;
+
+/**
+ * A history of an object of any type, as read from a file.
+ *
+ * @param calls in order of invocation, including those that failed
+ * @param keyed true if the calls name keys, so that each key is a separate object
+ */
+public record RecordedCalls(List<Call> calls, boolean keyed, HistorySource source) {
+    public RecordedCalls {
+        calls = List.copyOf(calls);
+    }
+}
