@@ -2,7 +2,7 @@ package dev.drydock.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.record.Operation;
+import dev.drydock.record.ClientOperation;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.edn.EdnHistory;
 import dev.drydock.record.edn.RecordedHistory;
@@ -117,8 +117,8 @@ class HistoryPageBrowserTest {
     private Path open(String text) throws Exception {
         RecordedHistory recorded =
                 EdnHistory.recorded(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), Optional.empty());
-        List<Operation> operations = recorded.history().operations();
-        Operation culprit = operations.getLast();
+        List<ClientOperation> operations = List.copyOf(recorded.history().operations());
+        ClientOperation culprit = operations.getLast();
         CheckedHistory.Key key =
                 new CheckedHistory.Key("x", operations, operations, Optional.of(culprit), operations.subList(0, 1));
         CheckedHistory history = new CheckedHistory(
@@ -130,7 +130,7 @@ class HistoryPageBrowserTest {
                 List.of(key),
                 recorded.nemesis(),
                 true,
-                recorded::origin,
+                recorded.source()::origin,
                 "1");
         Path page = Files.writeString(temp.resolve("why.html"), HistoryPage.render(history));
         browser.open(page);

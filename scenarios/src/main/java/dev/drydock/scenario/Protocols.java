@@ -86,12 +86,7 @@ public record Protocols(
         if (jars.isEmpty()) {
             return builtIn();
         }
-        URL[] urls = new URL[jars.size()];
-        for (int i = 0; i < urls.length; i++) {
-            urls[i] = url(jars.get(i));
-        }
-        // Never closed: the protocols load further classes from it as long as the program runs.
-        URLClassLoader loader = new URLClassLoader(urls, OwnJars.classLoader());
+        ClassLoader loader = loader(jars);
         int before = builtIn().size();
         try {
             Protocols all = of(loader);
@@ -105,6 +100,15 @@ public record Protocols(
         } catch (ServiceConfigurationError | LinkageError e) {
             throw new InputException("a protocol in " + jars.get(0) + " cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns a loader of the classes in plug-ins. It is never closed, because they load classes as long as the program runs.
+     *
+     * @throws InputException if a jar cannot be read
+     */
+    public static ClassLoader loader(List<Path> jars) {
+        return new URLClassLoader(jars.stream().map(Protocols::url).toArray(URL[]::new), OwnJars.classLoader());
     }
 
     private static URL url(Path jar) {

@@ -3,6 +3,7 @@ package dev.drydock.report.history;
 import dev.drydock.check.OperationText;
 import dev.drydock.check.cause.ShortText;
 import dev.drydock.record.Action;
+import dev.drydock.record.ClientOperation;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
@@ -136,9 +137,9 @@ record ChartData(boolean timed, String client, double startSeconds, List<KeyData
     /** The operations on one key in a trial, and the faults of the trial. */
     record TrialHistory(CheckedHistory.Key key, List<FaultBand> faults) {}
 
-    private static long start(Stream<List<Operation>> byKey) {
+    private static long start(Stream<List<ClientOperation>> byKey) {
         return byKey.flatMap(operations -> operations.stream().limit(1))
-                .mapToLong(Operation::invokedNanos)
+                .mapToLong(ClientOperation::invokedNanos)
                 .min()
                 .orElse(0);
     }
@@ -157,18 +158,18 @@ record ChartData(boolean timed, String client, double startSeconds, List<KeyData
     private static KeyData key(
             CheckedHistory.Key key,
             ClientRows rows,
-            Function<Operation, OperationLines> origins,
+            Function<ClientOperation, OperationLines> origins,
             long start,
             List<Fault> faults) {
-        Set<Operation> conflict = new HashSet<>(key.conflict());
-        Map<Operation, Long> effects = effects(key);
+        Set<ClientOperation> conflict = new HashSet<>(key.conflict());
+        Map<ClientOperation, Long> effects = effects(key);
         List<Held> held = key.order().stream()
                 .filter(operation -> made(operation).isPresent())
                 .map(operation -> new Held(
                         effects.get(operation) - start, cut(made(operation).orElseThrow())))
                 .toList();
         List<Bar> bars = new ArrayList<>(key.operations().size());
-        for (Operation operation : key.operations()) {
+        for (ClientOperation operation : key.operations()) {
             boolean culprit = key.culprit().filter(operation::equals).isPresent();
             int mark = culprit ? IS_CULPRIT : conflict.contains(operation) ? CONFLICTS : 0;
             OperationLines origin = origins.apply(operation);
@@ -194,11 +195,11 @@ record ChartData(boolean timed, String client, double startSeconds, List<KeyData
     /**
      * Time at which each operation took effect: the middle between the earliest and latest time that the order allows.
      */
-    private static Map<Operation, Long> effects(CheckedHistory.Key key) {
-        List<Operation> order = key.order();
+    private static Map<ClientOperation, Long> effects(CheckedHistory.Key key) {
+        List<ClientOperation> order = key.order();
         long[] latest = new long[order.size()];
         long next = key.culprit()
-                .map(Operation::completedNanos)
+                .map(ClientOperation::completedNanos)
                 .orElseGet(() -> key.operations().getLast().invokedNanos());
         for (int i = latest.length - 1; i >= 0; i--) {
             boolean open = order.get(i).outcome() == Outcome.INFO;
@@ -207,7 +208,7 @@ record ChartData(boolean timed, String client, double startSeconds, List<KeyData
                     open ? next : Math.min(next, order.get(i).completedNanos()));
             latest[i] = next;
         }
-        Map<Operation, Long> effects = new HashMap<>();
+        Map<ClientOperation, Long> effects = new HashMap<>();
         long earliest = Long.MIN_VALUE;
         for (int i = 0; i < latest.length; i++) {
             earliest = Math.max(earliest, order.get(i).invokedNanos());
@@ -220,16 +221,23 @@ record ChartData(boolean timed, String client, double startSeconds, List<KeyData
         return time == Long.MAX_VALUE ? -1 : time - start;
     }
 
-    private static Optional<String> made(Operation operation) {
-        return switch (operation.action()) {
+    private static Optional<String> made(ClientOperation operation) {
+        if (!(operation instanceof Operation onRegister)) {
+            return Optional.empty();
+        }
+        return switch (onRegister.action()) {
             case Action.Read read -> Optional.empty();
             case Action.Write write -> Optional.of(write.value());
             case Action.Cas cas -> Optional.of(cas.value());
         };
     }
 
-    private static String action(Operation operation) {
-        return switch (operation.action()) {
+    /** Returns the name of a colour. Other objects than registers have one for all their calls. */
+    private static String action(ClientOperation operation) {
+        if (!(operation instanceof Operation onRegister)) {
+            return "read";
+        }
+        return switch (onRegister.action()) {
             case Action.Read read -> "read";
             case Action.Write write -> "write";
             case Action.Cas cas -> "cas";

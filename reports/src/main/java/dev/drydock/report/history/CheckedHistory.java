@@ -1,6 +1,6 @@
 package dev.drydock.report.history;
 
-import dev.drydock.record.Operation;
+import dev.drydock.record.ClientOperation;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.edn.NemesisEvent;
 import dev.drydock.record.edn.OperationLines;
@@ -30,7 +30,7 @@ public record CheckedHistory(
         List<Key> keys,
         List<NemesisEvent> nemesis,
         boolean timed,
-        Function<Operation, OperationLines> origin,
+        Function<ClientOperation, OperationLines> origin,
         String version) {
 
     /** Name and value shown below the headline. */
@@ -47,10 +47,10 @@ public record CheckedHistory(
      */
     public record Key(
             String name,
-            List<Operation> operations,
-            List<Operation> conflict,
-            Optional<Operation> culprit,
-            List<Operation> order) {
+            List<ClientOperation> operations,
+            List<ClientOperation> conflict,
+            Optional<ClientOperation> culprit,
+            List<ClientOperation> order) {
         public Key {
             operations = List.copyOf(operations);
             conflict = List.copyOf(conflict);

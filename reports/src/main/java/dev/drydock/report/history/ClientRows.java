@@ -1,6 +1,6 @@
 package dev.drydock.report.history;
 
-import dev.drydock.record.Operation;
+import dev.drydock.record.ClientOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -24,12 +24,12 @@ final class ClientRows {
      *
      * @param operations in order of invocation
      */
-    static ClientRows shared(List<Operation> operations) {
+    static ClientRows shared(List<? extends ClientOperation> operations) {
         Map<Integer, Long> lastEnds = new HashMap<>();
         operations.forEach(operation -> lastEnds.merge(operation.process(), end(operation), Math::max));
         List<Long> busyUntil = new ArrayList<>();
         Map<Integer, Integer> found = new LinkedHashMap<>();
-        for (Operation operation : operations) {
+        for (ClientOperation operation : operations) {
             if (!found.containsKey(operation.process())) {
                 int row = firstFree(busyUntil, operation.invokedNanos());
                 busyUntil.set(row, lastEnds.get(operation.process()));
@@ -40,7 +40,7 @@ final class ClientRows {
     }
 
     /** Gives each process its own row, for a few operations. */
-    static ClientRows separate(List<Operation> operations) {
+    static ClientRows separate(List<? extends ClientOperation> operations) {
         Map<Integer, Integer> found = new LinkedHashMap<>();
         operations.forEach(operation -> found.putIfAbsent(operation.process(), found.size()));
         return sorted(found, found.size());
@@ -53,7 +53,7 @@ final class ClientRows {
         return rows;
     }
 
-    private static long end(Operation operation) {
+    private static long end(ClientOperation operation) {
         return operation.completedNanos() == Long.MAX_VALUE ? operation.invokedNanos() : operation.completedNanos();
     }
 

@@ -9,9 +9,9 @@ import static j2html.TagCreator.p;
 import static j2html.TagCreator.select;
 import static j2html.TagCreator.text;
 
+import dev.drydock.record.ClientOperation;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.FaultBand;
-import dev.drydock.record.Operation;
 import dev.drydock.report.page.PageFrame;
 import j2html.tags.DomContent;
 import java.util.List;
@@ -53,7 +53,7 @@ public record ConflictFigure(List<Shown> trials) {
     }
 
     private static CheckedHistory.Key key(Conflict conflict) {
-        List<Operation> operations = conflict.operations();
+        List<ClientOperation> operations = List.copyOf(conflict.operations());
         return new CheckedHistory.Key(
                 conflict.key(),
                 operations,

@@ -28,7 +28,8 @@ import static j2html.TagCreator.tr;
 
 import dev.drydock.check.OperationText;
 import dev.drydock.check.cause.ShortText;
-import dev.drydock.record.Operation;
+import dev.drydock.record.Call;
+import dev.drydock.record.ClientOperation;
 import dev.drydock.record.edn.OperationLines;
 import dev.drydock.report.page.PageFrame;
 import j2html.tags.DomContent;
@@ -58,12 +59,12 @@ public final class HistoryPage {
                 PageFrame.resource(HistoryPage.class, "/dev/drydock/report/report.css")
                         + PageFrame.resource(HistoryPage.class, "history.css")
                         + PageFrame.resource(HistoryPage.class, "check.css"),
-                List.of(script()),
+                history.keys().isEmpty() ? List.of() : List.of(script()),
                 Optional.empty(),
                 Map.of(DATA, ChartData.of(history).toJson()),
                 history.version(),
                 head(history),
-                main(picture(history), conflict(history)));
+                main(history.keys().isEmpty() ? text("") : picture(history), conflict(history)));
     }
 
     /** The script that draws the chart of {@link #DATA}. */
@@ -101,7 +102,7 @@ public final class HistoryPage {
                                 .withTabindex(0)
                                 .attr("role", "group")
                                 .attr("aria-label", "Operations of all clients over time"),
-                        legend(wrong),
+                        legend(wrong, isOfRegisters(history)),
                         p("Drag to move. Zoom with Ctrl and the wheel, two fingers, or the keys + and −; 0 shows"
                                         + " everything.")
                                 .withClass("note"))
@@ -122,16 +123,20 @@ public final class HistoryPage {
                                 .withId("key"));
     }
 
-    private static DomContent legend(boolean wrong) {
+    private static boolean isOfRegisters(CheckedHistory history) {
+        return history.keys().stream().flatMap(key -> key.operations().stream()).noneMatch(Call.class::isInstance);
+    }
+
+    private static DomContent legend(boolean wrong, boolean ofRegisters) {
         return div(
-                        entry("read", "read"),
-                        entry("write", "write"),
-                        entry("cas", "compare-and-set"),
+                        entry("read", ofRegisters ? "read" : "succeeded"),
+                        ofRegisters ? entry("write", "write") : text(""),
+                        ofRegisters ? entry("cas", "compare-and-set") : text(""),
                         entry("failed", "failed"),
                         entry("unknown", "outcome unknown"),
-                        wrong ? entry("culprit", "saw a wrong value") : text(""),
+                        wrong ? entry("culprit", ofRegisters ? "saw a wrong value" : "fits nowhere") : text(""),
                         entry("fault", "fault"),
-                        entry("effect", "took effect, in a valid order"))
+                        ofRegisters ? entry("effect", "took effect, in a valid order") : text(""))
                 .withClass("legend");
     }
 
@@ -140,11 +145,11 @@ public final class HistoryPage {
     }
 
     private static DomContent conflict(CheckedHistory history) {
-        CheckedHistory.Key key = history.keys().getFirst();
-        if (key.culprit().isEmpty()) {
+        if (history.keys().isEmpty() || history.keys().getFirst().culprit().isEmpty()) {
             return text("");
         }
-        List<Operation> shown = key.conflict()
+        CheckedHistory.Key key = history.keys().getFirst();
+        List<ClientOperation> shown = key.conflict()
                 .subList(
                         Math.max(0, key.conflict().size() - MAX_ROWS),
                         key.conflict().size());
@@ -166,7 +171,7 @@ public final class HistoryPage {
                         .withClass("scroll conflict"));
     }
 
-    private static DomContent row(CheckedHistory history, Operation operation, Operation culprit) {
+    private static DomContent row(CheckedHistory history, ClientOperation operation, ClientOperation culprit) {
         OperationLines origin = history.origin().apply(operation);
         String lines = origin.invokedLine()
                 + (origin.completedLine().isPresent()

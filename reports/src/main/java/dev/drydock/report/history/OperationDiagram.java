@@ -3,8 +3,8 @@ package dev.drydock.report.history;
 import dev.drydock.check.OperationText;
 import dev.drydock.check.cause.Places;
 import dev.drydock.check.cause.ShortText;
+import dev.drydock.record.ClientOperation;
 import dev.drydock.record.Conflict;
-import dev.drydock.record.Operation;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,11 @@ import java.util.stream.Stream;
  * @param width maximum length of a line
  */
 public record OperationDiagram(
-        List<Operation> operations, Operation marked, Places places, UnaryOperator<String> visible, int width) {
+        List<? extends ClientOperation> operations,
+        ClientOperation marked,
+        Places places,
+        UnaryOperator<String> visible,
+        int width) {
     private static final int MAX_ROWS = 40;
     private static final int MAX_STEP_LENGTH = 4;
     private static final int MIN_BAR = 24;
@@ -39,7 +43,7 @@ public record OperationDiagram(
 
     /** Returns the lines of the diagram, each with a line break. */
     public String text() {
-        List<Operation> shown = operations.size() <= MAX_ROWS ? operations : rows();
+        List<ClientOperation> shown = operations.size() <= MAX_ROWS ? List.copyOf(operations) : rows();
         List<Long> times = times(shown);
         String lineTitle = shown.stream().allMatch(operation -> line(operation).isEmpty()) ? "" : "line";
         int line = widest(shown.stream().map(this::line), lineTitle);
@@ -51,7 +55,7 @@ public record OperationDiagram(
         Widths widths = new Widths(line, process, action);
         StringBuilder text = new StringBuilder();
         text.append(widths.row(" ", lineTitle, places.client(), "operation", "time ->"));
-        for (Operation operation : shown) {
+        for (ClientOperation operation : shown) {
             text.append(widths.row(
                     operation.equals(marked) ? ">" : " ",
                     line(operation),
@@ -66,29 +70,30 @@ public record OperationDiagram(
     }
 
     /** Operations to show: the last ones, including the marked one. */
-    private List<Operation> rows() {
-        List<Operation> rows = new ArrayList<>(operations.subList(operations.size() - MAX_ROWS, operations.size()));
+    private List<ClientOperation> rows() {
+        List<ClientOperation> rows =
+                new ArrayList<>(operations.subList(operations.size() - MAX_ROWS, operations.size()));
         if (!rows.contains(marked)) {
             rows.set(0, marked);
         }
         return rows;
     }
 
-    private String line(Operation operation) {
+    private String line(ClientOperation operation) {
         return places.line(operation).isPresent()
                 ? Integer.toString(places.line(operation).getAsInt())
                 : "";
     }
 
-    private static String process(Operation operation) {
+    private static String process(ClientOperation operation) {
         return Integer.toString(operation.process());
     }
 
-    private String action(Operation operation, int longest) {
+    private String action(ClientOperation operation, int longest) {
         return ShortText.of(visible.apply(OperationText.of(operation)), longest);
     }
 
-    private static List<Long> times(List<Operation> shown) {
+    private static List<Long> times(List<ClientOperation> shown) {
         return shown.stream()
                 .flatMap(operation -> Stream.of(operation.invokedNanos(), operation.completedNanos()))
                 .filter(time -> time != Long.MAX_VALUE)
@@ -97,7 +102,7 @@ public record OperationDiagram(
                 .toList();
     }
 
-    private static String bar(Operation operation, List<Long> times, int step) {
+    private static String bar(ClientOperation operation, List<Long> times, int step) {
         int from = times.indexOf(operation.invokedNanos()) * step;
         boolean open = operation.completedNanos() == Long.MAX_VALUE;
         int to = open ? times.size() * step : times.indexOf(operation.completedNanos()) * step;

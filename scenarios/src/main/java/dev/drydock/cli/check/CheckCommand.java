@@ -1,9 +1,7 @@
 package dev.drydock.cli.check;
 
-import dev.drydock.check.CheckOptions;
 import dev.drydock.check.FailedCas;
 import dev.drydock.check.HistoryVerdict;
-import dev.drydock.check.Model;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
@@ -11,13 +9,14 @@ import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.record.edn.EdnHistory;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -35,10 +34,10 @@ import picocli.CommandLine.Spec;
         description = {
             "",
             "Reads operations in Jepsen's format, such as {:process 0, :type :invoke, :f :cas, :value [1 3]}, one per"
-                    + " line or in one vector, or lines of Jepsen's log. An operation that ended with :ok took effect"
-                    + " between its invocation and its completion; with :info, or without an end, it may take effect at"
-                    + " any later time or never; with :fail it never did. An :ok read of nil saw an object without a"
-                    + " value; Knossos accepts it anywhere.",
+                + " line or in one vector, lines of Jepsen's log, or whole operations as Porcupine has them. An"
+                + " operation that ended with :ok took effect between its invocation and its completion; with :info,"
+                + " or without an end, it may take effect at any later time or never; with :fail it never did. An :ok"
+                + " read of nil saw an object without a value; Knossos accepts it anywhere.",
             "",
             "If the history is not linearizable, it says why in a sentence, with line numbers, and prints the few"
                     + " operations that conflict."
@@ -47,7 +46,7 @@ import picocli.CommandLine.Spec;
             "0:the history is linearizable",
             "1:it is not; the reason is printed",
             "2:invalid history or command line",
-            "3:undecided because time or memory ran out"
+            "3:undecided: time or memory ran out, or no operation succeeded"
         },
         footer = {
             "  # one register, or one per key if the operations name keys",
@@ -56,6 +55,8 @@ import picocli.CommandLine.Spec;
             "  drydock check history.edn --initial 0",
             "  # a failed compare-and-set says that the value differed",
             "  drydock check etcd.log --failed-cas observed",
+            "  # a lock instead of a register",
+            "  drydock check history.edn --model mutex",
             "  # a page with all clients over time",
             "  drydock check history.edn --html why.html",
             "  # from standard input, the answer as JSON",
@@ -76,10 +77,14 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             names = "--model",
             completionCandidates = Names.Models.class,
             paramLabel = "MODEL",
-            converter = CheckConverters.ModelName.class,
-            description = "Type of object: register, cas-register, or kv for one register per key. Default: kv if the"
-                    + " operations name keys, by :key or :value [key value]; otherwise cas-register.")
-    private Model model;
+            description =
+                    "Type of object: register, cas-register, kv (one register per key), multi-register, mutex, queue,"
+                            + " set, counter, or that of a plug-in. Default: kv if the operations name keys, by :key or"
+                            + " :value [key value]; otherwise cas-register.")
+    private String model;
+
+    @Option(names = "--plugin", paramLabel = "JAR", description = "Add the models of this jar; may be repeated.")
+    private List<Path> plugins = new ArrayList<>();
 
     @Option(
             names = "--timeout",
@@ -96,13 +101,15 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             description = "Meaning of a compare-and-set with :fail. observed: the object held another value, unless"
                     + " :error gives another reason; ignored: nothing, as in Knossos; either: like ignored, with a note"
                     + " if observed would change the result. Default: either.")
-    private FailedCas failedCas = FailedCas.UNCERTAIN;
+    private FailedCas failedCas;
 
     @Option(
             names = "--initial",
             paramLabel = "VALUE",
-            description = "Value of an object before its first write. Default: nil, which means no value.")
-    private String initial = "nil";
+            description =
+                    "Value of an object before its first write. Default: nil, which means no value; an empty set; a"
+                            + " count of 0.")
+    private String initial;
 
     @Option(
             names = "--html",
@@ -128,7 +135,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     public Integer call() {
         junit.check();
         try {
-            return check(HistoryFile.open(file, Optional.ofNullable(model)));
+            return check(HistoryFile.open(file, ModelChoice.of(model, plugins, failedCas, initial)));
         } catch (OutOfMemoryError e) {
             long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
             throw new EnvironmentException(
@@ -151,27 +158,25 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             throw new InputException("--html must name another file than the history: " + page);
         }
         PrintWriter out = spec.commandLine().getOut();
-        CheckOptions options = CheckOptions.of(history.model())
-                .withFailedCas(failedCas)
-                .withInitial(Optional.of(EdnHistory.value(initial)));
-        HistoryCheck check = HistoryCheck.begin(history.recorded(), options, timeout);
-        HistoryVerdict verdict = check.verdict();
-        CheckText text = new CheckText(history, Console.width(), Console.wraps());
+        Deadline deadline = Deadline.in(timeout);
+        Decision decision = Decision.of(history, deadline);
+        HistoryVerdict verdict = decision.verdict();
+        CheckText text = new CheckText(decision, Console.width(), Console.wraps());
         if (!json) {
-            out.print(text.verdict(verdict));
+            out.print(text.verdict());
             out.flush();
         }
-        Optional<HistoryCheck.Explained> why = check.explain(verdict);
+        Optional<Explained> why = history.history().explain(verdict, deadline.toExplain());
         if (json) {
-            out.print(new CheckJson(history).text(verdict, why));
+            out.print(new CheckJson(decision).text(why));
         } else if (why.isPresent()) {
             boolean wrong = verdict instanceof HistoryVerdict.NotLinearizable;
             out.print(wrong ? text.explanation(why.get()) : text.otherReading(why.get()));
         }
         out.flush();
-        junit.write(() -> CheckTests.of(history, verdict, why, command()));
+        junit.write(() -> CheckTests.of(decision, why, command()));
         if (page != null) {
-            byte[] content = new CheckPage(history, check).text(verdict, why).getBytes(StandardCharsets.UTF_8);
+            byte[] content = new CheckPage(decision).text(why).getBytes(StandardCharsets.UTF_8);
             PendingFile.write(page, to -> to.write(content));
         }
         boolean suggested = verdict instanceof HistoryVerdict.NotLinearizable && !file.equals("-");

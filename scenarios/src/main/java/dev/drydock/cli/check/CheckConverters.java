@@ -1,7 +1,6 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.check.FailedCas;
-import dev.drydock.check.Model;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,15 +10,6 @@ import picocli.CommandLine.TypeConversionException;
 /** Converters for the options of {@link CheckCommand}. */
 final class CheckConverters {
     private CheckConverters() {}
-
-    /** Parses the name of a model. */
-    static final class ModelName implements ITypeConverter<Model> {
-        @Override
-        public Model convert(String text) {
-            return Model.named(text)
-                    .orElseThrow(() -> new TypeConversionException("'" + text + "' must be one of " + Model.names()));
-        }
-    }
 
     /** Parses the interpretation of failed compare-and-sets. */
     static final class Reading implements ITypeConverter<FailedCas> {

@@ -2,8 +2,7 @@ package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.OperationText;
-import dev.drydock.check.cause.CauseText;
-import dev.drydock.record.Operation;
+import dev.drydock.record.ClientOperation;
 import dev.drydock.record.edn.OperationLines;
 import dev.drydock.report.text.PrettyJson;
 import java.util.LinkedHashMap;
@@ -13,14 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** JSON output of {@link CheckCommand}. */
-record CheckJson(HistoryFile file) {
+record CheckJson(Decision decision) {
     /** Returns the result as JSON, which ends with a line break. */
-    String text(HistoryVerdict verdict, Optional<HistoryCheck.Explained> why) {
+    String text(Optional<Explained> why) {
         Map<String, Object> node = new LinkedHashMap<>();
-        node.put("history", file.name());
-        node.put("model", file.model().toString());
-        node.put("operations", file.recorded().history().operations().size());
-        switch (verdict) {
+        node.put("history", decision.file().name());
+        node.put("model", decision.history().model());
+        node.put("operations", decision.history().operations().size());
+        switch (decision.verdict()) {
             case HistoryVerdict.Linearizable yes -> {
                 node.put("verdict", "linearizable");
                 node.put("objects", yes.keys());
@@ -40,38 +39,32 @@ record CheckJson(HistoryFile file) {
                 node.put("reason", open.reason());
             }
         }
-        if (!file.notes().isEmpty()) {
-            node.put("notes", file.notes());
+        if (!decision.notes().isEmpty()) {
+            node.put("notes", decision.notes());
         }
         return PrettyJson.of(node) + "\n";
     }
 
-    private void explain(HistoryCheck.Explained why, Map<String, Object> node) {
-        node.put("key", why.wrong().key());
-        CauseText words = new CauseText(new FilePlaces(file.recorded()));
+    private void explain(Explained why, Map<String, Object> node) {
+        node.put("key", why.key());
         Map<String, Object> cause = new LinkedHashMap<>();
         node.put("cause", cause);
-        cause.put("kind", kind(why.cause().getClass().getSimpleName()));
-        cause.put("title", words.title(why.cause()));
-        cause.put("sentence", words.sentence(why.cause()));
-        why.remedy().ifPresent(remedy -> cause.put("remedy", words.sentence(remedy)));
-        cause.put("operations", operations(why.cause().operations()));
+        cause.put("kind", why.kind());
+        cause.put("title", why.title());
+        cause.put("sentence", why.sentence());
+        why.remedy().ifPresent(remedy -> cause.put("remedy", remedy));
+        cause.put("operations", operations(why.named()));
         node.put("explanationFinished", why.finished());
-        node.put("culprit", operation(why.wrong().culprit()));
-        node.put("core", operations(why.wrong().core()));
-        node.put("order", operations(why.wrong().order()));
+        node.put("culprit", operation(why.culprit()));
+        node.put("core", operations(why.core()));
+        node.put("order", operations(why.order()));
     }
 
-    /** Converts a class name such as {@code StaleRead} to {@code stale-read}. */
-    private static String kind(String name) {
-        return name.replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
-    }
-
-    private List<Map<String, Object>> operations(List<Operation> operations) {
+    private List<Map<String, Object>> operations(List<ClientOperation> operations) {
         return operations.stream().map(this::operation).toList();
     }
 
-    private Map<String, Object> operation(Operation operation) {
+    private Map<String, Object> operation(ClientOperation operation) {
         Map<String, Object> node = new LinkedHashMap<>();
         node.put("process", operation.process());
         node.put("operation", OperationText.of(operation));
@@ -80,7 +73,7 @@ record CheckJson(HistoryFile file) {
         if (operation.completedNanos() != Long.MAX_VALUE) {
             node.put("completed", operation.completedNanos());
         }
-        OperationLines origin = file.recorded().origin(operation);
+        OperationLines origin = decision.history().source().origin(operation);
         node.put("invokedLine", origin.invokedLine());
         origin.completedLine().ifPresent(line -> node.put("completedLine", line));
         origin.index().ifPresent(index -> node.put("index", index));

@@ -1,16 +1,13 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
-import dev.drydock.check.Model;
-import dev.drydock.check.cause.CauseText;
 import dev.drydock.cli.terminal.Version;
-import dev.drydock.record.Operation;
+import dev.drydock.record.ClientOperation;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.history.CheckedHistory;
 import dev.drydock.report.history.HistoryPage;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,27 +18,28 @@ import java.util.stream.Stream;
  * Page written by {@code check --html}: the key with the violation or, for a linearizable history, as many keys as fit
  * on a page.
  */
-record CheckPage(HistoryFile file, HistoryCheck check) {
+record CheckPage(Decision decision) {
     /** Number of operations that a browser shows without delay. */
     private static final int MAX_OPERATIONS = 50_000;
 
     private static final int MAX_KEYS = 100;
 
-    String text(HistoryVerdict verdict, Optional<HistoryCheck.Explained> why) {
-        Map<String, List<Operation>> byKey = byKey();
+    String text(Optional<Explained> why) {
+        HistoryVerdict verdict = decision.verdict();
+        Map<String, List<ClientOperation>> byKey = decision.history().byKey();
         List<CheckedHistory.Key> keys = verdict instanceof HistoryVerdict.NotLinearizable
                 ? List.of(wrongKey(byKey, why.orElseThrow()))
                 : otherKeys(byKey, verdict);
         return HistoryPage.render(new CheckedHistory(
-                file.name().substring(file.name().lastIndexOf('/') + 1),
+                decision.file().name().substring(decision.file().name().lastIndexOf('/') + 1),
                 status(verdict),
                 headline(verdict),
                 sentences(why, verdict),
                 facts(byKey, keys),
                 keys,
-                file.recorded().nemesis(),
-                isTimed(),
-                file.recorded()::origin,
+                decision.history().source().nemesis(),
+                decision.history().source().isTimed(),
+                decision.history().source()::origin,
                 Version.number()));
     }
 
@@ -53,40 +51,36 @@ record CheckPage(HistoryFile file, HistoryCheck check) {
         };
     }
 
-    private static String headline(HistoryVerdict verdict) {
+    private String headline(HistoryVerdict verdict) {
         return switch (verdict) {
             case HistoryVerdict.Linearizable yes -> "Linearizable";
             case HistoryVerdict.NotLinearizable no -> "Not linearizable";
-            case HistoryVerdict.Undecided open ->
-                "Undecided: no valid order was found or ruled out before " + open.reason();
+            case HistoryVerdict.Undecided open -> "Undecided: " + decision.why(open, "");
         };
     }
 
-    private List<String> sentences(Optional<HistoryCheck.Explained> why, HistoryVerdict verdict) {
+    private List<String> sentences(Optional<Explained> why, HistoryVerdict verdict) {
         List<String> sentences = new ArrayList<>();
-        CauseText words = new CauseText(new FilePlaces(file.recorded()));
         if (why.isPresent()) {
-            HistoryCheck.Explained found = why.get();
+            Explained found = why.get();
             if (verdict instanceof HistoryVerdict.Linearizable) {
                 sentences.add(CheckText.OTHER_READING);
             }
-            sentences.add(words.title(found.cause()) + ": " + words.sentence(found.cause()));
-            found.remedy().map(words::sentence).ifPresent(sentences::add);
+            sentences.add(found.title() + ": " + found.sentence());
+            found.remedy().ifPresent(sentences::add);
         }
-        sentences.addAll(file.notes());
+        sentences.addAll(decision.notes());
         return sentences;
     }
 
-    private List<CheckedHistory.Fact> facts(Map<String, List<Operation>> byKey, List<CheckedHistory.Key> keys) {
+    private List<CheckedHistory.Fact> facts(Map<String, List<ClientOperation>> byKey, List<CheckedHistory.Key> keys) {
         List<CheckedHistory.Fact> facts = new ArrayList<>();
-        facts.add(new CheckedHistory.Fact("Model", file.model().toString()));
+        facts.add(new CheckedHistory.Fact("Model", decision.history().model()));
         facts.add(new CheckedHistory.Fact(
                 "Operations",
                 String.format(
-                        Locale.ROOT,
-                        "%,d",
-                        file.recorded().history().operations().size())));
-        if (file.model() == Model.KV) {
+                        Locale.ROOT, "%,d", decision.history().operations().size())));
+        if (decision.history().isKeyed()) {
             String shown = keys.size() == 1
                     ? keys.getFirst().name() + " of " + byKey.size()
                     : keys.size() + " of " + byKey.size();
@@ -95,33 +89,22 @@ record CheckPage(HistoryFile file, HistoryCheck check) {
         return facts;
     }
 
-    /** All operations grouped by key, including those that do not affect the result. */
-    private Map<String, List<Operation>> byKey() {
-        Map<String, List<Operation>> byKey = new LinkedHashMap<>();
-        Stream.concat(file.recorded().history().operations().stream(), file.recorded().failed().stream())
-                .distinct()
-                .sorted(Comparator.comparingLong(Operation::invokedNanos))
-                .forEach(operation -> byKey.computeIfAbsent(operation.action().key(), key -> new ArrayList<>())
-                        .add(operation));
-        return byKey;
-    }
-
-    private CheckedHistory.Key wrongKey(Map<String, List<Operation>> byKey, HistoryCheck.Explained why) {
-        String name = why.wrong().key();
-        Operation culprit = why.wrong().culprit();
-        List<Operation> operations = byKey.get(name);
+    private CheckedHistory.Key wrongKey(Map<String, List<ClientOperation>> byKey, Explained why) {
+        String name = why.key();
+        ClientOperation culprit = why.culprit();
+        List<ClientOperation> operations = byKey.get(name);
         int last = Math.min(operations.size(), operations.indexOf(culprit) + MAX_OPERATIONS / 4);
-        List<Operation> around = operations.subList(Math.max(0, last - MAX_OPERATIONS), last);
-        List<Operation> shown = Stream.concat(why.shown().stream(), around.stream())
+        List<ClientOperation> around = operations.subList(Math.max(0, last - MAX_OPERATIONS), last);
+        List<ClientOperation> shown = Stream.concat(why.shown().stream(), around.stream())
                 .distinct()
-                .sorted(Comparator.comparingLong(Operation::invokedNanos))
+                .sorted(Comparator.comparingLong(ClientOperation::invokedNanos))
                 .toList();
-        List<Operation> order = check.orders().findUntil(culprit, operations).orElse(List.of());
+        List<ClientOperation> order = decision.history().order(operations, Optional.of(culprit));
         return new CheckedHistory.Key(name, shown, why.shown(), Optional.of(culprit), order);
     }
 
     /** Other keys: the undecided one first, then those with the most operations. */
-    private List<CheckedHistory.Key> otherKeys(Map<String, List<Operation>> byKey, HistoryVerdict verdict) {
+    private List<CheckedHistory.Key> otherKeys(Map<String, List<ClientOperation>> byKey, HistoryVerdict verdict) {
         String open = verdict instanceof HistoryVerdict.Undecided undecided ? undecided.key() : null;
         List<String> names = byKey.keySet().stream()
                 .sorted(Comparator.comparing((String name) -> !name.equals(open))
@@ -131,25 +114,15 @@ record CheckPage(HistoryFile file, HistoryCheck check) {
         List<CheckedHistory.Key> keys = new ArrayList<>();
         int left = MAX_OPERATIONS;
         for (String name : names) {
-            List<Operation> operations = byKey.get(name);
+            List<ClientOperation> operations = byKey.get(name);
             if (operations.size() <= left || keys.isEmpty()) {
-                List<Operation> order = name.equals(open)
-                        ? List.of()
-                        : check.orders().find(operations).orElse(List.of());
-                List<Operation> shown = operations.subList(0, Math.min(operations.size(), MAX_OPERATIONS));
+                List<ClientOperation> order =
+                        name.equals(open) ? List.of() : decision.history().order(operations, Optional.empty());
+                List<ClientOperation> shown = operations.subList(0, Math.min(operations.size(), MAX_OPERATIONS));
                 keys.add(new CheckedHistory.Key(name, shown, List.of(), Optional.empty(), order));
                 left -= shown.size();
             }
         }
         return keys;
-    }
-
-    /** Returns false if the file has no times; the page then counts events instead. */
-    private boolean isTimed() {
-        List<Operation> operations = file.recorded().history().operations();
-        long events = 2L * operations.size()
-                + file.recorded().nemesis().size()
-                + 2L * file.recorded().failed().size();
-        return !operations.isEmpty() && operations.getLast().invokedNanos() > events;
     }
 }

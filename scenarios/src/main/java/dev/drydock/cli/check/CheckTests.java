@@ -1,7 +1,6 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
-import dev.drydock.check.cause.CauseText;
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
 import java.util.List;
@@ -14,19 +13,18 @@ final class CheckTests {
     private CheckTests() {}
 
     /** @param command that was typed */
-    static TestSuite of(
-            HistoryFile file, HistoryVerdict verdict, Optional<HistoryCheck.Explained> why, String command) {
-        CheckText text = new CheckText(file, TEXT_WIDTH, false);
-        TestCase test = switch (verdict) {
-            case HistoryVerdict.Linearizable yes -> TestCase.passed(file.name());
+    static TestSuite of(Decision decision, Optional<Explained> why, String command) {
+        CheckText text = new CheckText(decision, TEXT_WIDTH, false);
+        TestCase test = switch (decision.verdict()) {
+            case HistoryVerdict.Linearizable yes ->
+                TestCase.passed(decision.file().name());
             case HistoryVerdict.Undecided open ->
-                TestCase.skipped(file.name(), text.verdict(verdict).strip());
+                TestCase.skipped(decision.file().name(), text.verdict().strip());
             case HistoryVerdict.NotLinearizable no ->
                 TestCase.failed(
-                        file.name(),
-                        why.map(found -> new CauseText(new FilePlaces(file.recorded())).sentence(found.cause()))
-                                .orElse("not linearizable"),
-                        text.verdict(verdict) + why.map(text::explanation).orElse("") + "\nAll operations: " + command
+                        decision.file().name(),
+                        why.map(Explained::sentence).orElse("not linearizable"),
+                        text.verdict() + why.map(text::explanation).orElse("") + "\nAll operations: " + command
                                 + " --html why.html");
         };
         return new TestSuite("drydock check", "drydock.check", List.of(test));

@@ -1,13 +1,10 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
-import dev.drydock.check.Model;
 import dev.drydock.check.OperationText;
-import dev.drydock.check.cause.Cause;
-import dev.drydock.check.cause.CauseText;
 import dev.drydock.check.cause.Places;
 import dev.drydock.check.cause.ShortText;
-import dev.drydock.record.Operation;
+import dev.drydock.record.ClientOperation;
 import dev.drydock.report.history.OperationDiagram;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.text.Visible;
@@ -16,7 +13,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Text output of {@link CheckCommand}: first the verdict, then the reason. */
-record CheckText(HistoryFile file, int width, boolean wraps) {
+record CheckText(Decision decision, int width, boolean wraps) {
     /** Introduces the violation that exists only under the other interpretation. */
     static final String OTHER_READING =
             "It would not be if a failed cas means that the object held another value (--failed-cas observed):";
@@ -25,55 +22,56 @@ record CheckText(HistoryFile file, int width, boolean wraps) {
     private static final int MAX_IN_ORDER_LENGTH = 40;
 
     /** The verdict in one line, and notes on how the file was read. */
-    String verdict(HistoryVerdict verdict) {
-        String name = Visible.of(file.name());
-        String operations = counted(file.recorded().history().operations().size(), "operation");
-        String line = switch (verdict) {
+    String verdict() {
+        String name = Visible.of(decision.file().name());
+        String operations = counted(decision.history().operations().size(), "operation");
+        String line = switch (decision.verdict()) {
             case HistoryVerdict.Linearizable yes ->
                 String.format(
                         "%s: linearizable (%s on %s, model %s)",
-                        name, counted(yes.operations(), "operation"), counted(yes.keys(), "object"), file.model());
+                        name,
+                        counted(yes.operations(), "operation"),
+                        counted(yes.keys(), "object"),
+                        decision.history().model());
             case HistoryVerdict.NotLinearizable no ->
-                String.format("%s: not linearizable (%s, model %s)", name, operations, file.model());
+                String.format(
+                        "%s: not linearizable (%s, model %s)",
+                        name, operations, decision.history().model());
             case HistoryVerdict.Undecided open ->
                 String.format(
-                        "%s: undecided (%s, model %s): no valid order was found or ruled out%s before %s",
-                        name, operations, file.model(), onKey(open.key()), open.reason());
+                        "%s: undecided (%s, model %s): %s",
+                        name, operations, decision.history().model(), decision.why(open, onKey(open.key())));
         };
-        return line + "\n" + file.notes().stream().map(this::paragraph).collect(Collectors.joining());
+        return (wraps ? TextStyle.wrap(line, width, "") : line) + "\n"
+                + decision.notes().stream().map(this::paragraph).collect(Collectors.joining());
     }
 
     /** Explains why the history is not linearizable. */
-    String explanation(HistoryCheck.Explained why) {
+    String explanation(Explained why) {
         StringBuilder text = new StringBuilder("\n").append(sentences(why)).append("\n");
         if (!why.finished()) {
             text.append(paragraph("The search for the conflicting operations did not finish; these are the"
                     + " operations around the violation:"));
         }
-        Places places = new FilePlaces(file.recorded());
-        text.append(new OperationDiagram(why.shown(), why.wrong().culprit(), places, Visible::of, width).text());
-        boolean unnamed = why.cause() instanceof Cause.Impossible || why.cause() instanceof Cause.Unnamed;
-        if (unnamed && !why.wrong().order().isEmpty()) {
-            text.append("\n")
-                    .append(paragraph("A valid order up to that operation: "
-                            + order(why.wrong().order()) + "."));
+        Places places = new FilePlaces(decision.history().source());
+        text.append(new OperationDiagram(why.shown(), why.culprit(), places, Visible::of, width).text());
+        if (!why.orderWords().isEmpty() && !why.order().isEmpty()) {
+            text.append("\n").append(paragraph(why.orderWords() + order(why.order()) + "."));
         }
         return text.toString();
     }
 
     /** Explains the violation that exists if failed compare-and-sets count as observations. */
-    String otherReading(HistoryCheck.Explained why) {
+    String otherReading(Explained why) {
         return "\n" + paragraph(OTHER_READING) + sentences(why);
     }
 
-    private String sentences(HistoryCheck.Explained why) {
-        CauseText words = new CauseText(new FilePlaces(file.recorded()));
-        String cause = words.title(why.cause()) + onKey(why.wrong().key()) + ": " + words.sentence(why.cause());
-        return paragraph(cause)
-                + why.remedy().map(words::sentence).map(this::paragraph).orElse("");
+    private String sentences(Explained why) {
+        return paragraph(why.title() + onKey(why.key()) + ": " + why.sentence())
+                + why.remedy().map(this::paragraph).orElse("");
     }
 
-    private static String order(List<Operation> order) {
+    private static String order(List<ClientOperation> order) {
         return order.stream()
                         .limit(MAX_IN_ORDER)
                         .map(operation -> ShortText.of(OperationText.of(operation), MAX_IN_ORDER_LENGTH))
@@ -86,7 +84,7 @@ record CheckText(HistoryFile file, int width, boolean wraps) {
     }
 
     private String onKey(String key) {
-        return file.model() == Model.KV ? " on key " + Visible.of(ShortText.of(key, MAX_IN_ORDER_LENGTH)) : "";
+        return decision.history().isKeyed() ? " on key " + Visible.of(ShortText.of(key, MAX_IN_ORDER_LENGTH)) : "";
     }
 
     private String paragraph(String words) {

@@ -1,22 +1,22 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.check.cause.Places;
-import dev.drydock.record.Operation;
+import dev.drydock.record.ClientOperation;
+import dev.drydock.record.edn.HistorySource;
 import dev.drydock.record.edn.OperationLines;
-import dev.drydock.record.edn.RecordedHistory;
 import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Positions of operations in the user's file. */
-record FilePlaces(RecordedHistory recorded) implements Places {
+record FilePlaces(HistorySource source) implements Places {
     @Override
-    public OptionalInt line(Operation operation) {
-        OperationLines origin = recorded.origin(operation);
+    public OptionalInt line(ClientOperation operation) {
+        OperationLines origin = source.origin(operation);
         return origin.completedLine().isPresent() ? origin.completedLine() : OptionalInt.of(origin.invokedLine());
     }
 
     @Override
-    public Optional<String> error(Operation operation) {
-        return recorded.origin(operation).error();
+    public Optional<String> error(ClientOperation operation) {
+        return source.origin(operation).error();
     }
 }

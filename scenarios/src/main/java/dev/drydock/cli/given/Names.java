@@ -1,6 +1,8 @@
 package dev.drydock.cli.given;
 
 import dev.drydock.check.Model;
+import dev.drydock.check.model.Spec;
+import dev.drydock.check.model.Specs;
 import dev.drydock.cli.completion.OrFiles;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -12,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Names that shells offer as completions. They are found when a shell asks, not whenever a command starts. */
 public abstract class Names implements Iterable<String> {
@@ -89,7 +92,10 @@ public abstract class Names implements Iterable<String> {
     /** Types of objects for {@code drydock check}. */
     public static final class Models extends Names {
         Models() {
-            super(() -> Arrays.stream(Model.values()).map(Model::toString).toList());
+            super(() -> Stream.concat(
+                            Arrays.stream(Model.values()).map(Model::toString),
+                            Specs.builtIn().stream().map(Spec::name))
+                    .toList());
         }
     }
 

@@ -121,8 +121,8 @@ class CheckCommandTest {
         assertThat(out.toString()).hasLineCount(1);
         assertThat(check(FAILED_CAS)).isZero();
         assertThat(out.toString())
-                .contains(
-                        "It would not be if a failed cas means that the object held another value (--failed-cas observed):")
+                .contains("It would not be if a failed cas means that the object held another value (--failed-cas"
+                        + " observed):")
                 .contains("Unexplained failure: cas 1 -> 2");
     }
 
@@ -181,8 +181,8 @@ class CheckCommandTest {
         assertThat(run(Files.createDirectory(folder.resolve("empty")).toString()))
                 .isEqualTo(2);
         assertThat(err.toString()).contains("this folder must contain history.edn");
-        assertThat(check(RIGHT, "--model", "queue")).isEqualTo(2);
-        assertThat(err.toString()).contains("'queue' must be one of register, cas-register, kv");
+        assertThat(check(RIGHT, "--model", "stack")).isEqualTo(2);
+        assertThat(err.toString()).contains("--model must be one of register, cas-register, kv, mutex, queue");
         assertThat(check(RIGHT, "--timeout", "5")).isEqualTo(2);
         assertThat(err.toString()).doesNotContain("\tat ");
     }

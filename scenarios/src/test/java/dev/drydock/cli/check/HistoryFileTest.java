@@ -3,14 +3,13 @@ package dev.drydock.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.drydock.check.Model;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,18 +31,16 @@ class HistoryFileTest {
     @Test
     void modelIsTheOneAskedForOrThatOfTheOperations() throws IOException {
         Path one = write("one.edn", ONE);
-        assertThat(open(one).model()).isEqualTo(Model.CAS_REGISTER);
-        assertThat(open(one).notes()).isEmpty();
-        assertThat(HistoryFile.open(one.toString(), Optional.of(Model.REGISTER)).model())
-                .isEqualTo(Model.REGISTER);
+        assertThat(open(one).history().model()).isEqualTo("cas-register");
+        assertThat(open(one).history().notes()).noneMatch(note -> note.contains("keys"));
+        assertThat(open(one, "register").history().model()).isEqualTo("register");
         Path keyed = write("keyed.edn", KEYED);
-        assertThat(open(keyed).model()).isEqualTo(Model.KV);
-        assertThat(HistoryFile.open(keyed.toString(), Optional.of(Model.KV)).notes())
-                .isEmpty();
-        HistoryFile misjudged = HistoryFile.open(keyed.toString(), Optional.of(Model.REGISTER));
-        assertThat(misjudged.model()).isEqualTo(Model.KV);
+        assertThat(open(keyed).history().model()).isEqualTo("kv");
+        assertThat(open(keyed, "kv").history().notes()).noneMatch(note -> note.contains("keys"));
+        Checked misjudged = open(keyed, "register").history();
+        assertThat(misjudged.model()).isEqualTo("kv");
         assertThat(misjudged.notes())
-                .containsExactly("The operations have keys, so each key is checked separately, as with --model kv.");
+                .contains("The operations have keys, so each key is checked separately, as with --model kv.");
     }
 
     @Test
@@ -117,16 +114,20 @@ class HistoryFileTest {
     @Test
     void historyOfTheNemesisAloneIsValid() throws IOException {
         HistoryFile read = open(write("nemesis.edn", "{:process :nemesis, :type :info, :f :start}"));
-        assertThat(read.recorded().history().operations()).isEmpty();
-        assertThat(read.notes()).singleElement().asString().contains("no client operations");
+        assertThat(read.history().operations()).isEmpty();
+        assertThat(read.history().notes()).singleElement().asString().contains("no client operations");
     }
 
     private static HistoryFile open(Path path) {
-        return HistoryFile.open(path.toString(), Optional.empty());
+        return open(path, null);
+    }
+
+    private static HistoryFile open(Path path, String model) {
+        return HistoryFile.open(path.toString(), ModelChoice.of(model, List.of(), null, null));
     }
 
     private static int operations(Path path) {
-        return open(path).recorded().history().operations().size();
+        return open(path).history().operations().size();
     }
 
     private Path write(String name, String text) throws IOException {

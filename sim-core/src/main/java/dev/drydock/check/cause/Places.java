@@ -1,6 +1,6 @@
 package dev.drydock.check.cause;
 
-import dev.drydock.record.Operation;
+import dev.drydock.record.ClientOperation;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -10,12 +10,12 @@ public interface Places {
     /** For a history that was not read from a file. */
     Places NONE = new Places() {
         @Override
-        public OptionalInt line(Operation operation) {
+        public OptionalInt line(ClientOperation operation) {
             return OptionalInt.empty();
         }
 
         @Override
-        public Optional<String> error(Operation operation) {
+        public Optional<String> error(ClientOperation operation) {
             return Optional.empty();
         }
     };
@@ -23,17 +23,17 @@ public interface Places {
     /** For the history of a trial, whose operations have times. */
     Places TIMES = new Places() {
         @Override
-        public OptionalInt line(Operation operation) {
+        public OptionalInt line(ClientOperation operation) {
             return OptionalInt.empty();
         }
 
         @Override
-        public Optional<String> error(Operation operation) {
+        public Optional<String> error(ClientOperation operation) {
             return Optional.empty();
         }
 
         @Override
-        public Optional<String> where(Operation operation) {
+        public Optional<String> where(ClientOperation operation) {
             boolean ended = operation.completedNanos() != Long.MAX_VALUE;
             double seconds = (ended ? operation.completedNanos() : operation.invokedNanos()) / 1e9;
             return Optional.of(String.format(Locale.ROOT, "%.3f s", seconds));
@@ -51,13 +51,13 @@ public interface Places {
     };
 
     /** Returns the line, from 1, that contains the end of the operation; if there is none, that of its invocation. */
-    OptionalInt line(Operation operation);
+    OptionalInt line(ClientOperation operation);
 
     /** Returns the operation's error as written in the file. */
-    Optional<String> error(Operation operation);
+    Optional<String> error(ClientOperation operation);
 
     /** Returns the position of the operation in words, such as {@code line 20}. */
-    default Optional<String> where(Operation operation) {
+    default Optional<String> where(ClientOperation operation) {
         OptionalInt line = line(operation);
         return line.isPresent() ? Optional.of("line " + line.getAsInt()) : Optional.empty();
     }

@@ -1,0 +1,200 @@
+package dev.drydock.cli.check;
+
+import dev.drydock.check.CheckOptions;
+import dev.drydock.check.Explanation;
+import dev.drydock.check.FailedCas;
+import dev.drydock.check.HistoryVerdict;
+import dev.drydock.check.LinearizabilityChecker;
+import dev.drydock.check.Model;
+import dev.drydock.check.OrderFinder;
+import dev.drydock.check.cause.Cause;
+import dev.drydock.check.cause.CauseFinder;
+import dev.drydock.check.cause.CauseText;
+import dev.drydock.check.cause.Remedy;
+import dev.drydock.check.cause.RemedyFinder;
+import dev.drydock.record.Action;
+import dev.drydock.record.ClientOperation;
+import dev.drydock.record.History;
+import dev.drydock.record.Operation;
+import dev.drydock.record.Outcome;
+import dev.drydock.record.edn.EdnHistory;
+import dev.drydock.record.edn.HistoryForm;
+import dev.drydock.record.edn.HistorySource;
+import dev.drydock.record.edn.RecordedHistory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A history of registers.
+ *
+ * @param options without limits
+ * @param inferred true if the operations turned out to have keys, although the model kv was not asked for
+ */
+record CheckedRegisters(RecordedHistory recorded, CheckOptions options, boolean inferred) implements Checked {
+    /** @param initial as the user wrote it */
+    static CheckedRegisters of(RecordedHistory recorded, Optional<Model> asked, FailedCas failedCas, String initial) {
+        boolean inferred = recorded.keyed() && !asked.equals(Optional.of(Model.KV));
+        CheckOptions options = CheckOptions.of(inferred ? Model.KV : asked.orElse(Model.CAS_REGISTER))
+                .withFailedCas(failedCas)
+                .withInitial(Optional.of(EdnHistory.value(initial)));
+        return new CheckedRegisters(recorded, options, inferred);
+    }
+
+    static HistoryForm form(Model model) {
+        return switch (model) {
+            case REGISTER -> HistoryForm.REGISTER;
+            case CAS_REGISTER -> HistoryForm.CAS_REGISTER;
+            case KV -> HistoryForm.KV;
+        };
+    }
+
+    @Override
+    public String model() {
+        return options.model().toString();
+    }
+
+    @Override
+    public boolean isKeyed() {
+        return options.model() == Model.KV;
+    }
+
+    @Override
+    public HistorySource source() {
+        return recorded.source();
+    }
+
+    @Override
+    public List<Operation> operations() {
+        return recorded.history().operations();
+    }
+
+    @Override
+    public Map<String, List<ClientOperation>> byKey() {
+        Map<String, List<ClientOperation>> byKey = new LinkedHashMap<>();
+        Stream.concat(operations().stream(), recorded.failed().stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(Operation::invokedNanos))
+                .forEach(operation -> byKey.computeIfAbsent(operation.action().key(), key -> new ArrayList<>())
+                        .add(operation));
+        return byKey;
+    }
+
+    @Override
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (inferred) {
+            notes.add("The operations have keys, so each key is checked separately, as with --model kv.");
+        }
+        if (recorded.versioned()) {
+            notes.add("The values are pairs [version value]; the versions are not checked.");
+        }
+        if (operations().isEmpty() && recorded.failed().isEmpty()) {
+            notes.add("This history has no client operations, only events of the nemesis.");
+        }
+        List<Operation> answered = operations().stream()
+                .filter(each -> each.outcome() == Outcome.OK)
+                .toList();
+        if (!answered.isEmpty() && answered.stream().allMatch(each -> each.action() instanceof Action.Write)) {
+            notes.add("No read or compare-and-set succeeded, so any order of the writes fits.");
+        }
+        return notes;
+    }
+
+    @Override
+    public HistoryVerdict verdict(Deadline deadline) {
+        return new LinearizabilityChecker(within(deadline), true).verdict(recorded.history());
+    }
+
+    @Override
+    public HistoryVerdict verdictWithTies(Deadline deadline) {
+        List<Operation> tied = operations().stream()
+                .map(each -> new Operation(
+                        each.process(),
+                        each.action(),
+                        source().givenTime(each.invokedNanos()),
+                        source().givenTime(each.invokedNanos()),
+                        source().givenTime(each.completedNanos()),
+                        each.outcome()))
+                .toList();
+        return new LinearizabilityChecker(within(deadline).withFailedCas(decisive()), true).verdict(new History(tied));
+    }
+
+    @Override
+    public Optional<Explained> explain(HistoryVerdict verdict, Deadline deadline) {
+        return switch (verdict) {
+            case HistoryVerdict.NotLinearizable no -> Optional.of(explain(no.key(), options.failedCas(), deadline));
+            case HistoryVerdict.Linearizable yes ->
+                yes.wrongIfObserved().map(key -> explain(key, FailedCas.OBSERVED, deadline));
+            case HistoryVerdict.Undecided open -> Optional.empty();
+        };
+    }
+
+    private Explained explain(String key, FailedCas reading, Deadline deadline) {
+        Explanation found =
+                new LinearizabilityChecker(options.withFailedCas(reading)).explain(recorded.history(), key, deadline);
+        List<Operation> operations = onKey(key, operations());
+        CheckOptions limited = within(Deadline.brief()).withFailedCas(reading);
+        Cause cause = new CauseFinder(limited).find(found.wrong(), operations, onKey(key, recorded.failed()));
+        Optional<Remedy> remedy =
+                new RemedyFinder(limited).find(cause, found.wrong().core(), operations);
+        CauseText words = new CauseText(new FilePlaces(source()));
+        boolean byTies = cause instanceof Cause.Unnamed
+                && hasTiesInAProcess(found.wrong().core());
+        return new Explained(
+                key,
+                cause.getClass()
+                        .getSimpleName()
+                        .replaceAll("(?<=[a-z])(?=[A-Z])", "-")
+                        .toLowerCase(Locale.ROOT),
+                words.title(cause),
+                byTies
+                        ? "these operations have no order in which each process keeps its own, as it must at equal"
+                                + " times too."
+                        : words.sentence(cause),
+                remedy.map(words::sentence),
+                List.copyOf(cause.operations()),
+                found.wrong().culprit(),
+                List.copyOf(found.wrong().core()),
+                found.finished(),
+                byTies ? List.of() : List.copyOf(found.wrong().order()),
+                cause instanceof Cause.Impossible || cause instanceof Cause.Unnamed
+                        ? "A valid order up to that operation: "
+                        : "");
+    }
+
+    /** The search for causes compares times, which do not order such operations. */
+    private static boolean hasTiesInAProcess(List<Operation> operations) {
+        Map<Integer, Long> ends = new LinkedHashMap<>();
+        return operations.stream()
+                .anyMatch(each -> Objects.equals(ends.put(each.process(), each.completedNanos()), each.invokedNanos()));
+    }
+
+    @Override
+    public List<ClientOperation> order(List<ClientOperation> operations, Optional<ClientOperation> culprit) {
+        OrderFinder finder = new OrderFinder(within(Deadline.longest()).withFailedCas(decisive()));
+        List<Operation> all = operations.stream().map(Operation.class::cast).toList();
+        return List.copyOf((culprit.isPresent() ? finder.findUntil((Operation) culprit.get(), all) : finder.find(all))
+                .orElse(List.of()));
+    }
+
+    private FailedCas decisive() {
+        return options.failedCas() == FailedCas.UNCERTAIN ? FailedCas.IGNORED : options.failedCas();
+    }
+
+    private CheckOptions within(Deadline deadline) {
+        return options.withLimits(Long.MAX_VALUE, deadline);
+    }
+
+    private static List<Operation> onKey(String key, List<Operation> operations) {
+        return operations.stream()
+                .filter(operation -> operation.action().key().equals(key))
+                .toList();
+    }
+}

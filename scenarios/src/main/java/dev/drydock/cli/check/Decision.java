@@ -1,0 +1,65 @@
+package dev.drydock.cli.check;
+
+import dev.drydock.check.HistoryVerdict;
+import dev.drydock.record.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The verdict on a history, with everything that a reader must know beside it.
+ *
+ * @param vacuous true if no operation succeeded, so that the history proves nothing
+ */
+record Decision(HistoryFile file, HistoryVerdict verdict, boolean vacuous, List<String> notes) {
+    static final String NOTHING_SUCCEEDED = "no operation succeeded";
+
+    static Decision of(HistoryFile file, Deadline deadline) {
+        Checked history = file.history();
+        HistoryVerdict verdict = history.verdict(deadline);
+        List<String> notes = new ArrayList<>();
+        if (verdict instanceof HistoryVerdict.NotLinearizable
+                && history.source().hasBrokenTies()) {
+            ties(history.verdictWithTies(deadline.toExplain())).ifPresent(notes::add);
+        }
+        long succeeded = history.operations().stream()
+                .filter(operation -> operation.outcome() == Outcome.OK)
+                .count();
+        boolean passed = verdict instanceof HistoryVerdict.Linearizable;
+        if (passed && succeeded > 0 && 2 * succeeded < history.operations().size()) {
+            notes.add(String.format(
+                    Locale.ROOT, "Only %,d of the operations succeeded; the others prove little.", succeeded));
+        }
+        Stream.of(file.notes(), history.notes(), history.source().notes()).forEach(notes::addAll);
+        boolean vacuous = passed && succeeded == 0;
+        return new Decision(
+                file,
+                vacuous ? new HistoryVerdict.Undecided("", NOTHING_SUCCEEDED) : verdict,
+                vacuous,
+                List.copyOf(notes));
+    }
+
+    private static Optional<String> ties(HistoryVerdict ifConcurrent) {
+        String lines = "some events have equal times, and were taken in the order of their lines.";
+        return switch (ifConcurrent) {
+            case HistoryVerdict.NotLinearizable no -> Optional.empty();
+            case HistoryVerdict.Undecided open -> Optional.of("A tie may have decided: " + lines);
+            case HistoryVerdict.Linearizable yes ->
+                Optional.of("A tie decided: " + lines + " If they count as concurrent, the history is linearizable.");
+        };
+    }
+
+    Checked history() {
+        return file.history();
+    }
+
+    /** Says why there is no verdict. */
+    String why(HistoryVerdict.Undecided open, String onKey) {
+        return vacuous
+                ? NOTHING_SUCCEEDED + ", so there is nothing to check"
+                : "no valid order was found or ruled out" + (open.key().isEmpty() ? "" : onKey) + " before "
+                        + open.reason();
+    }
+}

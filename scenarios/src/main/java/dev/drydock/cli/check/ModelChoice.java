@@ -1,0 +1,90 @@
+package dev.drydock.cli.check;
+
+import dev.drydock.check.FailedCas;
+import dev.drydock.check.Model;
+import dev.drydock.check.model.Spec;
+import dev.drydock.check.model.Specs;
+import dev.drydock.protocol.InputException;
+import dev.drydock.record.edn.EdnHistory;
+import dev.drydock.record.edn.HistoryFormatException;
+import dev.drydock.scenario.Protocols;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+
+/**
+ * The options that say which object a history is about.
+ *
+ * @param register the model of registers that was asked for
+ * @param other another model; if both are empty, the history decides between the models of registers
+ * @param initial as the user wrote it
+ */
+record ModelChoice(Optional<Model> register, Optional<Spec<?>> other, FailedCas failedCas, Optional<String> initial) {
+    /**
+     * @param name null for the model of the plug-ins if they have only one, or else for a register
+     * @param failedCas null if the option was not given
+     */
+    static ModelChoice of(String name, List<Path> plugins, FailedCas failedCas, String initial) {
+        List<Spec<?>> own = own(plugins);
+        if (name == null && own.size() > 1) {
+            throw new InputException(
+                    "--model must choose one of the plug-ins' models: " + String.join(", ", names(own)));
+        }
+        String wanted = name == null && own.size() == 1 ? own.getFirst().name() : name;
+        List<Spec<?>> specs =
+                Stream.concat(own.stream(), Specs.builtIn().stream()).toList();
+        Optional<Spec<?>> other =
+                specs.stream().filter(spec -> spec.name().equals(wanted)).findFirst();
+        Optional<Model> register = other.isPresent() ? Optional.empty() : Model.named(wanted);
+        if (wanted != null && other.isEmpty() && register.isEmpty()) {
+            throw new InputException("--model must be one of " + Model.names() + ", " + String.join(", ", names(specs))
+                    + ", not '" + wanted + "'");
+        } else if (other.isPresent() && failedCas != null) {
+            throw new InputException("--failed-cas is for registers, not for the model " + wanted + "; leave it out");
+        }
+        return new ModelChoice(
+                register, other, failedCas == null ? FailedCas.UNCERTAIN : failedCas, Optional.ofNullable(initial));
+    }
+
+    private static List<String> names(List<Spec<?>> specs) {
+        return specs.stream().map(Spec::name).distinct().toList();
+    }
+
+    private static List<Spec<?>> own(List<Path> plugins) {
+        List<Spec<?>> specs = new ArrayList<>();
+        if (plugins.isEmpty()) {
+            return specs;
+        }
+        try {
+            ServiceLoader.load(Spec.class, Protocols.loader(plugins)).forEach(specs::add);
+        } catch (ServiceConfigurationError | LinkageError e) {
+            throw new InputException("a model in " + plugins.getFirst() + " cannot be used: " + e.getMessage(), e);
+        }
+        if (specs.isEmpty()) {
+            throw new InputException(plugins.getFirst() + " contains no model: name its class in META-INF/services/"
+                    + Spec.class.getName());
+        }
+        return specs;
+    }
+
+    /** Reads a history for this model. */
+    Checked read(String file, Reader text) throws IOException, HistoryFormatException {
+        return other.isPresent()
+                ? new CheckedCalls<>(
+                        file,
+                        other.get(),
+                        initial,
+                        EdnHistory.calls(text, other.get().functions()))
+                : CheckedRegisters.of(
+                        EdnHistory.recorded(text, register.map(CheckedRegisters::form)),
+                        register,
+                        failedCas,
+                        initial.orElse("nil"));
+    }
+}

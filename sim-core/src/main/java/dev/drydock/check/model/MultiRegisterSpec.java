@@ -1,0 +1,164 @@
+package dev.drydock.check.model;
+
+import dev.drydock.record.Call;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Registers that transactions read and write atomically: {@code [[:read :x 1] [:write :y 2]]}. A read or a write may also
+ * have a map of keys and values.
+ */
+final class MultiRegisterSpec implements BuiltIn<MultiRegisterSpec.Registers> {
+    private static final List<String> READS = List.of(":r", ":read", "r", "read", ":get", "get");
+    private static final List<String> WRITES = List.of(":w", ":write", "w", "write", ":put", "put");
+    private static final int PARTS = 3;
+
+    /** @param otherwise the value of a register that is not in the tree */
+    record Registers(Tree byKey, Object otherwise) {
+        Object get(Object key) {
+            return byKey.get(key, otherwise);
+        }
+
+        Registers with(Object key, Object value) {
+            return new Registers(
+                    Objects.equals(value, otherwise) ? byKey.without(key) : byKey.with(key, value), otherwise);
+        }
+    }
+
+    private record Access(boolean writes, Object key, Object value) {}
+
+    @Override
+    public String name() {
+        return "multi-register";
+    }
+
+    @Override
+    public List<String> functions() {
+        return List.of("txn", "read", "write");
+    }
+
+    @Override
+    public Registers initial() {
+        return new Registers(Tree.EMPTY, null);
+    }
+
+    /** Takes a map of keys and values, or one value for all keys. */
+    @Override
+    public Registers initial(Object value) {
+        if (!(value instanceof Map<?, ?> values)) {
+            return new Registers(Tree.EMPTY, value);
+        }
+        Registers registers = initial();
+        for (Map.Entry<?, ?> entry : values.entrySet()) {
+            registers = registers.with(entry.getKey(), entry.getValue());
+        }
+        return registers;
+    }
+
+    @Override
+    public Optional<Registers> step(Registers before, Call call) {
+        Registers registers = before;
+        for (Access access : accesses(call)) {
+            if (access.writes()) {
+                registers = registers.with(access.key(), access.value());
+            } else if (!Objects.equals(registers.get(access.key()), access.value())) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(registers);
+    }
+
+    /** Returns what a call wrote, and what it read if that is known. */
+    private static List<Access> accesses(Call call) {
+        boolean told = call.output() instanceof List || call.output() instanceof Map;
+        List<Access> asked =
+                call.input() == null || ":read".equals(call.input()) ? List.of() : accesses(call, call.input());
+        List<Access> writes = new ArrayList<>(asked);
+        writes.removeIf(access -> !access.writes());
+        if (!told) {
+            if (call.isAnswered() && (asked.isEmpty() ? call.output() != null : writes.size() < asked.size())) {
+                throw new IllegalArgumentException(
+                        "the completion must have the values that were read, not " + Violation.brief(call.output()));
+            }
+            return writes;
+        }
+        List<Access> done = accesses(call, call.output());
+        if (!done.containsAll(writes)) {
+            throw new IllegalArgumentException("the completion must have the writes of the invocation");
+        }
+        return done;
+    }
+
+    private static List<Access> accesses(Call call, Object value) {
+        if (value instanceof Map<?, ?> map && !call.function().equals("txn")) {
+            return map.entrySet().stream()
+                    .map(entry -> new Access(call.function().equals("write"), entry.getKey(), entry.getValue()))
+                    .toList();
+        }
+        List<Access> accesses = new ArrayList<>();
+        for (Object each : value instanceof List<?> list ? list : List.of(value)) {
+            if (!(each instanceof List<?> parts
+                    && parts.size() == PARTS
+                    && parts.getFirst() instanceof String kind
+                    && (READS.contains(kind) || WRITES.contains(kind)))) {
+                throw new IllegalArgumentException(
+                        "a transaction is a list such as [[:r key value] [:w key value]], not "
+                                + Violation.brief(value));
+            }
+            accesses.add(new Access(WRITES.contains(kind), parts.get(1), parts.get(2)));
+        }
+        return accesses;
+    }
+
+    @Override
+    public boolean isReadOnly(Call call) {
+        return accesses(call).stream().noneMatch(Access::writes);
+    }
+
+    private static Stream<Access> reads(Call call) {
+        return accesses(call).stream().filter(access -> !access.writes());
+    }
+
+    @Override
+    public String describe(Registers registers, Call call) {
+        return reads(call)
+                .map(read -> Violation.brief(read.key()) + " " + Violation.brief(registers.get(read.key())))
+                .distinct()
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+
+    /** A write without an answer explains nothing unless somebody read one of its values. */
+    @Override
+    public Guide<Registers> guide(List<Call> calls, Registers initial) {
+        Set<Access> read =
+                calls.stream().flatMap(MultiRegisterSpec::reads).collect(Collectors.toCollection(LinkedHashSet::new));
+        return new Guide<>() {
+            @Override
+            public boolean isNeedless(int call) {
+                return accesses(calls.get(call)).stream()
+                        .noneMatch(write -> read.contains(new Access(false, write.key(), write.value())));
+            }
+        };
+    }
+
+    @Override
+    public String title(Call culprit) {
+        return "Impossible read";
+    }
+
+    @Override
+    public List<Object> initialValuesFor(Call culprit) {
+        return reads(culprit)
+                .map(Access::value)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.drydock.check.model;
+
+import dev.drydock.check.cause.ShortText;
+import dev.drydock.record.Call;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Explains a violation by the first call whose end no order gets past, and the states that were possible then. */
+record SearchStory<S>(Spec<S> spec, S initial, List<Call> calls) {
+    private static final int MOST_STATES = 4;
+    private static final int MOST_IN_ORDER = 6;
+    private static final int LOOKED_BACK = 200;
+    private static final int LONGEST_STATE = 60;
+
+    /** Searches without a guide, which excludes states by what happens later. */
+    Violation violation(BooleanSupplier stop) {
+        CallSearch<S> search = new CallSearch<>(spec, initial, calls, new Guide<>() {});
+        boolean finished = search.run(Long.MAX_VALUE, stop) == CallSearch.Result.IMPOSSIBLE;
+        Call culprit = search.culprit();
+        List<Call> order = new ArrayList<>();
+        for (Step<S> step = search.deepest(); step.before != null && order.size() < MOST_IN_ORDER; step = step.before) {
+            order.addFirst(calls.get(step.call));
+        }
+        List<Call> around = calls.stream()
+                .filter(call -> call.isAnswered()
+                        && call.invokedNanos() <= culprit.completedNanos()
+                        && call.completedNanos() >= culprit.invokedNanos())
+                .limit(MOST_IN_ORDER)
+                .toList();
+        if (!finished) {
+            return new Violation(
+                    Violation.UNEXPLAINED, List.of("no order was found that gets past ", culprit, "."), around, order);
+        }
+        List<String> states = search.possible();
+        List<Object> words = new ArrayList<>(List.of(
+                culprit,
+                " succeeded, but the " + spec.name() + " could only be " + either(states, search.hasMoreStates())
+                        + " then"));
+        if (states.size() == 1 && !search.hasMoreStates()) {
+            lastChange(search.deepest(), culprit).ifPresent(call -> words.addAll(List.of(", after ", call)));
+        }
+        words.add(".");
+        return new Violation(
+                spec instanceof BuiltIn<S> builtIn ? builtIn.title(culprit) : "Impossible " + culprit.function(),
+                words,
+                around,
+                order);
+    }
+
+    private static String either(List<String> states, boolean more) {
+        return states.stream()
+                        .limit(MOST_STATES)
+                        .map(state -> ShortText.of(state, LONGEST_STATE))
+                        .collect(Collectors.joining(" or "))
+                + (more || states.size() > MOST_STATES ? " or in other states that do not fit" : "");
+    }
+
+    private Optional<Call> lastChange(Step<S> end, Call culprit) {
+        String now = spec.describe(end.state, culprit);
+        return Stream.iterate(end, step -> step.before != null, step -> step.before)
+                .limit(LOOKED_BACK)
+                .filter(step -> !spec.describe(step.before.state, culprit).equals(now))
+                .findFirst()
+                .map(step -> calls.get(step.call));
+    }
+}
