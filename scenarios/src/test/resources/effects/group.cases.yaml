@@ -122,6 +122,7 @@
     - closed: { clients: 2 -> 3, think: 100ms -> 50ms }
     - { trace: { file: table.csv -> other.csv, time: a -> b, unit: 1s -> 2s }, scale: -> 0.5 }
     - trace: { file: commas.csv, time: a, unit: 100us, decimal: comma -> point }
+    - trace: { file: k6.csv, series: -> grpc_req_duration, spread: even -> none }
     - trace: { times: [0s, 1s -> 900ms] }
     - trace: { times: [0s, 1s], works: [5ms, 7ms -> 9ms] }
     - trace: { file: table.csv, time: a, unit: 1s, work: { columns: [c -> d], perUnit: [1ms -> 2ms], plus: -> 1ms } }

@@ -17,6 +17,7 @@
     - bimodal: { short: 1ms -> 2ms, long: 20ms -> 30ms, share: 10% -> 50% }
     - empirical: { file: table.csv -> other.csv, column: b -> a, unit: 100ms -> 50ms, count: -> c, weight: -> d }
     - empirical: { file: commas.csv, column: a, unit: 1us, decimal: comma -> point }
+    - empirical: { file: k6.csv, series: -> grpc_req_duration }
     - empirical: { times: [1ms -> 2ms, 9ms], counts: [1 -> 5, 1] }
 
 - under: services.api

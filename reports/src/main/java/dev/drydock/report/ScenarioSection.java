@@ -25,6 +25,9 @@ import java.util.Map;
 
 /** Section with the scenario as written and as run, and the command that repeats the run. */
 final class ScenarioSection {
+    /** More characters of a scenario are not shown; it contains every time of its data files. */
+    private static final int LONGEST = 1 << 20;
+
     private ScenarioSection() {}
 
     static DomContent of(RunRecord run) {
@@ -47,10 +50,17 @@ final class ScenarioSection {
                         .attr("open"),
                 details(
                         summary("As run, with every default"),
-                        pre(HighlightedYaml.highlighted(run.scenario()))
+                        pre(HighlightedYaml.highlighted(shortened(run.scenario())))
                                 .withId("resolved")
                                 .withClass("yaml")
                                 .attr("tabindex", "0")));
+    }
+
+    private static String shortened(String scenario) {
+        return scenario.length() <= LONGEST
+                ? scenario
+                : scenario.substring(0, scenario.lastIndexOf('\n', LONGEST) + 1)
+                        + "# The rest is too long for this page; run.json has all of it.\n";
     }
 
     private static List<Map.Entry<String, String>> facts(RunRecord run) {

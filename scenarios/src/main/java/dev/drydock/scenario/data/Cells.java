@@ -52,7 +52,12 @@ final class Cells {
 
     /** Shortens a cell for messages, on one line. */
     static String plain(String cell) {
-        String start = cell.length() <= LONGEST_SHOWN ? cell : cell.substring(0, LONGEST_SHOWN - 3) + "...";
+        return plain(cell, LONGEST_SHOWN);
+    }
+
+    /** Shortens a text to this length, on one line. */
+    static String plain(String cell, int longest) {
+        String start = cell.length() <= longest ? cell : cell.substring(0, longest - 3) + "...";
         return CONTROL.matcher(start).replaceAll(" ");
     }
 

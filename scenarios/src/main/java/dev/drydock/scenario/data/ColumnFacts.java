@@ -11,6 +11,9 @@ final class ColumnFacts {
             Pattern.compile("(?i)p\\d{1,3}(\\.\\d+)?|\\d{1,3}(th|st|nd|rd)?[ _-]?(percentile|pctl?)"
                     + "|q\\d\\.\\d+|min|max|minimum|maximum|avg|average|mean|med|median|std(dev|ev)?");
 
+    /** A column that begins with more texts than this is not examined further. */
+    private static final int ENOUGH_TEXTS = 1000;
+
     /** Kinds of values. */
     enum Kind {
         /** Empty, or a word for a missing value. */
@@ -31,6 +34,9 @@ final class ColumnFacts {
     private final Map<Kind, Integer> kinds = new EnumMap<>(Kind.class);
     private final Map<DecimalSign, Example> signs = new EnumMap<>(DecimalSign.class);
     private final Map<DecimalSign, Example> ambiguous = new EnumMap<>(DecimalSign.class);
+    /** The last value, if it was a moment: logs repeat them, and they are slow to parse. */
+    private String lastMoment;
+
     private boolean dayFirst;
     private boolean monthFirst;
     private int percentiles;
@@ -44,7 +50,11 @@ final class ColumnFacts {
 
     /** Adds a value. */
     Kind add(int line, String cell) {
-        Kind kind = kind(line, cell);
+        if (count(Kind.TEXT) > ENOUGH_TEXTS && values() == 0) {
+            return Cells.isMissing(cell) ? Kind.MISSING : Kind.TEXT;
+        }
+        Kind kind = cell.equals(lastMoment) ? Kind.MOMENT : kind(line, cell);
+        lastMoment = kind == Kind.MOMENT ? cell : null;
         kinds.merge(kind, 1, Integer::sum);
         if (kind == Kind.TEXT) {
             startingWithDigit += Character.isDigit(cell.charAt(0)) ? 1 : 0;

@@ -19,9 +19,17 @@ final class Durations {
      */
     Durations(Table table, Column column, Optional<Long> unit, String hint) {
         this.column = column;
-        this.hint = hint;
+        this.hint = hint(table, column, hint);
         this.unit = unit.or(column::unit);
         this.sign = table.sign(column);
+    }
+
+    private static String hint(Table table, Column column, String hint) {
+        if (Log.duration(table).equals(Optional.of(column))) {
+            return hint.replace("1ms", "1us") + " if it is Apache's %D, which counts microseconds; nginx counts 1s";
+        }
+        String name = column.name().isEmpty() ? "latency" : column.name();
+        return hint + " if it counts milliseconds" + (table.isLog() ? "" : ", or name the column " + name + "_ms");
     }
 
     /** For amounts that are not times. */
@@ -61,10 +69,7 @@ final class Durations {
         if (rest.isEmpty()) {
             BigDecimal value = numeral.value(sign);
             if (unit.isEmpty() && value.signum() != 0) {
-                throw new IllegalArgumentException(
-                        "the time " + Cells.shown(cell) + " needs a unit: " + hint + " if it counts"
-                                + " milliseconds, or name the column "
-                                + (column.name().isEmpty() ? "latency" : column.name()) + "_ms");
+                throw new IllegalArgumentException("the time " + Cells.shown(cell) + " needs a unit: " + hint);
             }
             return value.multiply(BigDecimal.valueOf(unit.orElse(1L)));
         }

@@ -1,7 +1,6 @@
 package dev.drydock.scenario.data;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import org.apache.commons.csv.CSVFormat;
@@ -34,6 +33,11 @@ record Layout(char separator, boolean escaped) {
      * @throws LineFault if a quoted value is malformed
      */
     void each(String text, Consumer<Row> visitor) {
+        each(DataFile.of("", text), visitor);
+    }
+
+    /** Visits all rows of a file in the same way. */
+    void each(DataFile file, Consumer<Row> visitor) {
         CSVFormat.Builder format = CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(separator)
@@ -43,10 +47,11 @@ record Layout(char separator, boolean escaped) {
             format.setEscape('\\');
         }
         int end = 0;
-        try (CSVParser parser = CSVParser.builder()
-                .setFormat(format.get())
-                .setReader(new StringReader(text))
-                .get()) {
+        try (DataFile.Pass pass = file.open();
+                CSVParser parser = CSVParser.builder()
+                        .setFormat(format.get())
+                        .setReader(pass)
+                        .get()) {
             var records = parser.iterator();
             while (records.hasNext()) {
                 int before = end;
@@ -57,6 +62,7 @@ record Layout(char separator, boolean escaped) {
                 for (int i = 0; i < cells.length; i++) {
                     cells[i] = Cells.clean(cells[i]);
                 }
+                pass.rowEnded(end);
                 visitor.accept(new Row(line, cells).below(next.getComment()));
             }
         } catch (UncheckedIOException e) {
@@ -66,7 +72,7 @@ record Layout(char separator, boolean escaped) {
                             + " value twice (\"\")",
                     e);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw file.wrong("cannot be read: " + e.getMessage());
         }
     }
 

@@ -2,35 +2,30 @@ package dev.drydock.scenario.data;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
-/** Load generators whose result files do not say which column is the latency, nor its unit. */
+/** Programs whose files do not say which column is the latency, nor its unit. */
 enum LoadTool {
-    JMETER(List.of("timeStamp", "elapsed", "label"), "timeStamp", "elapsed", 1_000_000L),
-    K6(List.of("metric_name", "timestamp", "metric_value"), "timestamp", "metric_value", 1_000_000L),
-    HEY(List.of("offset", "response-time", "DNS+dialup", "status-code"), "offset", "response-time", 1_000_000_000L),
-    OHA(
-            List.of("request-start", "DNS+dialup", "request-duration"),
-            "request-start",
-            "request-duration",
-            1_000_000_000L),
+    JMETER("timeStamp", "elapsed", 1_000_000L, "label"),
+    K6("timestamp", "metric_value", 1_000_000L, "metric_name"),
+    K6_JSON("data.time", "data.value", 1_000_000L, "metric", "type"),
+    VEGETA("timestamp", "latency", 1L, "code", "bytes_out", "bytes_in"),
+    HEY("offset", "response-time", 1_000_000_000L, "DNS+dialup", "status-code"),
+    OHA("request-start", "request-duration", 1_000_000_000L, "DNS+dialup"),
     /** {@code ab -g}. */
-    APACHE_BENCH(List.of("starttime", "seconds", "ctime", "dtime", "ttime", "wait"), "starttime", "ttime", 1_000_000L);
+    APACHE_BENCH("starttime", "ttime", 1_000_000L, "seconds", "ctime", "dtime", "wait");
 
-    private static final String REQUEST_OF_K6 = "http_req_duration";
-
-    @SuppressWarnings("ImmutableEnumChecker") // Made by List.of.
-    private final List<String> names;
-
-    private final String start;
+    private final String time;
     private final String latency;
     private final long unit;
 
-    LoadTool(List<String> names, String start, String latency, long unit) {
-        this.names = names;
-        this.start = start;
+    @SuppressWarnings("ImmutableEnumChecker") // Made by List.of.
+    private final List<String> others;
+
+    LoadTool(String time, String latency, long unit, String... others) {
+        this.time = time;
         this.latency = latency;
         this.unit = unit;
+        this.others = List.of(others);
     }
 
     /** Recognises the tool by the columns of a table. */
@@ -38,16 +33,18 @@ enum LoadTool {
         List<String> columns =
                 table.columns().stream().map(column -> Cells.key(column.name())).toList();
         for (LoadTool tool : values()) {
-            if (tool.names.stream().map(Cells::key).allMatch(columns::contains)) {
+            if (columns.contains(Cells.key(tool.time))
+                    && columns.contains(Cells.key(tool.latency))
+                    && tool.others.stream().map(Cells::key).allMatch(columns::contains)) {
                 return Optional.of(tool);
             }
         }
         return Optional.empty();
     }
 
-    /** The column with the start time of each request. */
-    Column start(Table table) {
-        return table.column(start);
+    /** The column with the time of each request: its end for k6, otherwise its start. */
+    Column time(Table table) {
+        return table.column(time);
     }
 
     /** The column of latencies. */
@@ -60,16 +57,16 @@ enum LoadTool {
      */
     Optional<Long> unit(Column column) {
         boolean sinceEpoch =
-                this != HEY && this != OHA && Cells.key(column.name()).equals(Cells.key(start));
+                this != HEY && this != OHA && Cells.key(column.name()).equals(Cells.key(time));
         return sinceEpoch ? Optional.empty() : Optional.of(unit);
     }
 
-    /** Selects the rows about requests: k6 writes several rows for each request, one for each metric. */
-    Predicate<Row> requests(Table table) {
-        if (this != K6) {
-            return row -> true;
-        }
-        Column metric = table.column(names.getFirst());
-        return row -> row.of(metric).equals(REQUEST_OF_K6);
+    boolean isK6() {
+        return this == K6 || this == K6_JSON;
+    }
+
+    /** The column in which k6 names the metric of a row. */
+    Column metric(Table table) {
+        return table.column(others.getFirst());
     }
 }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Measured times, in nanoseconds.
@@ -25,7 +25,7 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
     /** Words in column names that may denote counts, or other properties of a request. */
     private static final Pattern MAY_COUNT = Pattern.compile(
             "(?i)(.*[^a-z])?(n|num|number|count|counts|freq|frequency|weight|share|shares|probability|prob|hits|samples|requests)"
-                    + "([^a-z].*)?");
+                + "([^a-z].*)?");
 
     private static final Set<String> PERCENTILES =
             Set.of("percentile", "percentiles", "quantile", "quantiles", "pct", "pctl", "percent");
@@ -39,20 +39,35 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
      * @param column of the times
      * @param unit of numbers without one, in nanoseconds
      * @param count the column that says how often each time was measured, as a number or a share
+     * @param series one of several in the file
      */
-    public record Named(Optional<String> column, Optional<Long> unit, Optional<String> count) {}
+    public record Named(
+            Optional<String> column, Optional<Long> unit, Optional<String> count, Optional<String> series) {}
 
-    /** Reads the times from a table; errors are {@link IllegalArgumentException}s with a sentence for the user. */
-    public static MeasuredTimes of(Table table, Named named) {
+    /**
+     * Reads the times from a histogram, a table or a log; errors are {@link IllegalArgumentException}s with a sentence
+     * for the user.
+     *
+     * @param sign the decimal sign of a table, if the user set it
+     */
+    public static MeasuredTimes of(DataFile file, Named named, Optional<DecimalSign> sign) {
+        List<String> wanted =
+                Stream.concat(named.column().stream(), named.count().stream()).toList();
+        return Histograms.read(file, wanted, named).orElseGet(() -> of(Table.of(file, wanted, sign), named));
+    }
+
+    private static MeasuredTimes of(Table table, Named named) {
         Optional<LoadTool> tool = LoadTool.of(table);
-        if (named.count().isEmpty() && tool.isEmpty()) {
+        if (named.count().isEmpty() && tool.isEmpty() && !table.isLog()) {
             refuseSummary(table);
         }
         Column times = named.column()
                 .map(table::column)
                 .or(() -> tool.map(it -> it.latency(table)))
+                .or(() -> Log.duration(table))
                 .orElseGet(() -> only(table, named.unit().isPresent()));
-        Optional<Column> weights = named.count().map(table::column).or(() -> counts(table, times));
+        Optional<Column> weights =
+                named.count().map(table::column).or(() -> table.isLog() ? Optional.empty() : counts(table, times));
         Durations durations = new Durations(
                 table,
                 times,
@@ -61,17 +76,29 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
         Optional<Durations> amounts = weights.map(column -> Durations.ofAmounts(table, column));
         List<Long> nanos = new ArrayList<>();
         List<BigDecimal> each = new ArrayList<>();
-        Predicate<Row> requests = tool.map(it -> it.requests(table)).orElse(row -> true);
-        table.each(row -> {
-            if (requests.test(row)) {
-                nanos.add(durations.nanos(row));
-                amounts.ifPresent(amount -> each.add(amount.share(row)));
+        Failures failures = new Failures(table);
+        int[] missing = new int[1];
+        Requests.each(table, named.series(), row -> {
+            if (table.isLog() && Cells.isMissing(row.of(times))) {
+                missing[0]++;
+                return;
             }
+            nanos.add(durations.nanos(row));
+            failures.add(row, nanos.getLast());
+            amounts.ifPresent(amount -> each.add(amount.share(row)));
         });
         if (nanos.isEmpty()) {
-            throw table.wrong("has no http_req_duration among its metrics: give a file with one time per line");
+            throw table.wrong("has no value of " + times.called() + ": name another field as 'column'");
         }
-        if (weights.isEmpty() && named.column().isEmpty()) {
+        if (missing[0] > 0) {
+            table.data()
+                    .note(
+                            "leaves out " + missing[0] + " of " + (missing[0] + nanos.size()) + " lines of "
+                                    + table.data().quoted() + ", which have no " + times.called(),
+                            "delete them, or name another field as 'column'");
+        }
+        failures.note();
+        if (weights.isEmpty() && named.column().isEmpty() && !table.isLog()) {
             refuseHistogram(table, times, nanos);
         }
         return new MeasuredTimes(nanos, whole(table, each));
@@ -81,13 +108,18 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
     private static Column only(Table table, boolean hasUnit) {
         List<Column> all = table.columns();
         List<Column> filled = all.stream()
-                .filter(column -> column.facts().values() > 0)
+                .filter(column -> column.facts().values() > 0 && !(table.isLog() && Log.isOfDates(column)))
                 .filter(column -> all.size() == 1 || !table.hasNames() || !column.numbersRows())
                 .toList();
         List<Column> times = filled.stream()
                 .filter(column ->
                         column.facts().count(Kind.DURATION) > 0 || column.unit().isPresent())
                 .toList();
+        if (times.isEmpty() && table.isLog()) {
+            throw table.wrong("does not say how long its requests took: add $request_time (nginx) or %D (Apache) to the"
+                    + " format of the log, or add 'unit:' and 'column:' beside 'file:' with one of "
+                    + Table.listed(filled.stream().map(Column::called).toList()));
+        }
         if (times.isEmpty() && (hasUnit || filled.size() == 1)) {
             times = filled.stream()
                     .filter(column -> column.facts().count(Kind.NUMBER) > 0 && !isOfCounts(column))

@@ -1,10 +1,14 @@
 package dev.drydock.scenario.data;
 
+import dev.drydock.scenario.text.Unclear;
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ref.SoftReference;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,11 +18,12 @@ import java.util.Optional;
  */
 public final class RecentFiles {
     private static final int MOST = 16;
-    private static final Map<Key, SoftReference<Object>> LAST = new LinkedHashMap<>(MOST, 0.75f, true) {
+    private static final int PART = 1 << 13;
+    private static final Map<Key, Kept> LAST = new LinkedHashMap<>(MOST, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, SoftReference<Object>> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Key, Kept> eldest) {
             return size() > MOST;
         }
     };
@@ -30,30 +35,45 @@ public final class RecentFiles {
      * @param question what was read from it; must have {@code equals}
      */
     public record Key(String content, Object question) {
-        /** Returns the key for a file with these bytes. */
-        public static Key of(byte[] file, Object question) {
+        /** Returns the key for a file with this content. */
+        public static Key of(InputStream file, Object question) throws IOException {
             try {
-                byte[] hash = MessageDigest.getInstance("SHA-256").digest(file);
-                return new Key(HexFormat.of().formatHex(hash), question);
+                MessageDigest digest = MessageDigest.getInstance("SHA-256");
+                for (byte[] part = file.readNBytes(PART); part.length > 0; part = file.readNBytes(PART)) {
+                    digest.update(part);
+                }
+                return new Key(HexFormat.of().formatHex(digest.digest()), question);
             } catch (NoSuchAlgorithmException e) {
                 throw new IllegalStateException("every JVM has SHA-256", e);
             }
         }
     }
 
+    /**
+     * What was read from a file.
+     *
+     * @param answer immutable
+     * @param notes what the reader ignored or assumed
+     */
+    public record Read(Object answer, List<Unclear> notes) {}
+
+    private record Kept(SoftReference<Object> answer, List<Unclear> notes) {}
+
     private RecentFiles() {}
 
     /** Returns the cached result for this key, if there is one. */
-    public static Optional<Object> get(Key key) {
+    public static Optional<Read> get(Key key) {
         synchronized (LAST) {
-            return Optional.ofNullable(LAST.get(key)).map(SoftReference::get);
+            return Optional.ofNullable(LAST.get(key))
+                    .flatMap(kept ->
+                            Optional.ofNullable(kept.answer().get()).map(answer -> new Read(answer, kept.notes())));
         }
     }
 
-    /** Caches an immutable result. */
-    public static void put(Key key, Object answer) {
+    /** Caches a result. */
+    public static void put(Key key, Read read) {
         synchronized (LAST) {
-            LAST.put(key, new SoftReference<>(answer));
+            LAST.put(key, new Kept(new SoftReference<>(read.answer()), read.notes()));
         }
     }
 }

@@ -4,14 +4,13 @@ import dev.drydock.protocol.About;
 import dev.drydock.protocol.About.Unit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Recorded arrivals of requests, sorted by time.
@@ -71,72 +70,95 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
         }
     }
 
-    /** Reads arrival times as times since the start of the run. For dates, the first one is the start. */
-    public static RecordedArrivals fromStart(Table table) {
-        return read(table, Optional.empty(), Optional.empty(), Optional.empty(), false);
-    }
-
     /**
-     * Reads arrival times relative to the first one, which is the start of the run.
+     * Settings from the scenario file.
      *
      * @param time the column of times; if empty, the first one that contains times
      * @param unit of its numbers, in nanoseconds
+     * @param series the metric of k6, or the kind of JMeter's rows
+     * @param spread how to place arrivals that have the same time
      */
-    public static RecordedArrivals fromFirst(
-            Table table, Optional<String> time, Optional<Long> unit, Optional<Work> work) {
-        return read(table, time, unit, work, true);
+    public record Named(
+            Optional<String> time,
+            Optional<Long> unit,
+            Optional<Work> work,
+            Optional<String> series,
+            Optional<Spread> spread) {}
+
+    /** Reads arrival times as times since the start of the run. For dates, the first one is the start. */
+    public static RecordedArrivals fromStart(DataFile file) {
+        Named nothing =
+                new Named(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        return read(file, nothing, Optional.empty(), false);
     }
 
-    private static RecordedArrivals read(
-            Table table, Optional<String> time, Optional<Long> unit, Optional<Work> work, boolean fromFirst) {
+    /** Reads arrival times relative to the first one, which is the start of the run. */
+    public static RecordedArrivals fromFirst(DataFile file, Named named, Optional<DecimalSign> sign) {
+        return read(file, named, sign, true);
+    }
+
+    private static RecordedArrivals read(DataFile file, Named named, Optional<DecimalSign> sign, boolean fromFirst) {
+        Histograms.refuseAsArrivals(file);
+        Optional<Work> work = named.work();
+        Table table = Table.of(
+                file,
+                Stream.concat(named.time().stream(), work.stream().flatMap(it -> it.columns().stream()))
+                        .toList(),
+                sign);
         Optional<LoadTool> tool = LoadTool.of(table);
-        Column column = time.map(table::column)
-                .or(() -> tool.map(it -> it.start(table)))
-                .orElseGet(() -> first(table));
-        Times times = new Times(table, column, unit.or(() -> tool.flatMap(it -> it.unit(column))));
+        Column column = named.time()
+                .map(table::column)
+                .or(() -> tool.map(it -> it.time(table)))
+                .orElseGet(() -> table.isLog() ? Log.time(table) : first(table));
+        Times times = new Times(table, column, named.unit().or(() -> tool.flatMap(it -> it.unit(column))));
         List<Part> parts = parts(table, work);
+        Optional<ToLongFunction<Row>> took = sinceArrival(table, column);
         LongStream.Builder at = LongStream.builder();
         LongStream.Builder works = LongStream.builder();
+        LongStream.Builder taken = LongStream.builder();
         long[] last = {Long.MIN_VALUE};
-        boolean[] sorted = {true};
-        Predicate<Row> requests = tool.map(it -> it.requests(table)).orElse(row -> true);
-        table.each(row -> {
-            if (!requests.test(row)) {
-                return;
-            }
+        Requests.each(table, named.series(), row -> {
             long nanos = times.nanos(row);
             if (nanos == last[0] && times.isDay(row)) {
                 throw new IllegalArgumentException(
                         column.called() + " has dates without times, so the order of arrivals within a day"
                                 + " is unknown: set 'time' to a column with times");
             }
-            if (nanos < last[0]) {
-                sorted[0] = false;
-                if (last[0] - nanos > HALF_A_DAY && times.areClocks(row)) {
-                    throw new IllegalArgumentException("times must not go back, as to '" + row.of(column) + "' here:"
-                            + " write times with their dates, such as 2024-03-07 09:15:00");
-                }
+            if (nanos < last[0] && last[0] - nanos > HALF_A_DAY && times.areClocks(row)) {
+                throw new IllegalArgumentException("times must not go back, as to '" + row.of(column) + "' here:"
+                        + " write times with their dates, such as 2024-03-07 09:15:00");
             }
             last[0] = nanos;
             at.add(nanos);
+            took.ifPresent(it -> taken.add(it.applyAsLong(row)));
             if (!parts.isEmpty()) {
                 works.add(parts.stream()
                         .mapToLong(part -> part.nanos(row))
                         .reduce(work.get().plus(), Math::addExact));
             }
         });
-        return of(table, at.build().toArray(), works.build().toArray(), sorted[0], fromFirst || times.areDates());
+        long[] arrivals = at.build().toArray();
+        CoarseClock.mend(file, arrivals, named.spread(), column.facts().count(ColumnFacts.Kind.DURATION) == 0);
+        long[] earlier = taken.build().toArray();
+        for (int i = 0; i < earlier.length; i++) {
+            arrivals[i] -= earlier[i];
+        }
+        return of(table, arrivals, works.build().toArray(), fromFirst || times.areDates() || took.isPresent());
     }
 
-    private static RecordedArrivals of(Table table, long[] at, long[] works, boolean sorted, boolean fromFirst) {
-        int[] order = IntStream.range(0, at.length).toArray();
-        if (!sorted) {
-            order = IntStream.range(0, at.length)
-                    .boxed()
-                    .sorted(Comparator.comparingLong(row -> at[row]))
-                    .mapToInt(Integer::intValue)
-                    .toArray();
-        }
+    /** k6 and nginx record when a request ended: returns how long before that it arrived, if the file says so. */
+    private static Optional<ToLongFunction<Row>> sinceArrival(Table table, Column time) {
+        Optional<LoadTool> k6 = LoadTool.of(table).filter(tool -> tool.isK6() && tool.time(table) == time);
+        return k6.map(tool -> tool.latency(table))
+                .or(() -> Log.duration(table).filter(it -> it.unit().isPresent() && Log.isEnd(time)))
+                .map(column -> {
+                    Durations durations = new Durations(table, column, k6.flatMap(tool -> tool.unit(column)), "");
+                    return row -> Cells.isMissing(row.of(column)) ? 0 : durations.nanos(row);
+                });
+    }
+
+    private static RecordedArrivals of(Table table, long[] at, long[] works, boolean fromFirst) {
+        int[] order = order(at);
         long start = fromFirst && at.length > 0 ? at[order[0]] : 0;
         if (at.length > 0 && (double) at[order[at.length - 1]] - start > LONGEST) {
             throw table.wrong("has times too far apart to simulate: look for a wrong date");
@@ -144,6 +166,27 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
         return new RecordedArrivals(
                 boxed(Arrays.stream(order).mapToLong(row -> at[row] - start)),
                 works.length == 0 ? List.of() : boxed(Arrays.stream(order).mapToLong(row -> works[row])));
+    }
+
+    /** Returns the indexes in the order of their times, and of the file for equal times, without boxing millions. */
+    private static int[] order(long[] at) {
+        long[] sorted = at.clone();
+        Arrays.sort(sorted);
+        int[] order = new int[at.length];
+        int[] taken = new int[at.length];
+        for (int i = 0; i < at.length; i++) {
+            int first = 0;
+            for (int end = at.length; first < end; ) {
+                int middle = (first + end) >>> 1;
+                if (sorted[middle] < at[i]) {
+                    first = middle + 1;
+                } else {
+                    end = middle;
+                }
+            }
+            order[first + taken[first]++] = i;
+        }
+        return order;
     }
 
     private static List<Long> boxed(LongStream values) {
@@ -174,8 +217,11 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
             List<Long> perUnit = work.get().perUnit();
             for (int i = 0; i < work.get().columns().size(); i++) {
                 Column column = table.column(work.get().columns().get(i));
+                Optional<Long> unit = LoadTool.of(table)
+                        .filter(tool -> tool.latency(table) == column)
+                        .flatMap(tool -> tool.unit(column));
                 parts.add(new Part(
-                        new Durations(table, column, Optional.empty(), "add 'perUnit: [1ms]' beside 'columns:'"),
+                        new Durations(table, column, unit, "add 'perUnit: [1ms]' beside 'columns:'"),
                         perUnit.isEmpty() ? Optional.empty() : Optional.of(perUnit.get(i))));
             }
         }

@@ -26,7 +26,7 @@ final class Survey {
     private static final Pattern SPACES = Pattern.compile("\\s+");
     private static final char[] SEPARATORS = {',', ';', '\t', '|'};
 
-    private final String text;
+    private final Consumer<Consumer<Row>> source;
     private final Layout layout;
     private final List<Row> first = new ArrayList<>();
     private final Deque<Row> last = new ArrayDeque<>();
@@ -37,9 +37,32 @@ final class Survey {
     private long values;
 
     private Survey(String text, Layout layout) {
-        this.text = text;
+        this(visitor -> layout.each(text, visitor), layout);
+    }
+
+    private Survey(Consumer<Consumer<Row>> source, Layout layout) {
+        this.source = source;
         this.layout = layout;
-        layout.each(text, this::add);
+        source.accept(this::add);
+    }
+
+    /** Surveys the records of a log. */
+    static Survey of(Log log) {
+        return new Survey(log::each, new Layout(Layout.NONE, false));
+    }
+
+    /** Surveys a file that is too large to be kept, with the separator that fits its first lines. */
+    static Survey ofLarge(DataFile file) {
+        String start = file.start();
+        // The first lines may end within a quoted value.
+        boolean open = start.chars().filter(c -> c == '"').count() % 2 == 1;
+        Layout layout =
+                of(open ? start.substring(0, start.lastIndexOf('\n', start.lastIndexOf('"')) + 1) : start).layout;
+        if (layout.separator() == '\t' && start.indexOf('\t') < 0) {
+            throw file.wrong("must have commas, semicolons or tabs between its values, not spaces, because it has more"
+                    + " than " + (DataFile.LARGEST_KEPT >> 20) + " MiB");
+        }
+        return new Survey(visitor -> layout.each(file, visitor), layout);
     }
 
     private void add(Row row) {
@@ -165,7 +188,7 @@ final class Survey {
 
     /** Visits all rows again, including blank ones. */
     void each(Consumer<Row> visitor) {
-        layout.each(text, visitor);
+        source.accept(visitor);
     }
 
     Layout layout() {

@@ -21,7 +21,8 @@ public final class Table {
 
     private static final Pattern JSON = Pattern.compile("\\s*(\\{|\\[\\s*([{\\[\"\\]]|-?[\\d.]+(e-?\\d+)?\\s*[,\\]]))");
 
-    private final String file;
+    private final DataFile file;
+    private final boolean isLog;
     private final Survey survey;
     private final Heading heading;
     private final List<Column> columns;
@@ -30,58 +31,72 @@ public final class Table {
     /** The line that contains all values; 0 if they are on several lines. */
     private final int onlyLine;
 
-    private Table(String file, Survey survey, Heading heading, Optional<DecimalSign> sign, int onlyLine) {
+    private Table(DataFile file, Survey survey, Heading heading, Optional<DecimalSign> sign, int onlyLine) {
         this.file = file;
+        this.isLog = heading.row().filter(names -> names.line() == 0).isPresent();
         this.survey = survey;
         this.heading = heading;
         this.columns = columns(survey, heading);
         if (columns.isEmpty()) {
             throw wrong("must have at least one line with values");
         }
-        this.totals = Totals.atEnd(survey, heading.firstLine());
+        this.totals = isLog ? Set.of() : Totals.atEnd(survey, heading.firstLine());
         this.sign = sign;
         this.onlyLine = onlyLine;
-        List<Row> last = survey.last().stream().filter(row -> isOfData(row)).toList();
-        UnnamedTotal.line(this, last).ifPresent(totals::add);
+        if (!isLog) {
+            List<Row> last = survey.last().stream().filter(row -> isOfData(row)).toList();
+            UnnamedTotal.line(this, last).ifPresent(totals::add);
+        }
     }
 
     /**
-     * Finds the table in a text.
+     * Finds the table in a file; the fields of a log are columns too.
      *
-     * @param file its name, for messages
      * @param wanted the columns that the user named
      * @param sign the decimal sign, if the user set it
      */
-    public static Table of(String file, String text, List<String> wanted, Optional<DecimalSign> sign) {
-        if (JSON.matcher(text).lookingAt()) {
-            throw new IllegalArgumentException("the file '" + file + "' must be a table, such as CSV, not JSON");
+    public static Table of(DataFile file, List<String> wanted, Optional<DecimalSign> sign) {
+        Optional<Log> log = Log.of(file);
+        if (log.isPresent()) {
+            Survey survey = Survey.of(log.get());
+            return new Table(file, survey, log.get().heading(), sign.or(() -> Optional.of(DecimalSign.POINT)), 0);
+        }
+        if (JSON.matcher(file.start()).lookingAt()) {
+            throw file.wrong("must be a table, such as CSV, or have one object per line, not JSON of another form:"
+                    + " convert it, as with jq -c '.[]'");
         }
         try {
-            Survey survey = Survey.of(text);
-            if (survey.rows() == 0) {
-                throw new IllegalArgumentException("the file '" + file + "' is empty");
+            if (file.whole().isPresent()) {
+                return of(file, file.whole().get(), wanted, sign);
             }
-            if (survey.rows() == 1
-                    && wanted.isEmpty()
-                    && survey.columns().stream().anyMatch(ColumnFacts::isOfValues)) {
-                return ofOneRow(file, survey, sign);
-            }
-            Heading heading = Heading.of(survey, wanted);
-            if (survey.layout().separator() == ',' && survey.width() == 2) {
-                Optional<Table> whole = ofDecimalCommas(file, text, wanted, sign, heading);
-                if (whole.isPresent()) {
-                    return whole.get();
-                }
-            }
-            return new Table(file, survey, heading, sign, 0);
+            Survey survey = Survey.ofLarge(file);
+            return new Table(file, survey, Heading.of(survey, wanted), sign, 0);
         } catch (LineFault e) {
-            throw new IllegalArgumentException(file + ", line " + e.line() + ": " + e.getMessage(), e);
+            throw file.wrong(e.line(), String.valueOf(e.getMessage()));
         }
+    }
+
+    private static Table of(DataFile file, String text, List<String> wanted, Optional<DecimalSign> sign) {
+        Survey survey = Survey.of(text);
+        if (survey.rows() == 0) {
+            throw file.wrong("is empty");
+        }
+        if (survey.rows() == 1 && wanted.isEmpty() && survey.columns().stream().anyMatch(ColumnFacts::isOfValues)) {
+            return ofOneRow(file, survey, sign);
+        }
+        Heading heading = Heading.of(survey, wanted);
+        if (survey.layout().separator() == ',' && survey.width() == 2) {
+            Optional<Table> whole = ofDecimalCommas(file, text, wanted, sign, heading);
+            if (whole.isPresent()) {
+                return whole.get();
+            }
+        }
+        return new Table(file, survey, heading, sign, 0);
     }
 
     /** Reads a single column whose numbers contain unquoted decimal commas; the heading has one name, or none. */
     private static Optional<Table> ofDecimalCommas(
-            String file, String text, List<String> wanted, Optional<DecimalSign> sign, Heading heading) {
+            DataFile file, String text, List<String> wanted, Optional<DecimalSign> sign, Heading heading) {
         Survey whole;
         try {
             whole = Survey.unseparated(text);
@@ -102,7 +117,7 @@ public final class Table {
     }
 
     /** Reads a single row as a column. */
-    private static Table ofOneRow(String file, Survey survey, Optional<DecimalSign> sign) {
+    private static Table ofOneRow(DataFile file, Survey survey, Optional<DecimalSign> sign) {
         Row row = survey.last().getFirst();
         String upright = IntStream.range(0, row.width())
                 .mapToObj(i -> SPACES.matcher(row.at(i)).replaceAll(" "))
@@ -125,13 +140,16 @@ public final class Table {
                 && facts.count(ColumnFacts.Kind.TEXT) <= Math.min(3, facts.values());
     }
 
-    private static IllegalArgumentException ambiguous(String file, Survey whole) {
+    private static IllegalArgumentException ambiguous(DataFile file, Survey whole) {
         ColumnFacts facts = whole.columns().getFirst();
         Example example = facts.with(DecimalSign.COMMA)
                 .or(() -> facts.ambiguous(DecimalSign.COMMA))
                 .orElseThrow();
-        return new IllegalArgumentException(file + ", line " + example.line() + ": '" + example.text()
-                + "' may be one number with a decimal comma, or two values: name the columns in the first line");
+        return file.wrong(
+                example.line(),
+                "'" + example.text()
+                        + "' may be one number with a decimal comma, or two values: name the columns in the first"
+                        + " line");
     }
 
     private static List<Column> columns(Survey survey, Heading heading) {
@@ -162,7 +180,21 @@ public final class Table {
 
     /** The name of the file. */
     String file() {
+        return file.name();
+    }
+
+    DataFile data() {
         return file;
+    }
+
+    /** True if the rows are the records of a log, whose names are not in a line of the file. */
+    boolean isLog() {
+        return isLog;
+    }
+
+    /** Finds the column with exactly this name. */
+    Optional<Column> find(String name) {
+        return columns.stream().filter(column -> column.name().equals(name)).findFirst();
     }
 
     /** True if a row names the columns. */
@@ -170,9 +202,11 @@ public final class Table {
         return heading.row().isPresent();
     }
 
-    /** Finds a column by name, or by its number from 1 if the file has no names. */
+    /** Finds a column by name, or by its number from 1 if the file has no line of names. */
     public Column column(String name) {
-        if (!hasNames() && name.matches("[1-9]\\d{0,3}") && Integer.parseInt(name) <= columns.size()) {
+        if ((!hasNames() || (isLog && find(name).isEmpty()))
+                && name.matches("[1-9]\\d{0,3}")
+                && Integer.parseInt(name) <= columns.size()) {
             return columns.get(Integer.parseInt(name) - 1);
         }
         List<Column> found = Column.named(name, columns);
@@ -204,13 +238,13 @@ public final class Table {
 
     /** An error about the file as a whole. */
     IllegalArgumentException wrong(String what) {
-        return new IllegalArgumentException("the file '" + file + "' " + what);
+        return file.wrong(what);
     }
 
     /** An error about one line. */
     IllegalArgumentException wrong(int line, String what) {
         String place = onlyLine > 0 ? "line " + onlyLine + ", value " + line : "line " + line;
-        return new IllegalArgumentException(file + ", " + place + ": " + what);
+        return new IllegalArgumentException(file.name() + ", " + place + ": " + what);
     }
 
     /**
@@ -219,19 +253,29 @@ public final class Table {
      * @param reader may reject a row with an {@link IllegalArgumentException}, whose message is shown with its line
      */
     public void each(Consumer<Row> reader) {
+        eachUnchecked(row -> read(row, reader));
+    }
+
+    /** Passes one row to a reader, and adds its line to the reader's errors. */
+    void read(Row row, Consumer<Row> reader) {
+        if (row.extent() > columns.size()) {
+            throw tooWide(row);
+        }
+        try {
+            reader.accept(row);
+        } catch (ArithmeticException e) {
+            throw wrong(row.line(), "a number is too large to simulate");
+        } catch (IllegalArgumentException e) {
+            throw wrong(row.line(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Visits the same rows, without checking them. */
+    void eachUnchecked(Consumer<Row> reader) {
         int[] read = new int[1];
         survey.each(row -> {
             if (isOfData(row)) {
-                if (row.extent() > columns.size()) {
-                    throw tooWide(row);
-                }
-                try {
-                    reader.accept(row);
-                } catch (ArithmeticException e) {
-                    throw wrong(row.line(), "a number is too large to simulate");
-                } catch (IllegalArgumentException e) {
-                    throw wrong(row.line(), String.valueOf(e.getMessage()));
-                }
+                reader.accept(row);
                 read[0]++;
             }
         });
@@ -243,16 +287,10 @@ public final class Table {
         }
     }
 
-    /** Visits the same rows, without checking them. */
-    void eachOfAll(Consumer<Row> reader) {
-        survey.each(row -> {
-            if (isOfData(row)) {
-                reader.accept(row);
-            }
-        });
-    }
-
     private boolean isOfData(Row row) {
+        if (isLog) {
+            return true;
+        }
         return row.line() >= heading.firstLine()
                 && row.extent() > 0
                 && !Heading.isDecoration(row)

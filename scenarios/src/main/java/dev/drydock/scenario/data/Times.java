@@ -14,7 +14,7 @@ import org.apache.commons.math3.util.FastMath;
  */
 final class Times {
     private static final long SECOND = 1_000_000_000L;
-    private static final long YEAR_2010 = 1_262_304_000L;
+    static final long YEAR_2010 = 1_262_304_000L;
     private static final long YEAR_2040 = 2_208_988_800L;
     private static final long MONTH = 31 * 86_400L;
     private static final List<String> UNITS = List.of("1s", "1ms", "1us", "1ns");
@@ -23,6 +23,8 @@ final class Times {
     private final Optional<Long> unit;
     private final DecimalSign sign;
     private final Durations durations;
+    private String lastCell = "";
+    private long lastNanos;
 
     /**
      * @param unit of plain numbers, in nanoseconds; if empty, the one in the name of the column, or the one that the
@@ -73,6 +75,14 @@ final class Times {
      */
     long nanos(Row row) {
         String cell = Durations.present(row.of(column), column);
+        if (!cell.equals(lastCell)) {
+            lastNanos = parsed(cell, row);
+            lastCell = cell;
+        }
+        return lastNanos;
+    }
+
+    private long parsed(String cell, Row row) {
         Optional<Numeral> number = Numeral.of(cell)
                 .filter(numeral -> !numeral.isNone() && numeral.rest().isEmpty());
         if (number.isPresent()) {

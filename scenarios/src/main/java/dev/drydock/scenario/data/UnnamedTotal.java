@@ -60,7 +60,7 @@ final class UnnamedTotal {
         if (sums.isEmpty()) {
             return false;
         }
-        table.eachOfAll(row -> {
+        table.eachUnchecked(row -> {
             if (row.line() != total.line()) {
                 sums.replaceAll((index, sum) ->
                         sum.add(number(row, table.columns().get(index)).orElse(BigDecimal.ZERO)));

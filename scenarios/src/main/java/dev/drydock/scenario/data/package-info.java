@@ -1,6 +1,6 @@
 /**
  * Reads data files of users: CSV from spreadsheets and programs, with various separators, decimal signs, dates and
- * units, with titles above and totals below. The format is determined from the whole file; ambiguous files are rejected
- * with the reason.
+ * units, with titles above and totals below; logs ({@code Log}); and histograms ({@code Histograms}). Ambiguous files are
+ * rejected with the reason, and what a reader ignores or assumes is noted in its {@code DataFile}.
  */
 package dev.drydock.scenario.data;

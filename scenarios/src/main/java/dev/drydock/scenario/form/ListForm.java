@@ -1,6 +1,7 @@
 package dev.drydock.scenario.form;
 
 import dev.drydock.scenario.text.YamlValue;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +41,18 @@ public record ListForm<T>(Form<T> element, boolean lenient) implements Form<List
 
     @Override
     public Object print(List<T> value) {
-        return value.stream().map(element::print).toList();
+        // A view, because the texts of millions of recorded times would not fit into memory together.
+        return new AbstractList<Object>() {
+            @Override
+            public Object get(int index) {
+                return element.print(value.get(index));
+            }
+
+            @Override
+            public int size() {
+                return value.size();
+            }
+        };
     }
 
     @Override

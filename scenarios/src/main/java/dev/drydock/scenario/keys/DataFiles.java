@@ -1,15 +1,16 @@
 package dev.drydock.scenario.keys;
 
-import dev.drydock.scenario.data.DecimalSign;
+import dev.drydock.scenario.data.DataFile;
 import dev.drydock.scenario.data.RecentFiles;
-import dev.drydock.scenario.data.Table;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.ListForm;
 import dev.drydock.scenario.text.NearbyFiles;
 import dev.drydock.scenario.text.TextFile;
-import dev.drydock.scenario.text.UnreadableFile;
 import dev.drydock.scenario.text.YamlValue;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class DataFiles {
     static final String ABOUT_DECIMAL =
             "Decimal sign of the file, point or comma, if its numbers are ambiguous: 1.285 may be 1285.";
 
-    private static final long LARGEST_BYTES = 64L << 20;
+    private static final long LARGEST_BYTES = 1L << 30;
 
     private DataFiles() {}
 
@@ -35,42 +36,62 @@ final class DataFiles {
      * What to read from a file; equal questions have equal answers.
      *
      * @param file as named in the scenario
-     * @param wanted the columns that the user named
-     * @param decimal the decimal sign, if the user named it
-     * @param rest other values on which the reader depends
+     * @param settings the values on which the reader depends
      */
-    record Question(String file, List<String> wanted, Optional<DecimalSign> decimal, Object rest) {}
+    record Question(String file, Object settings) {}
 
     /**
-     * Reads values from the table in a file. Errors in the file are reported at the value that names it.
+     * Reads values from a file. Errors in the file, and what the reader ignored or assumed, are reported at the value
+     * that names it.
      *
      * @param reader returns an immutable answer
      */
-    static <T> Optional<T> read(YamlValue value, Question question, Class<T> type, Function<Table, T> reader) {
+    static <T> Optional<T> read(YamlValue value, Question question, Class<T> type, Function<DataFile, T> reader) {
         String file = question.file();
         try {
             Path path = value.resolved(file);
             if (!Files.exists(path)) {
                 return value.mistake("cannot read the file '" + file + "': no such file"
                         + NearbyFiles.of(
-                                path, "tables", other -> other.toString().matches("(?i).*\\.(csv|tsv|jtl)")));
+                                path,
+                                "tables",
+                                other -> other.toString().matches("(?i).*\\.(csv|tsv|jtl|log|jsonl|hgrm|hlog)")));
             }
-            byte[] bytes = TextFile.bytes(path, LARGEST_BYTES);
-            RecentFiles.Key key = RecentFiles.Key.of(bytes, question);
-            Optional<Object> known = RecentFiles.get(key);
-            if (known.isPresent()) {
-                return known.map(type::cast);
-            }
-            T answer = reader.apply(Table.of(file, TextFile.decodeData(bytes), question.wanted(), question.decimal()));
-            RecentFiles.put(key, answer);
-            return Optional.of(answer);
-        } catch (UnreadableFile e) {
+            RecentFiles.Read read = read(path, question, reader);
+            read.notes().forEach(value::note);
+            return Optional.of(type.cast(read.answer()));
+        } catch (IOException e) {
             return value.mistake("cannot read the file '" + file + "': " + e.getMessage());
         } catch (InvalidPathException e) {
             return value.mistake("'" + file + "' cannot be the name of a file");
         } catch (IllegalArgumentException e) {
             return value.mistake(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static RecentFiles.Read read(Path path, Question question, Function<DataFile, ?> reader)
+            throws IOException {
+        long size = Files.isRegularFile(path) && Files.isReadable(path) ? Files.size(path) : 0;
+        if (size > LARGEST_BYTES) {
+            throw new IOException("it must have at most " + (LARGEST_BYTES >> 20) + " MiB, not " + (size >> 20)
+                    + ": keep only the period that you want to simulate");
+        }
+        boolean large = size > DataFile.LARGEST_KEPT;
+        byte[] bytes = large ? new byte[0] : TextFile.bytes(path, DataFile.LARGEST_KEPT);
+        RecentFiles.Key key;
+        try (InputStream in = large ? Files.newInputStream(path) : new ByteArrayInputStream(bytes)) {
+            key = RecentFiles.Key.of(in, question);
+        }
+        Optional<RecentFiles.Read> known = RecentFiles.get(key);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        DataFile file = large
+                ? DataFile.streamed(question.file(), path)
+                : DataFile.of(question.file(), TextFile.decodeData(bytes));
+        RecentFiles.Read read = new RecentFiles.Read(reader.apply(file), file.notes());
+        RecentFiles.put(key, read);
+        return read;
     }
 
     /** Returns the schema of a file name. */

@@ -26,12 +26,12 @@ record EmpiricalForm() implements Form<Empirical> {
 
     /** A column of a file, or lists. */
     private record Source(
-            @About(value = "A file with columns.", example = "results.csv")
+            @About(value = "A table, a log, or histograms of HdrHistogram or Prometheus.", example = "results.csv")
             Optional<String> file,
 
             @About(
-                    value = "The column of times. Default: the only one, or the latencies of JMeter, k6, hey, oha and"
-                            + " ab -g.",
+                    value = "The column of times. Default: the only one, or the latencies of access logs, JMeter,"
+                            + " k6, vegeta, hey, oha and ab -g.",
                     example = "latency")
             Optional<String> column,
 
@@ -50,6 +50,12 @@ record EmpiricalForm() implements Form<Empirical> {
             @About(value = "The same, for shares.", example = "share")
             Optional<String> weight,
 
+            @About(
+                    value = "One of several series: a metric of Prometheus with any labels, a tag of an interval log, a"
+                            + " table of wrk2, a metric of k6, or JMeter's requests or transactions.",
+                    example = "v1/read")
+            Optional<String> series,
+
             @About(value = DataFiles.ABOUT_DECIMAL, example = "comma")
             Optional<DecimalSign> decimal,
 
@@ -65,9 +71,9 @@ record EmpiricalForm() implements Form<Empirical> {
             if (file.isPresent() == lists) {
                 throw new IllegalArgumentException("measured times need either a file, or lists of times and counts");
             }
-            if (lists && Stream.of(column, unit, count, weight, decimal).anyMatch(Optional::isPresent)) {
+            if (lists && Stream.of(column, unit, count, weight, series, decimal).anyMatch(Optional::isPresent)) {
                 throw new IllegalArgumentException(
-                        "column, unit, count, weight and decimal need a file; times in lists have units");
+                        "column, unit, count, weight, series and decimal need a file; times in lists have units");
             }
             if (count.isPresent() && weight.isPresent()) {
                 throw new IllegalArgumentException("'count' and 'weight' mean the same: leave one out");
@@ -86,7 +92,7 @@ record EmpiricalForm() implements Form<Empirical> {
             return read(
                     value,
                     value.text().get(),
-                    new MeasuredTimes.Named(Optional.empty(), Optional.empty(), Optional.empty()),
+                    new MeasuredTimes.Named(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
                     Optional.empty());
         }
         if (!value.isMap()) {
@@ -102,17 +108,15 @@ record EmpiricalForm() implements Form<Empirical> {
                         value,
                         source.file().get(),
                         new MeasuredTimes.Named(
-                                source.column(), source.unit(), source.count().or(source::weight)),
+                                source.column(), source.unit(), source.count().or(source::weight), source.series()),
                         source.decimal());
     }
 
     private static Optional<Empirical> read(
             YamlValue value, String file, MeasuredTimes.Named named, Optional<DecimalSign> decimal) {
-        List<String> wanted =
-                Stream.concat(named.column().stream(), named.count().stream()).toList();
-        DataFiles.Question question = new DataFiles.Question(file, wanted, decimal, named);
-        return DataFiles.read(value, question, Empirical.class, table -> {
-            MeasuredTimes times = MeasuredTimes.of(table, named);
+        DataFiles.Question question = new DataFiles.Question(file, List.of(named, decimal));
+        return DataFiles.read(value, question, Empirical.class, data -> {
+            MeasuredTimes times = MeasuredTimes.of(data, named, decimal);
             return new Empirical(times.nanos(), times.counts());
         });
     }

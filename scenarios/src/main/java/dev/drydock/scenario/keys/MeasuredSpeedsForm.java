@@ -3,6 +3,7 @@ package dev.drydock.scenario.keys;
 import dev.drydock.protocol.About;
 import dev.drydock.scenario.data.DecimalSign;
 import dev.drydock.scenario.data.MeasuredSpeeds;
+import dev.drydock.scenario.data.Table;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.ListForm;
@@ -62,9 +63,10 @@ record MeasuredSpeedsForm() implements Form<Noise.Speeds> {
                 .toList();
         return DataFiles.read(
                         value,
-                        new DataFiles.Question(source.file(), wanted, source.decimal(), source),
+                        new DataFiles.Question(source.file(), source),
                         MeasuredSpeeds.class,
-                        table -> MeasuredSpeeds.of(table, source.value(), source.machine()))
+                        file -> MeasuredSpeeds.of(
+                                Table.of(file, wanted, source.decimal()), source.value(), source.machine()))
                 .map(speeds -> new Noise.Speeds(speeds.relative()));
     }
 

@@ -4,6 +4,7 @@ import dev.drydock.protocol.About;
 import dev.drydock.protocol.About.Unit;
 import dev.drydock.scenario.data.DecimalSign;
 import dev.drydock.scenario.data.RecordedArrivals;
+import dev.drydock.scenario.data.Spread;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.SchemaDefinitions;
 import dev.drydock.scenario.text.YamlValue;
@@ -22,7 +23,7 @@ record TraceForm() implements Form<ArrivalSpec.Trace> {
 
     /** Columns of a file, or lists. */
     private record Source(
-            @About(value = "A file with a line of names and columns.", example = "requests.csv")
+            @About(value = "A table with a line of names, an access log, or JSON lines.", example = "requests.csv")
             Optional<String> file,
 
             @About(
@@ -39,6 +40,16 @@ record TraceForm() implements Form<ArrivalSpec.Trace> {
                     example = "{ columns: [tokens], perUnit: [1ms] }")
             Optional<RecordedArrivals.Work> work,
 
+            @About(value = "A metric of k6, or JMeter's requests or transactions.", example = "grpc_req_duration")
+            Optional<String> series,
+
+            @About(
+                    value = "Where arrivals with the same time are placed if the clock is coarse, as with whole"
+                            + " seconds: random, even or none. Default: even if their number hardly changes,"
+                            + " otherwise random.",
+                    example = "random")
+            Optional<Spread> spread,
+
             @About(value = DataFiles.ABOUT_DECIMAL, example = "comma")
             Optional<DecimalSign> decimal,
 
@@ -54,8 +65,8 @@ record TraceForm() implements Form<ArrivalSpec.Trace> {
             if (file.isPresent() == lists) {
                 throw new IllegalArgumentException("a recording needs either a file, or lists of times and works");
             }
-            if (lists && (time.isPresent() || unit.isPresent() || work.isPresent() || decimal.isPresent())) {
-                throw new IllegalArgumentException("time, unit, work and decimal need a file");
+            if (lists && Stream.of(time, unit, work, series, spread, decimal).anyMatch(Optional::isPresent)) {
+                throw new IllegalArgumentException("time, unit, work, series, spread and decimal need a file");
             }
         }
     }
@@ -68,10 +79,9 @@ record TraceForm() implements Form<ArrivalSpec.Trace> {
             return DataFiles.TIMES.read(value).flatMap(times -> trace(value, times, List.of()));
         }
         if (value.text().isPresent()) {
-            DataFiles.Question question =
-                    new DataFiles.Question(value.text().get(), List.of(), Optional.empty(), "times from the start");
+            DataFiles.Question question = new DataFiles.Question(value.text().get(), "times from the start");
             return DataFiles.read(
-                    value, question, ArrivalSpec.Trace.class, table -> trace(RecordedArrivals.fromStart(table)));
+                    value, question, ArrivalSpec.Trace.class, file -> trace(RecordedArrivals.fromStart(file)));
         }
         if (!value.isMap()) {
             return value.mistake("expected " + expected() + ", found " + value.described());
@@ -83,14 +93,13 @@ record TraceForm() implements Form<ArrivalSpec.Trace> {
         if (source.file().isEmpty()) {
             return trace(value, source.times(), source.works());
         }
-        List<String> wanted = Stream.concat(
-                        source.time().stream(), source.work().stream().flatMap(work -> work.columns().stream()))
-                .toList();
+        RecordedArrivals.Named named = new RecordedArrivals.Named(
+                source.time(), source.unit(), source.work(), source.series(), source.spread());
         return DataFiles.read(
                 value,
-                new DataFiles.Question(source.file().get(), wanted, source.decimal(), source),
+                new DataFiles.Question(source.file().get(), source),
                 ArrivalSpec.Trace.class,
-                table -> trace(RecordedArrivals.fromFirst(table, source.time(), source.unit(), source.work())));
+                file -> trace(RecordedArrivals.fromFirst(file, named, source.decimal())));
     }
 
     private static ArrivalSpec.Trace trace(RecordedArrivals recorded) {

@@ -8,6 +8,7 @@ import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Mistakes;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +25,7 @@ public final class Remarks {
     private final Form<Scenario> form;
     private final List<RemarkRule> rules;
     /** Easily misunderstood values of any variant, by key. */
-    private final SortedMap<String, Remark> unclear = new TreeMap<>();
+    private final SortedMap<String, Set<Remark>> unclear = new TreeMap<>();
     /** Settings without effect in every variant so far, by key; null before the first variant. */
     private SortedMap<String, Remark> common;
 
@@ -49,6 +50,7 @@ public final class Remarks {
                 new WithoutGroup(),
                 new WithoutContainers(),
                 new AfterTheEnd(),
+                new UnusedArrivals(),
                 new OneServer(),
                 new NeverEjected(),
                 new UnusedWeights(),
@@ -69,7 +71,10 @@ public final class Remarks {
      * @param document the document it was read from, with its value of each swept key
      */
     public void check(Document document, Scenario variant) {
-        document.unclear().forEach((key, value) -> unclear.put(key, new Remark(key, value.meaning(), value.clearer())));
+        document.unclear()
+                .forEach((key, values) ->
+                        values.forEach(value -> unclear.computeIfAbsent(key, each -> new LinkedHashSet<>())
+                                .add(new Remark(key, value.meaning(), value.clearer()))));
         if (common != null && common.isEmpty() && refusals.isEmpty()) {
             return;
         }
@@ -127,7 +132,7 @@ public final class Remarks {
                         .filter(remark ->
                                 all.stream().noneMatch(other -> remark.key().endsWith(other.key())))
                         .forEach(all::add));
-        all.addAll(unclear.values());
+        unclear.values().forEach(all::addAll);
         return List.copyOf(all);
     }
 

@@ -4,9 +4,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -28,7 +30,7 @@ public final class Document {
     private final Node root;
     private final Path folder;
     private final List<Reference> references = new ArrayList<>();
-    private final Map<String, Unclear> unclear = new TreeMap<>();
+    private final Map<String, Set<Unclear>> unclear = new TreeMap<>();
     private final List<Mistake> mistakes = new ArrayList<>();
     private final Map<String, Node> places = new HashMap<>();
 
@@ -139,11 +141,11 @@ public final class Document {
     }
 
     void note(String path, Unclear value) {
-        unclear.put(path, value);
+        unclear.computeIfAbsent(path, each -> new LinkedHashSet<>()).add(value);
     }
 
     /** Valid values that are easily misunderstood, by key. */
-    public Map<String, Unclear> unclear() {
+    public Map<String, Set<Unclear>> unclear() {
         return Collections.unmodifiableMap(unclear);
     }
 

@@ -12,10 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MeasuredTimesTest {
     private static final long MS = 1_000_000;
-    private static final Named NOTHING = new Named(Optional.empty(), Optional.empty(), Optional.empty());
+    private static final Named NOTHING =
+            new Named(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     private static MeasuredTimes read(String text, Named named) {
-        return MeasuredTimes.of(Table.of("f.csv", text, List.of(), Optional.empty()), named);
+        return MeasuredTimes.of(DataFile.of("f.csv", text), named, Optional.empty());
     }
 
     /** Each contains 1.5, 12 and 3.25 ms. */
@@ -94,7 +95,9 @@ class MeasuredTimesTest {
                 .isEqualTo(new MeasuredTimes(List.of(2 * MS, 80 * MS), List.of(30L, 7L)));
         assertThat(read("latency_ms;weight\n2;97,5%\n80;2,5%\n", NOTHING).counts())
                 .containsExactly(975L, 25L);
-        assertThat(read("ms,seen\n2,5\n80,1\n", new Named(Optional.empty(), Optional.empty(), Optional.of("seen")))
+        assertThat(read(
+                                "ms,seen\n2,5\n80,1\n",
+                                new Named(Optional.empty(), Optional.empty(), Optional.of("seen"), Optional.empty()))
                         .counts())
                 .containsExactly(5L, 1L);
     }
@@ -102,15 +105,17 @@ class MeasuredTimesTest {
     @Test
     void theUserNamesColumnAndUnit() {
         String text = "first,second\n1.5,7\n12,8\n";
-        Named second = new Named(Optional.of("second"), Optional.of(1_000L), Optional.empty());
+        Named second = new Named(Optional.of("second"), Optional.of(1_000L), Optional.empty(), Optional.empty());
 
         assertThat(read(text, second).nanos()).containsExactly(7_000L, 8_000L);
-        assertThat(read("1.5,7\n12,8\n", new Named(Optional.of("2"), Optional.of(1_000L), Optional.empty()))
+        assertThat(read(
+                                "1.5,7\n12,8\n",
+                                new Named(Optional.of("2"), Optional.of(1_000L), Optional.empty(), Optional.empty()))
                         .nanos())
                 .containsExactly(7_000L, 8_000L);
         assertThat(read(
                                 "Latency (ms),x\n1.5,7\n",
-                                new Named(Optional.of("latency"), Optional.empty(), Optional.empty()))
+                                new Named(Optional.of("latency"), Optional.empty(), Optional.empty(), Optional.empty()))
                         .nanos())
                 .containsExactly(1_500_000L);
     }
@@ -132,12 +137,12 @@ class MeasuredTimesTest {
 
     @Test
     void theUserNamesTheDecimalSign() {
-        Named ms = new Named(Optional.empty(), Optional.of(MS), Optional.empty());
+        Named ms = new Named(Optional.empty(), Optional.of(MS), Optional.empty(), Optional.empty());
 
-        assertThat(MeasuredTimes.of(Table.of("f.csv", "1,5\n2,5\n", List.of(), Optional.of(DecimalSign.COMMA)), ms)
+        assertThat(MeasuredTimes.of(DataFile.of("f.csv", "1,5\n2,5\n"), ms, Optional.of(DecimalSign.COMMA))
                         .nanos())
                 .containsExactly(1_500_000L, 2_500_000L);
-        assertThat(MeasuredTimes.of(Table.of("f.csv", "t\n1,285\n", List.of(), Optional.of(DecimalSign.POINT)), ms)
+        assertThat(MeasuredTimes.of(DataFile.of("f.csv", "t\n1,285\n"), ms, Optional.of(DecimalSign.POINT))
                         .nanos())
                 .containsExactly(1_285 * MS);
         assertThatIllegalArgumentException()
@@ -156,7 +161,13 @@ class MeasuredTimesTest {
                 "latency_ms,item_count\n1.5,3\n12,1\n13.5,2\n"
             })
     void leavesOutNothingThatWasMeasured(String text) {
-        assertThat(read(text, new Named(Optional.of("latency_ms"), Optional.empty(), Optional.empty()))
+        assertThat(read(
+                                text,
+                                new Named(
+                                        Optional.of("latency_ms"),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty()))
                         .nanos())
                 .containsExactly(1_500_000L, 12 * MS, 13_500_000L);
     }

@@ -15,8 +15,12 @@ class RecordedArrivalsTest {
     private static final Work WORK = new Work(List.of("work"), List.of(MS), 0);
 
     private static RecordedArrivals read(String text, Optional<Long> unit, Work work) {
-        Table table = Table.of("f.csv", text, work.columns(), Optional.empty());
-        return RecordedArrivals.fromFirst(table, Optional.empty(), unit, Optional.of(work));
+        return RecordedArrivals.fromFirst(
+                DataFile.of("f.csv", text), named(Optional.empty(), unit, Optional.of(work)), Optional.empty());
+    }
+
+    private static RecordedArrivals.Named named(Optional<String> time, Optional<Long> unit, Optional<Work> work) {
+        return new RecordedArrivals.Named(time, unit, work, Optional.empty(), Optional.empty());
     }
 
     /** Each contains arrivals half a second apart, with 12.5 and 40 ms of work. */
@@ -67,9 +71,9 @@ class RecordedArrivalsTest {
 
     @Test
     void timesFromTheStartOfTheRunStayAsTheyAre() {
-        Table table = Table.of("f.csv", "2s\n1s\n3s\n", List.of(), Optional.empty());
+        DataFile file = DataFile.of("f.csv", "2s\n1s\n3s\n");
 
-        assertThat(RecordedArrivals.fromStart(table).atNanos()).containsExactly(1_000 * MS, 2_000 * MS, 3_000 * MS);
+        assertThat(RecordedArrivals.fromStart(file).atNanos()).containsExactly(1_000 * MS, 2_000 * MS, 3_000 * MS);
     }
 
     @Test
@@ -93,13 +97,14 @@ class RecordedArrivalsTest {
     /** In {@code 0,5,7} the comma may be a decimal sign. */
     @Test
     void columnsWithoutNamesAreNamedByTheUser() {
-        Table table = Table.of("f.csv", "0,5,7\n1,5,8\n", List.of(), Optional.empty());
+        DataFile file = DataFile.of("f.csv", "0,5,7\n1,5,8\n");
         Optional<Long> second = Optional.of(1_000 * MS);
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RecordedArrivals.fromFirst(table, Optional.empty(), second, Optional.empty()))
+                .isThrownBy(() -> RecordedArrivals.fromFirst(
+                        file, named(Optional.empty(), second, Optional.empty()), Optional.empty()))
                 .withMessageContaining("3 columns of numbers without names");
-        assertThat(RecordedArrivals.fromFirst(table, Optional.of("1"), second, Optional.empty())
+        assertThat(RecordedArrivals.fromFirst(file, named(Optional.of("1"), second, Optional.empty()), Optional.empty())
                         .atNanos())
                 .containsExactly(0L, 1_000 * MS);
     }

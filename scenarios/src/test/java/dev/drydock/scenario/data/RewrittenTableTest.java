@@ -129,8 +129,9 @@ class RewrittenTableTest {
         try {
             String saved = TextFile.decodeData(encoded(text.toString(), random.nextInt(5)));
             MeasuredTimes read = MeasuredTimes.of(
-                    Table.of("f.csv", saved, List.of(), Optional.empty()),
-                    new MeasuredTimes.Named(Optional.empty(), Optional.empty(), Optional.empty()));
+                    DataFile.of("f.csv", saved),
+                    new MeasuredTimes.Named(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+                    Optional.empty());
             assertThat(read.nanos()).as(text.toString()).isEqualTo(expected);
         } catch (IllegalArgumentException e) {
             assertThat(e)
@@ -148,16 +149,23 @@ class RewrittenTableTest {
             text.append(PIECES.get(random.nextInt(PIECES.size())));
         }
         Optional<Long> unit = random.nextBoolean() ? Optional.of(1_000L) : Optional.empty();
-        List<Function<Table, Object>> readers = List.of(
-                table -> MeasuredTimes.of(table, new MeasuredTimes.Named(Optional.empty(), unit, Optional.empty())),
-                table -> RecordedArrivals.fromFirst(table, Optional.empty(), unit, Optional.empty()),
+        List<Function<DataFile, Object>> readers = List.of(
+                file -> MeasuredTimes.of(
+                        file,
+                        new MeasuredTimes.Named(Optional.empty(), unit, Optional.empty(), Optional.empty()),
+                        Optional.empty()),
+                file -> RecordedArrivals.fromFirst(
+                        file,
+                        new RecordedArrivals.Named(
+                                Optional.empty(), unit, Optional.empty(), Optional.empty(), Optional.empty()),
+                        Optional.empty()),
                 RecordedArrivals::fromStart,
-                table -> MeasuredSpeeds.of(table, Optional.of("1"), Optional.empty())
+                file -> MeasuredSpeeds.of(
+                                Table.of(file, List.of(), Optional.empty()), Optional.of("1"), Optional.empty())
                         .relative());
-        for (Function<Table, Object> reader : readers) {
+        for (Function<DataFile, Object> reader : readers) {
             try {
-                assertThat(reader.apply(Table.of("f.csv", text.toString(), List.of(), Optional.empty())))
-                        .isNotNull();
+                assertThat(reader.apply(DataFile.of("f.csv", text.toString()))).isNotNull();
             } catch (IllegalArgumentException e) {
                 assertThat(e).as(text.toString()).hasMessageContaining("f.csv");
             }

@@ -34,6 +34,10 @@ class DataFilesTest {
     }
 
     private Scenario load(String traffic, String rest) throws Mistakes {
+        return loaded(traffic, rest).scenario();
+    }
+
+    private ScenarioLoader.Loaded loaded(String traffic, String rest) throws Mistakes {
         String text = """
             scenario: Measured
             services:
@@ -41,8 +45,7 @@ class DataFilesTest {
                 traffic: { arrivals: %s }
                 balancer: { policy: random }
             """.formatted(traffic) + rest.indent(4);
-        return LOADER.load(new ScenarioText(folder.resolve("s.yaml").toString(), text), List.of())
-                .scenario();
+        return LOADER.load(new ScenarioText(folder.resolve("s.yaml").toString(), text), List.of());
     }
 
     /** Without the files, as a stored run has it. */
@@ -65,6 +68,39 @@ class DataFilesTest {
         assertThat(printedAndRead(measured)).isEqualTo(measured);
         assertThat(printedAndRead(recorded)).isEqualTo(recorded);
         assertThat(LOADER.print(recorded)).contains("times:").doesNotContain(".csv");
+    }
+
+    @Test
+    void whatAReaderAssumesIsARemarkEachTimeTheFileIsRead() throws Mistakes, IOException {
+        Files.writeString(
+                folder.resolve("access.log"),
+                "a - - [17/Mar/2024:09:15:00 +0000] \"GET /\" 200 1\n".repeat(2) + "cut off");
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(loaded("{ trace: access.log }", "").remarks())
+                    .map(Object::toString)
+                    .satisfiesExactly(
+                            first -> assertThat(first).startsWith("services.api.traffic.arrivals.trace ignores line 3"),
+                            second -> assertThat(second).contains("has only whole seconds in 'access.log'"));
+        }
+    }
+
+    @Test
+    void aTraceThatIsMostlyNotReplayedIsARemark() throws Mistakes, IOException {
+        Files.writeString(folder.resolve("day.csv"), "1s\n1h\n2h\n");
+
+        assertThat(loaded("{ trace: day.csv }", "").remarks().toString())
+                .contains("has 3 arrivals", "replays only the first 1; set duration: 7201s");
+        assertThat(loaded("{ trace: day.csv, scale: 0.0001 }", "").remarks()).isEmpty();
+    }
+
+    @Test
+    void aLongRecordingIsPrintedWithSeveralTimesOnEachLine() throws Mistakes, IOException {
+        Files.writeString(folder.resolve("many.csv"), "1ms\n2ms\n".repeat(5_001));
+        Scenario scenario = load("{ poisson: 5/s }", "work: { empirical: many.csv }");
+
+        assertThat(LOADER.print(scenario).lines().count()).isLessThan(1_000);
+        assertThat(printedAndRead(scenario)).isEqualTo(scenario);
     }
 
     @Test

@@ -39,7 +39,8 @@ final class ReferenceText {
         #               { empirical: { times: [1ms, 100ms], counts: [990, 10] } }
         # Data files  text with values separated by commas, semicolons, tabs, | or spaces, optionally with column names. Units follow
         #               numbers (12.5ms), or are in names (latency_ms, "Latency (s)") or in the scenario (unit: 1ms). Results of
-        #               JMeter, k6, hey, oha and ab -g are recognised. An ambiguous file is refused; if the reason is a number such
+        #               JMeter, k6, vegeta, hey, oha and ab -g, access logs, JSON lines, and histograms of HdrHistogram and Prometheus
+        #               are recognised; series: chooses one of several. An ambiguous file is refused; if the reason is a number such
         #               as 1.285, add decimal: comma or decimal: point beside file:.
         # Aliases     &name, *name and <<: *name, as in Compose files; top-level keys that begin with x- are only for aliases
         # Nodes       leader, follower (one at random), any, spare, all, others, n3, a place, or [n1, n2]
@@ -60,6 +61,7 @@ final class ReferenceText {
         # Traces      trace: arrivals.csv (one time per line), or columns of a file, in any order, with the work computed from them:
         #               { trace: { file: requests.csv, time: TIMESTAMP, unit: 1s, work: { columns: [tokens], perUnit: [1ms], plus: 0s } } }
         #               or lists: { trace: { times: [0s, 1s], works: [5ms, 7ms] } }; with scale: 0.5 the times are halved
+        #               spread: random, even or none beside file: places arrivals that a coarse clock gave the same time
         # Speeds      measured: speeds.csv (columns value and machine), or { file: speeds.csv, value: iops, machine: host }
         # Batches     size: 4, size: { min: 1, max: 7 } or size: { geometric: 5 }, the mean
         """;

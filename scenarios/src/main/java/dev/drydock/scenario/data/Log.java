@@ -1,0 +1,147 @@
+package dev.drydock.scenario.data;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** A file with one record per line and no heading. Its fields become the columns of a table. */
+final class Log {
+    /** How nginx writes durations: seconds with three decimals. */
+    static final Pattern NGINX_SECONDS = Pattern.compile("\\d{1,9}\\.\\d{3}");
+
+    /** The field with the duration of a request. */
+    static final String REQUEST_TIME = "request_time";
+
+    private static final Pattern NGINX_DURATION = Pattern.compile("(.*\\.)?(request_time|upstream_\\w+_time|u[chr]t)");
+    /** The finest first. */
+    private static final List<String> TIMES =
+            List.of("msec", "time", "time_iso8601", "time_local", "timestamp", "@timestamp", "ts");
+
+    private static final int MOST_FIELDS = 256;
+
+    /** Splits lines into named values. */
+    interface Format {
+        /** Passes on the name and value of each field; false if the line is not a record. */
+        boolean split(String line, BiConsumer<String, String> field);
+
+        /** What a line must be, for messages. */
+        String record();
+    }
+
+    private final DataFile file;
+    private final Format format;
+    private final Map<String, Integer> fields = new LinkedHashMap<>();
+    /** The first value of each field that is not missing. */
+    private final List<String> examples = new ArrayList<>();
+
+    private boolean noted;
+
+    private Log(DataFile file, Format format) {
+        this.file = file;
+        this.format = format;
+    }
+
+    /** Recognises JSON lines and access logs. */
+    static Optional<Log> of(DataFile file) {
+        List<String> start = file.start()
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .limit(1000)
+                .toList();
+        return JsonLines.of(start).or(() -> AccessLog.of(start)).map(format -> new Log(file, format));
+    }
+
+    /** The field of a log with the duration of each request. */
+    static Optional<Column> duration(Table table) {
+        return table.find(REQUEST_TIME).filter(column -> table.isLog());
+    }
+
+    /** The field of a log with the time of each request: dates with a usual name, or the only dates. */
+    static Column time(Table table) {
+        List<Column> dates = table.columns().stream().filter(Log::isOfDates).toList();
+        List<Column> usual =
+                TIMES.stream().flatMap(name -> table.find(name).stream()).toList();
+        return usual.stream()
+                .filter(Log::isOfDates)
+                .findFirst()
+                .or(() -> dates.stream().findFirst().filter(column -> dates.size() == 1))
+                .or(() -> usual.stream().findFirst())
+                .orElseThrow(() -> table.wrong("does not say which field is the time of a request: add 'time:' beside"
+                        + " 'file:' with one of "
+                        + Table.listed(
+                                table.columns().stream().map(Column::called).toList())));
+    }
+
+    /** True if a field has dates, or numbers as large as times since 1970. */
+    static boolean isOfDates(Column column) {
+        return column.facts().count(ColumnFacts.Kind.MOMENT) > 0
+                || column.facts().least() > Times.YEAR_2010;
+    }
+
+    /** True if nginx would write the end of a request into this field. */
+    static boolean isEnd(Column time) {
+        return TIMES.contains(time.name());
+    }
+
+    /** Visits the records. The first pass finds the fields, and notes the lines that are not records. */
+    void each(Consumer<Row> visitor) {
+        int[] skipped = new int[2];
+        List<String> cells = new ArrayList<>();
+        BiConsumer<String, String> field = (name, value) -> put(cells, name, value);
+        file.lines((number, line) -> {
+            cells.clear();
+            if (format.split(line, field)) {
+                visitor.accept(new Row(number, cells.toArray(new String[0])));
+            } else if (line.length() > 1 && !line.startsWith("#") && !line.startsWith("```") && skipped[0]++ == 0) {
+                skipped[1] = number;
+            }
+        });
+        if (!noted && skipped[0] > 0) {
+            file.note(
+                    "ignores line " + skipped[1] + " of " + file.quoted()
+                            + (skipped[0] > 1 ? " and " + (skipped[0] - 1) + " more" : "") + ": not " + format.record(),
+                    "repair or delete such lines");
+        }
+        noted = true;
+    }
+
+    private void put(List<String> cells, String name, String value) {
+        Integer index = fields.get(name);
+        if (index == null) {
+            if (fields.size() == MOST_FIELDS) {
+                return;
+            }
+            index = fields.size();
+            fields.put(name, index);
+            examples.add("");
+        }
+        while (cells.size() <= index) {
+            cells.add("");
+        }
+        cells.set(index, value);
+        if (examples.get(index).isEmpty() && !Cells.isMissing(value)) {
+            examples.set(index, value);
+        }
+    }
+
+    /** The names of the fields found so far, with the unit of those that nginx writes in seconds. */
+    Heading heading() {
+        String[] names = fields.keySet().toArray(new String[0]);
+        String[] units = new String[names.length];
+        for (int i = 0; i < names.length; i++) {
+            boolean mayBeDuration = format instanceof AccessLog
+                    || NGINX_DURATION.matcher(names[i]).matches();
+            boolean seconds =
+                    mayBeDuration && NGINX_SECONDS.matcher(examples.get(i)).matches();
+            // Despite its name, $msec counts seconds since 1970.
+            units[i] = seconds || (names[i].equals("msec") && examples.get(i).contains(".")) ? "s" : "";
+        }
+        return new Heading(Optional.of(new Row(0, names)), Optional.of(new Row(0, units)), 1);
+    }
+}

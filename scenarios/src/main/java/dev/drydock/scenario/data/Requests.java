@@ -1,0 +1,95 @@
+package dev.drydock.scenario.data;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Selects the rows of a table that are requests, and notes which others it leaves out. */
+final class Requests {
+    /** The most requests that fit into 512 MB of memory, with the record of their run. */
+    static final int MOST = 4_000_000;
+
+    private static final String REQUEST_OF_K6 = "http_req_duration";
+    private static final List<String> OTHER_REQUESTS_OF_K6 =
+            List.of("grpc_req_duration", "browser_http_req_duration", "ws_session_duration");
+
+    private final Table table;
+    private final Optional<String> series;
+    private final Consumer<Row> reader;
+    private int count;
+
+    private Requests(Table table, Optional<String> series, Consumer<Row> reader) {
+        this.table = table;
+        this.series = series;
+        this.reader = reader;
+    }
+
+    /**
+     * Visits the requests, of which there is at least one.
+     *
+     * @param series the metric of k6, or the kind of JMeter's rows, if the user named it
+     */
+    static void each(Table table, Optional<String> series, Consumer<Row> reader) {
+        Requests requests = new Requests(table, series, reader);
+        Optional<LoadTool> tool = LoadTool.of(table);
+        if (tool.filter(LoadTool::isK6).isPresent()) {
+            requests.ofK6(tool.get());
+        } else if (tool.equals(Optional.of(LoadTool.JMETER))) {
+            new JMeterRows(table).each(series, requests::add);
+        } else if (series.isPresent()) {
+            throw table.wrong("has only one series: remove 'series'");
+        } else {
+            table.each(requests::add);
+        }
+    }
+
+    private void add(Row row) {
+        if (++count > MOST && table.data().whole().isEmpty()) {
+            throw new IllegalArgumentException("a file of this size must have at most " + MOST
+                    + " requests, and this is one more: keep only the period that you want to simulate");
+        }
+        reader.accept(row);
+    }
+
+    /** k6 writes several rows for each request, one for each metric, and in JSON also rows that declare metrics. */
+    private void ofK6(LoadTool tool) {
+        Column metric = tool.metric(table);
+        Column time = tool.time(table);
+        String wanted = series.orElse(REQUEST_OF_K6);
+        SortedSet<String> metrics = new TreeSet<>();
+        int[] dropped = new int[1];
+        table.each(row -> {
+            if (tool == LoadTool.K6_JSON && row.of(time).isEmpty()) {
+                return;
+            }
+            String name = row.of(metric);
+            if (name.equals(wanted)) {
+                add(row);
+            } else if (metrics.size() < 1000) {
+                metrics.add(name);
+            }
+            dropped[0] += name.equals("dropped_iterations") ? 1 : 0;
+        });
+        if (count == 0) {
+            throw table.wrong("has no " + Cells.plain(wanted) + " among its metrics: add 'series:' beside 'file:' with"
+                    + " one of " + Series.listed(List.copyOf(metrics)));
+        }
+        for (String other : OTHER_REQUESTS_OF_K6) {
+            if (series.isEmpty() && metrics.contains(other)) {
+                table.data()
+                        .note(
+                                "ignores " + other + " in " + table.data().quoted(),
+                                "add 'series: " + other + "' or 'series: " + wanted + "' beside 'file:' to choose");
+            }
+        }
+        if (dropped[0] > 0) {
+            table.data()
+                    .note(
+                            "lacks the requests that k6 could not send: "
+                                    + table.data().quoted() + " has dropped_iterations",
+                            "record again with more preAllocatedVUs");
+        }
+    }
+}
