@@ -25,7 +25,7 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
     /** Words in column names that may denote counts, or other properties of a request. */
     private static final Pattern MAY_COUNT = Pattern.compile(
             "(?i)(.*[^a-z])?(n|num|number|count|counts|freq|frequency|weight|share|shares|probability|prob|hits|samples|requests)"
-                + "([^a-z].*)?");
+                    + "([^a-z].*)?");
 
     private static final Set<String> PERCENTILES =
             Set.of("percentile", "percentiles", "quantile", "quantiles", "pct", "pctl", "percent");

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  */
 public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
     private static final double LONGEST = 0x1p61;
+    /** A prime, so that multiples of a unit do not share a remainder. */
+    private static final int RECENT = 8191;
+
     private static final long HALF_A_DAY = 12 * 3_600_000_000_000L;
     private static final Set<String> TIME = Set.of(
             "time",
@@ -165,7 +168,7 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
         }
         return new RecordedArrivals(
                 boxed(Arrays.stream(order).mapToLong(row -> at[row] - start)),
-                works.length == 0 ? List.of() : boxed(Arrays.stream(order).mapToLong(row -> works[row])));
+                works.length == 0 ? List.of() : shared(Arrays.stream(order).mapToLong(row -> works[row])));
     }
 
     /** Returns the indexes in the order of their times, and of the file for equal times, without boxing millions. */
@@ -191,6 +194,19 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
 
     private static List<Long> boxed(LongStream values) {
         return values.boxed().collect(Collectors.toUnmodifiableList());
+    }
+
+    /** Boxes values that often repeat, such as whole milliseconds, with one object for most repetitions. */
+    private static List<Long> shared(LongStream values) {
+        Long[] recent = new Long[RECENT];
+        return values.mapToObj(value -> {
+                    int slot = (int) Math.abs(value % RECENT);
+                    if (recent[slot] == null || recent[slot] != value) {
+                        recent[slot] = value;
+                    }
+                    return recent[slot];
+                })
+                .collect(Collectors.toUnmodifiableList());
     }
 
     /** The first column with numbers or times that does not number the rows, or one whose name indicates times. */

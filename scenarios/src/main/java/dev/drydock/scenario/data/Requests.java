@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /** Selects the rows of a table that are requests, and notes which others it leaves out. */
 final class Requests {
-    /** The most requests that fit into 512 MB of memory, with the record of their run. */
+    /** The most requests of a large file: a run keeps all of them in memory, and in its record. */
     static final int MOST = 4_000_000;
 
     private static final String REQUEST_OF_K6 = "http_req_duration";
