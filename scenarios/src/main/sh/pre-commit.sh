@@ -61,7 +61,12 @@ for changed in "$@"; do
   # Nothing is left of a folder that has only a chart's values.
   if [ "${#together[@]}" -gt 0 ] && [[ $seen != *"|${together[*]}|"* ]]; then
     seen+="${together[*]}|"
-    "$home/drydock" lint ${options[@]+"${options[@]}"} "${together[@]}" || status=$?
+    answer=$("$home/drydock" lint ${options[@]+"${options[@]}"} "${together[@]}") || {
+      failure=$?
+      # A folder without workloads, such as one of ConfigMaps, is no reason to stop a commit.
+      [[ $answer == 'nothing was checked'* ]] || status=$failure
+    }
+    [ -z "$answer" ] || printf '%s\n' "$answer"
   fi
 done
 exit "$status"

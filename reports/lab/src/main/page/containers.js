@@ -102,16 +102,20 @@ function foundItem({ level, file, line, workload, sentence, instead }) {
     instead ? make('pre', {}, instead) : null);
 }
 
-function problems({ found, workloads }) {
+const warned = warnings => warnings.map(warning => make('p', {}, make('strong', {}, 'Warning'), ` ${warning}`));
+
+function problems({ found, workloads, warnings }) {
   const count = `${workloads.length} ${workloads.length === 1 ? 'workload' : 'workloads'}`;
+  const none = workloads.length ? `No problems found in ${count}` : 'Nothing was checked: the files contain no workloads';
   return [
-    make('h3', {}, found.length ? `${found.length} ${found.length === 1 ? 'problem' : 'problems'} in ${count}` : `No problems found in ${count}`),
+    make('h3', {}, found.length ? `${found.length} ${found.length === 1 ? 'problem' : 'problems'} in ${count}` : none),
+    ...warned(warnings),
     make('ul', { className: 'found' }, ...found.map(foundItem)),
   ];
 }
 
 /** One row for each policy, one column for each machine. */
-function placements({ placements: all, notes }) {
+function placements({ placements: all, notes, warnings }) {
   const machineOf = each => each.machine ?? 'pending';
   const machines = [...new Set(all.flatMap(each => each.containers.map(machineOf)))]
     .sort((a, b) => (a === 'pending') - (b === 'pending') || a.localeCompare(b, 'en', { numeric: true }));
@@ -121,6 +125,7 @@ function placements({ placements: all, notes }) {
     .map(([workload, replicas]) => make('span', { className: 'container' }, replicas.length > 1 ? `${replicas.length} × ${workload}` : workload)));
   return [
     make('h3', {}, 'Where the containers run'),
+    ...warned(warnings),
     make('div', { className: 'scroll', tabIndex: 0, role: 'region', ariaLabel: 'Placements' }, make('table', {},
       make('thead', {}, make('tr', {}, ...['Policy', ...machines, 'CPU used', 'Memory used'].map(head => make('th', { scope: 'col' }, head)))),
       make('tbody', {}, ...all.map(each => make('tr', {}, make('th', { scope: 'row' }, each.policy),

@@ -49,7 +49,10 @@ public final class RolloutText {
         }
         table.fit(style.width(), SPARE);
         StringBuilder text = new StringBuilder();
-        text.append(style.bold(record.title())).append("\n\n").append(table.render());
+        text.append(style.bold(record.title()))
+                .append("\n\n")
+                .append(table.render())
+                .append(warnings(record.warnings(), style));
         for (VariantRecord variant : begun) {
             text.append('\n')
                     .append(style.bold(name(variant)))
@@ -65,8 +68,17 @@ public final class RolloutText {
         return text.toString();
     }
 
-    /** Renders the updates of several workloads, for a run with one variant. */
-    public static String renderAll(RunRecord record, List<String> workloads, TextStyle style) {
+    /** Renders warnings about an answer, after an empty line; empty if there are none. */
+    public static String warnings(List<String> warnings, TextStyle style) {
+        return warnings.stream()
+                .map(each ->
+                        style.of(Status.UNDECIDED, TextStyle.wrap(style.shown("Warning: " + each), style.width(), ""))
+                                + '\n')
+                .collect(Collectors.joining("", warnings.isEmpty() ? "" : "\n", ""));
+    }
+
+    /** Renders the updates of several workloads, for a run with one variant, with warnings below their times. */
+    public static String renderAll(RunRecord record, List<String> workloads, List<String> warnings, TextStyle style) {
         VariantRecord variant = record.variants().getFirst();
         TextTable table = new TextTable();
         table.add(COLUMNS.stream().map(each -> new Cell(each, style::faint)).toList());
@@ -75,6 +87,7 @@ public final class RolloutText {
         }
         table.fit(style.width(), SPARE);
         return table.render()
+                + warnings(warnings, style)
                 + '\n'
                 + course(variant, workloads, style.width())
                 + '\n'

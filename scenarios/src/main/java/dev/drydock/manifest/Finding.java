@@ -1,6 +1,7 @@
 package dev.drydock.manifest;
 
 import dev.drydock.scenario.text.Visible;
+import java.util.Optional;
 
 /**
  * A message about a file.
@@ -9,8 +10,19 @@ import dev.drydock.scenario.text.Visible;
  * @param column from 1; 0 if the finding concerns the whole file
  * @param path of the key, such as {@code services.web.deploy}
  * @param text a sentence
+ * @param omission for what is not simulated: how that can change an answer; empty if it cannot
  */
-public record Finding(Kind kind, String file, int line, int column, String path, String text) {
+public record Finding(
+        Kind kind, String file, int line, int column, String path, String text, Optional<Omission> omission) {
+    /** Creates a finding that cannot change an answer. */
+    public Finding(Kind kind, String file, int line, int column, String path, String text) {
+        this(kind, file, line, column, path, text, Optional.empty());
+    }
+
+    /** Returns the same with another omission. */
+    public Finding with(Optional<Omission> other) {
+        return new Finding(kind, file, line, column, path, text, other);
+    }
 
     /** Severity of a finding. */
     public enum Kind {

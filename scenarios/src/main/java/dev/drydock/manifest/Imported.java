@@ -48,6 +48,19 @@ public record Imported(
         return errors().isEmpty();
     }
 
+    /** What is not simulated and can change an answer; {@link Omissions} selects from it. */
+    public List<Omission> omissions() {
+        return findings.stream().flatMap(each -> each.omission().stream()).toList();
+    }
+
+    /** Returns a message about missing workloads, followed by sentences about what may run the pods instead. */
+    public String explaining(String message) {
+        List<String> sentences = Omissions.about().in(omissions());
+        return sentences.isEmpty()
+                ? message
+                : message + (message.endsWith("?") ? " " : ". ") + String.join(" ", sentences);
+    }
+
     /** The errors among the findings. */
     public List<Finding> errors() {
         return findings.stream()

@@ -1,6 +1,7 @@
 package dev.drydock.scenario;
 
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.ReplicaReset;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.deployment.PlannedChange;
 import dev.drydock.orchestrator.deployment.PlannedUpgrade;
@@ -88,15 +89,14 @@ public record Deployed(
                 String workload,
 
                 @About(
-                        value =
-                                "What differs in the new revision; by default nothing, and the same one is deployed again.",
+                        value = "What differs in the new revision; by default nothing, and the same one is deployed"
+                                + " again.",
                         byDefault = "{}")
                 ContainerValues with,
 
                 @About(
-                        value =
-                                "Compose files or manifests after the change, which define containers, replicas and rules"
-                                        + " for the update.",
+                        value = "Compose files or manifests after the change, which define containers, replicas and"
+                                + " rules for the update.",
                         example = "docker-compose.new.yml")
                 Optional<DeployedFiles> to)
                 implements What {}
@@ -126,9 +126,8 @@ public record Deployed(
         /** Drains machines and takes them away, some at a time; each is available again afterwards. */
         record Upgrade(
                 @About(
-                        value =
-                                "Drains, upgrades and reactivates machines, one after the other: a name, all, zone/NAME,"
-                                        + " rack/NAME or region/NAME.",
+                        value = "Drains, upgrades and reactivates machines, one after the other: a name, all,"
+                                + " zone/NAME, rack/NAME or region/NAME.",
                         key = "upgrade",
                         example = "all")
                 String machines,
@@ -197,6 +196,9 @@ public record Deployed(
                 .orElseThrow(
                         () -> new IllegalArgumentException("containers need machines: define some under machines:"));
         List<WorkloadSpec> workloads = workloads();
+        if (workloads.isEmpty() && files.isPresent()) {
+            throw new IllegalArgumentException(files.get().imported().explaining("there are no workloads to deploy"));
+        }
         List<PlannedChange> planned = new ArrayList<>();
         Map<String, WorkloadSpec> current = new LinkedHashMap<>();
         workloads.forEach(workload -> current.put(workload.name(), workload));
@@ -264,7 +266,7 @@ public record Deployed(
                         .isEmpty();
     }
 
-    private static boolean isOfMachines(What what) {
+    static boolean isOfMachines(What what) {
         return what instanceof What.Drain || what instanceof What.Activate || what instanceof What.Upgrade;
     }
 
@@ -307,7 +309,10 @@ public record Deployed(
         }
         WorkloadSpec described =
                 update.to().map(files -> described(name, files)).orElse(before);
-        WorkloadSpec after = update.with().applyTo(described);
+        // Removing an autoscaler leaves the replicas as they are, unless one of the manifests states a number.
+        boolean keeps = ReplicaReset.isScaled(before)
+                && ReplicaReset.of(before, described).isEmpty();
+        WorkloadSpec after = update.with().applyTo(keeps ? described.scaled(before.replicas()) : described);
         if (after.kind() != before.kind()) {
             throw new IllegalArgumentException("an update cannot change the kind of " + name + " from "
                     + word(before.kind()) + " to " + word(after.kind()) + ": orchestrators reject that");
@@ -316,9 +321,13 @@ public record Deployed(
             after = rebuilt(after);
         }
         current.put(name, after);
-        return after.equals(before.revised(after.containers()))
+        Optional<Integer> reset = update.to().isPresent() ? ReplicaReset.of(before, after) : Optional.empty();
+        return reset.isEmpty() && after.equals(before.revised(after.containers()))
                 ? new Change.Update(name, after.containers())
-                : new Change.Redeploy(after);
+                : new Change.Redeploy(after.kube()
+                        .map(terms -> terms.stating(reset))
+                        .map(after::under)
+                        .orElse(after));
     }
 
     private static String word(WorkloadSpec.Kind kind) {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
                     + " one zone, autoscalers that flap. If the machines are known, from --machines or from Nodes in"
                     + " the manifests, it also places the replicas on them."
         },
-        exitCodeList = {"0:no problem found", "1:errors or warnings found"},
+        exitCodeList = {"0:no problem found", "1:errors or warnings found, or no workload to check"},
         footer = {
             "  # three machines with 4 cores and 8 GiB",
             "  drydock lint stack.yml --machines 3,4,8GiB",
@@ -105,7 +105,7 @@ public final class LintCommand implements Callable<Integer> {
                         ? PrettyJson.of(LintText.tree(linted)) + "\n"
                         : LintText.of(linted, Console.wraps() ? Console.width() : Integer.MAX_VALUE));
         out.flush();
-        junit.write(() -> LintTests.of(files, linted.problems()));
+        junit.write(() -> LintTests.of(files, linted));
         return linted.isFine() ? Exit.OK : Exit.FAILED;
     }
 

@@ -5,22 +5,29 @@ import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.lint.Level;
 import dev.drydock.manifest.lint.LintProblem;
+import dev.drydock.manifest.lint.LintText;
+import dev.drydock.manifest.lint.LintedFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Findings of lint as tests, and a test that passed for each file without any. Advice counts as skipped. */
+/** Findings of lint as tests, and a test that passed for each file without any. Advice and what was ignored count as skipped. */
 final class LintTests {
     private static final String GROUP = "drydock.lint";
 
     private LintTests() {}
 
-    static TestSuite of(List<Path> files, List<LintProblem> problems) {
+    static TestSuite of(List<Path> files, LintedFiles linted) {
+        List<LintProblem> problems = linted.problems();
         List<TestCase> tests = new ArrayList<>();
+        linted.warnings().forEach(warning -> tests.add(TestCase.skipped(warning, "not checked")));
         problems.forEach(problem -> tests.add(test(problem)));
         for (Path file : files) {
             if (problems.stream().noneMatch(problem -> problem.file().equals(file.toString()))) {
-                tests.add(TestCase.passed(file.toString()));
+                tests.add(
+                        linted.imported().workloads().isEmpty()
+                                ? TestCase.failed(file.toString(), LintText.NOTHING_CHECKED, LintText.NOTHING_CHECKED)
+                                : TestCase.passed(file.toString()));
             }
         }
         return new TestSuite("drydock lint", GROUP, tests);

@@ -14,7 +14,7 @@ final class ManifestOptions {
             names = "--profile",
             paramLabel = "NAME",
             split = ",",
-            description = "Compose profile to enable, or '*' for all; may be repeated.")
+            description = "Compose profile to enable, or '*' for all; may be repeated. Default: COMPOSE_PROFILES.")
     private List<String> profiles = new ArrayList<>();
 
     @Option(

@@ -166,7 +166,7 @@ public final class RolloutCommand implements Callable<Integer> {
             throw new InputException("--live uses the machine of the Docker engine: remove --machines");
         }
         if (machines == null) {
-            machines = live ? "1" : "3";
+            machines = live ? "1" : usualMachines(orchestrators);
         }
         Imported.Origin origin = new UpdatedFiles(files, workload, "swarm".equals(orchestrators)).origin();
         if (orchestrators == null) {
@@ -204,7 +204,9 @@ public final class RolloutCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(json ? JsonReport.of(record, null) + "\n" : RolloutText.render(record, workload, Console.style()));
         if (!json) {
-            record.notes().forEach(note -> out.println("\n" + TextStyle.wrap(note, Console.width(), "")));
+            record.notes().stream()
+                    .filter(note -> !record.warnings().contains(note))
+                    .forEach(note -> out.println("\n" + TextStyle.wrap(note, Console.width(), "")));
         }
         out.flush();
         return Exit.OK;
@@ -247,7 +249,19 @@ public final class RolloutCommand implements Callable<Integer> {
 
     private RolloutScenario scenario(Imported.Origin origin, List<Path> deployed, String under) {
         return new RolloutScenario(
-                place(), origin, deployed, under, machines == null ? "3" : machines, now, trials, seed, duration);
+                place(),
+                origin,
+                deployed,
+                under,
+                machines == null ? usualMachines(under) : machines,
+                now,
+                trials,
+                seed,
+                duration);
+    }
+
+    private static String usualMachines(String under) {
+        return "compose".equals(under) ? "1" : "3";
     }
 
     /** Files before the change: those of {@code --from}, or the first of two. */

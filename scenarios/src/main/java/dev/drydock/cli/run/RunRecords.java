@@ -5,8 +5,10 @@ import dev.drydock.manifest.place.PlaceNotes;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.scenario.IgnoredInFiles;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.remark.Remark;
@@ -98,7 +100,11 @@ public final class RunRecords {
     }
 
     private List<String> warnings() {
-        return loaded.remarks().stream().map(Remark::toString).toList();
+        List<Scenario> variants =
+                loaded.variants().stream().map(Variant::scenario).toList();
+        return Stream.concat(
+                        loaded.remarks().stream().map(Remark::toString), IgnoredInFiles.warnings(variants).stream())
+                .toList();
     }
 
     private Machine machine() {

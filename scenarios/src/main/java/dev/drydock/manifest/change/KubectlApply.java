@@ -73,7 +73,11 @@ final class KubectlApply implements DeployRules {
     private static boolean replaces(Definition workload) {
         return !workload.kind().startsWith("Replica")
                 && !"OnDelete".equals(workload.values().get("spec.updateStrategy.type"))
-                && !"true".equals(workload.values().get("spec.paused"));
+                && !isPaused(workload);
+    }
+
+    private static boolean isPaused(Definition workload) {
+        return "true".equals(workload.values().get("spec.paused"));
     }
 
     @Override
@@ -91,7 +95,15 @@ final class KubectlApply implements DeployRules {
             case REFUSED ->
                 "this is immutable: delete the object first"
                         + (workload.kind().equals("StatefulSet") ? ", with --cascade=orphan to keep its pods" : "");
-            case UPDATED -> replaces(workload) ? "" : "pods keep the old template until they are deleted";
+            case UPDATED, SCALED -> {
+                if (isPaused(workload)) {
+                    yield "it is paused: pods keep the old template until kubectl rollout resume "
+                            + CommandLineText.quoted("deployment/" + workload.name());
+                }
+                yield effect == DeployEffect.SCALED || replaces(workload)
+                        ? ""
+                        : "pods keep the old template until they are deleted";
+            }
             default -> "";
         };
     }

@@ -7,6 +7,7 @@ import dev.drydock.manifest.Imported;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads Compose files and Swarm stacks. */
 public final class ComposeFiles {
@@ -21,11 +22,13 @@ public final class ComposeFiles {
      */
     public static Imported read(List<Path> files, ImportOptions options) {
         Findings findings = new Findings(options.target());
-        Optional<Tree.Keys> project = new Loader(findings, options.variables()).load(files);
+        Loader loader = new Loader(findings, options.variables());
+        Loader.Source source = loader.source(files);
+        Optional<Tree.Keys> project = loader.load(source);
         if (project.isEmpty()) {
             return refused(findings);
         }
-        Imported imported = new ProjectReader(findings, options.profiles()).read(project.get());
+        Imported imported = new ProjectReader(findings, profiles(options, source)).read(project.get());
         return new Imported(
                 imported.origin(), imported.workloads(), imported.machines(), imported.routes(), findings.sorted());
     }
@@ -36,8 +39,8 @@ public final class ComposeFiles {
      */
     public static List<Definition> definitions(List<Path> files, ImportOptions options) {
         Findings findings = new Findings(options.target());
-        return new Loader(findings, options.variables())
-                .load(files)
+        Loader loader = new Loader(findings, options.variables());
+        return loader.load(loader.source(files))
                 .map(project -> Definitions.of(project, new ServiceEnvironment(options.variables(), findings)))
                 .orElse(List.of());
     }
@@ -45,6 +48,14 @@ public final class ComposeFiles {
     /** True if {@code docker stack deploy} accepts a key of a service; it rejects files with other keys. */
     public static boolean isKeyOfStacks(String key) {
         return key.startsWith("x-") || StackKeys.knows("service", key);
+    }
+
+    /** The profiles of the options, or else those of {@code COMPOSE_PROFILES} (compose-go, WithDefaultProfiles). */
+    private static List<String> profiles(ImportOptions options, Loader.Source source) {
+        String variable = source.substitution().variables().getOrDefault("COMPOSE_PROFILES", "");
+        return options.profiles().isEmpty()
+                ? Stream.of(variable.split(",", -1)).map(String::strip).toList()
+                : options.profiles();
     }
 
     private static Imported refused(Findings findings) {

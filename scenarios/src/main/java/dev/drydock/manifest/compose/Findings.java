@@ -1,6 +1,7 @@
 package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.Finding;
+import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.Target;
 import dev.drydock.scenario.text.Mistakes;
 import java.util.ArrayList;
@@ -54,8 +55,12 @@ final class Findings {
         add(target.equals(Optional.of(by)) ? Finding.Kind.ERROR : Finding.Kind.WARNING, spot, path, text);
     }
 
-    void ignored(Spot spot, String path, String text) {
-        add(Finding.Kind.IGNORED, spot, path, text);
+    /**
+     * @param omission how ignoring it can change an answer; empty if it cannot
+     */
+    void ignored(Spot spot, String path, String text, Optional<Omission> omission) {
+        file(spot.file());
+        all.add(new Finding(Finding.Kind.IGNORED, spot.file(), spot.line(), spot.column(), path, text, omission));
     }
 
     private void add(Finding.Kind kind, Spot spot, String path, String text) {

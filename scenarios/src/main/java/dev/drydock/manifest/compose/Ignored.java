@@ -1,12 +1,35 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omission;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** Lists the keys of a project that no model uses. */
+/** Lists the keys of a project that no model uses. One that is not listed as harmless can change an answer. */
 final class Ignored {
-    private final Findings findings;
+    /** Keys about what happens inside containers, images, names, addresses, storage and permissions. */
+    private static final Set<String> HARMLESS =
+            new TreeSet<>(List.of("""
+                version name networks volumes secrets configs
+                annotations app_protocol attach build cap_add cap_drop cgroup cgroup_parent command container_name
+                credential_spec develop device_cgroup_rules devices dns dns_opt dns_search domainname entrypoint env_file
+                environment external_links extra_hosts group_add hostname init isolation label_file labels logging mac_address
+                mem_swappiness memswap_limit oom_kill_disable oom_score_adj options pids pids_limit privileged pull_policy
+                pull_refresh_after read_only runtime security_opt shm_size stdin_open stop_signal storage_opt sysctls tmpfs tty
+                ulimits use_api_socket user userns_mode uts working_dir
+                """.strip().split("\\s+", -1)));
 
-    Ignored(Findings findings) {
+    private final Findings findings;
+    private final Set<String> active;
+
+    /**
+     * @param active the services whose profiles are active
+     */
+    Ignored(Findings findings, Set<String> active) {
+        this.active = active;
         this.findings = findings;
     }
 
@@ -54,10 +77,34 @@ final class Ignored {
                 findings.ignored(
                         entry.key(),
                         below,
-                        below.equals("version")
-                                ? "'version' is obsolete: remove it"
-                                : "'" + key + "' is not simulated");
+                        below.equals("version") ? "'version' is obsolete: remove it" : "'" + key + "' is not simulated",
+                        omission(key, path));
             }
         });
+    }
+
+    private Optional<Omission> omission(String key, String path) {
+        String service = path.startsWith("services.") ? serviceAt(path) : "";
+        if (HARMLESS.contains(key) || (path.startsWith("services.") && service.isEmpty())) {
+            return Optional.empty();
+        }
+        String what = "'" + key + "'";
+        return Optional.of(
+                switch (key) {
+                    case "pre_start", "post_start", "pre_stop" ->
+                        new Omission(what, "make containers start or stop later", Concern.TIMING, service);
+                    case "blkio_config", "cpu_percent", "cpu_rt_period", "cpu_rt_runtime", "cpu_shares", "cpuset" ->
+                        new Omission(what, "slow down requests", Concern.REQUESTS, service);
+                    default -> new Omission(what, "change what runs", Concern.PODS, service);
+                });
+    }
+
+    /** The active service that a path belongs to, whose name may contain dots; empty if it is not active. */
+    private String serviceAt(String path) {
+        String name = path.substring("services.".length());
+        while (!active.contains(name) && name.contains(".")) {
+            name = name.substring(0, name.lastIndexOf('.'));
+        }
+        return active.contains(name) ? name : "";
     }
 }

@@ -30,11 +30,9 @@ final class Loader {
         this.given = given;
     }
 
-    /** Loads the project; empty if it has no content. */
-    Optional<Tree.Keys> load(List<Path> files) {
-        Path folder = folder(files.get(0));
-        Substitution substitution = substitution(List.of(folder.resolve(".env")), false);
-        return load(new Source(files, substitution, List.of()));
+    /** Returns the files of a project with the variables of the {@code .env} beside the first. */
+    Source source(List<Path> files) {
+        return new Source(files, substitution(List.of(folder(files.get(0)).resolve(".env")), false), List.of());
     }
 
     private static Path folder(Path file) {
@@ -71,6 +69,7 @@ final class Loader {
         }
     }
 
+    /** Loads a project; empty if it has no content. */
     Optional<Tree.Keys> load(Source source) {
         Tree.Keys project = null;
         for (Path file : source.files()) {

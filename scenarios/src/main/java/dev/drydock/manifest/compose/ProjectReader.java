@@ -39,7 +39,7 @@ final class ProjectReader {
         if (services.entries().isEmpty()) {
             none(project);
         }
-        new Ignored(findings).list(project);
+        new Ignored(findings, chosen.keySet()).list(project);
         Dependencies dependencies = new Dependencies(services.entries().keySet(), chosen);
         List<WorkloadSpec> workloads = new ArrayList<>();
         List<Route> routes = new ArrayList<>();
@@ -97,7 +97,8 @@ final class ProjectReader {
                         "services." + name,
                         "the service belongs to the " + (own.size() == 1 ? "profile " : "profiles ")
                                 + String.join(", ", own) + ", which " + (own.size() == 1 ? "is" : "are")
-                                + " not active (--profile)");
+                                + " not active (--profile)",
+                        Optional.empty());
             }
         });
         if (chosen.isEmpty() && !others.isEmpty()) {

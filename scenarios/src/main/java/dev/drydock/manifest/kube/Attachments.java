@@ -69,7 +69,7 @@ final class Attachments {
         }
         spec.at("type").text("");
         if (!chooser.isPresent()) {
-            manifest.root().ignored("it has no selector, so its endpoints are unknown");
+            manifest.root().harmless("it has no selector, so its endpoints are unknown");
             return;
         }
         Selector selector = Selector.ofLabels(chooser);
@@ -94,7 +94,7 @@ final class Attachments {
         String kind = target.at("kind").text("");
         String name = target.at("name").text("");
         String namespace = manifest.namespace();
-        Optional<Autoscaler> autoscaler = AutoscalerReader.read(manifest);
+        Autoscaler autoscaler = AutoscalerReader.read(manifest);
         Part place = target.emptied();
         all.put(manifest.key(), () -> {
             Optional<Workloads.Running> scaled = workloads.named(kind, namespace, name);
@@ -103,7 +103,8 @@ final class Attachments {
             } else if (kind.equals("DaemonSet") || kind.equals("Pod")) {
                 place.error("a " + kind + " cannot be scaled");
             } else {
-                autoscaler.ifPresent(each -> workloads.scale(scaled.get(), each));
+                place.objectFindings().belongTo(scaled.get().workload().name());
+                workloads.scale(scaled.get(), autoscaler);
             }
         });
     }

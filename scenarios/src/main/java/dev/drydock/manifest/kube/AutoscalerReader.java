@@ -25,8 +25,8 @@ final class AutoscalerReader {
 
     private AutoscalerReader() {}
 
-    /** Returns the autoscaler; empty, with findings, if none of its metrics can be simulated. */
-    static Optional<Autoscaler> read(Manifest manifest) {
+    /** Returns the autoscaler. If none of its metrics can be simulated, it only keeps the replicas within its bounds. */
+    static Autoscaler read(Manifest manifest) {
         Part spec = manifest.spec();
         int min = spec.at("minReplicas").whole(1, 0);
         int max = spec.at("maxReplicas").whole(1, 1);
@@ -37,9 +37,7 @@ final class AutoscalerReader {
         Part behavior = spec.at("behavior");
         ScalingRules up = rules(behavior.at("scaleUp"), ScalingRules.UP);
         ScalingRules down = rules(behavior.at("scaleDown"), ScalingRules.DOWN);
-        return targets.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Autoscaler(min, max, targets, up, down, behavior.isPresent()));
+        return new Autoscaler(min, max, targets, up, down, behavior.isPresent());
     }
 
     private static List<Target> targets(Part spec) {
@@ -88,7 +86,10 @@ final class AutoscalerReader {
         if (amount.isPresent() && name.equals("cpu")) {
             return amount.quantity().map(each -> new Target(Metric.CPU_MILLIS, Math.max(1, each.millis())));
         }
-        part.ignored("this metric of '" + name + "' is not simulated");
+        part.used()
+                .ignored(
+                        "this metric of '" + name + "' is not simulated",
+                        UnusedKeys.ofAutoscaler("the metric '" + name + "'"));
         return Optional.empty();
     }
 
@@ -101,7 +102,10 @@ final class AutoscalerReader {
                 : part.at("targetAverageValue");
         Optional<ResourceQuantity> value = average.quantity();
         if (value.isEmpty() || !name.toLowerCase(Locale.ROOT).contains("request")) {
-            part.ignored("the metric '" + name + "' is not simulated");
+            part.used()
+                    .ignored(
+                            "the metric '" + name + "' is not simulated",
+                            UnusedKeys.ofAutoscaler("the metric '" + name + "'"));
             return Optional.empty();
         }
         target.at("type");

@@ -1,6 +1,5 @@
 package dev.drydock.manifest.kube;
 
-import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.container.Behaviour;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.HealthCheck;
@@ -8,10 +7,9 @@ import dev.drydock.sim.container.ImageSpec;
 import dev.drydock.sim.container.RestartPolicy;
 import dev.drydock.sim.orchestration.KubeTerms.PodContainer;
 import dev.drydock.sim.random.Distribution;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads containers of a pod. */
@@ -22,12 +20,21 @@ final class ContainerReader {
     private static final long SECOND = 1_000_000_000L;
 
     private final long graceNanos;
+    private final List<LimitRange> ranges;
+    private final List<Needs> needs = new ArrayList<>();
 
     /**
      * @param graceNanos termination grace period of the pod
+     * @param ranges of its namespace, which have defaults for resources
      */
-    ContainerReader(long graceNanos) {
+    ContainerReader(long graceNanos, List<LimitRange> ranges) {
         this.graceNanos = graceNanos;
+        this.ranges = ranges;
+    }
+
+    /** The needs of the containers that have been read. */
+    List<Needs> needs() {
+        return needs;
     }
 
     /** Reads a container that runs as long as the pod. */
@@ -53,14 +60,16 @@ final class ContainerReader {
 
     private ContainerSpec container(Part part, Behaviour behaviour) {
         String name = part.at("name").text("?");
-        Part resources = part.at("resources");
-        Resources limits = resources(resources.at("limits"));
-        Resources requests = defaulted(resources, limits);
+        Needs own = Needs.read(name, part.at("resources"));
+        for (LimitRange range : ranges) {
+            own = range.defaulted(own);
+        }
+        needs.add(own);
         return new ContainerSpec(
                 name,
                 image(part),
-                requests,
-                limits,
+                Needs.resources(own.requests()),
+                Needs.resources(own.limits()),
                 Optional.empty(),
                 probe(part.at("startupProbe"), true),
                 probe(part.at("readinessProbe"), false),
@@ -78,50 +87,6 @@ final class ContainerReader {
         String name = image.orElse("?");
         boolean present = part.at("imagePullPolicy").text("").equals("Never");
         return present ? ImageSpec.present(name) : ImageSpec.of(name, IMAGE_BYTES);
-    }
-
-    /** Requests; a resource with only a limit requests the same amount (API, SetDefaults_Pod). */
-    private static Resources defaulted(Part part, Resources limits) {
-        Resources requests = resources(part.at("requests"));
-        SortedMap<String, Long> others = new TreeMap<>(limits.others());
-        others.putAll(requests.others());
-        Predicate<String> said = name -> part.at("requests").at(name).isPresent();
-        return new Resources(
-                said.test("cpu") ? requests.cpuMillis() : limits.cpuMillis(),
-                said.test("memory") ? requests.memoryBytes() : limits.memoryBytes(),
-                said.test("ephemeral-storage") ? requests.diskBytes() : limits.diskBytes(),
-                others);
-    }
-
-    /** Reads a map of amounts by resource. */
-    static Resources resources(Part part) {
-        long[] known = new long[3];
-        SortedMap<String, Long> others = new TreeMap<>();
-        part.entries((name, amount) -> {
-            Optional<ResourceQuantity> quantity = amount.quantity();
-            if (quantity.isEmpty()) {
-                return;
-            }
-            switch (name) {
-                case "cpu" -> known[0] = quantity.get().millis();
-                case "memory" -> known[1] = bytes(amount, quantity.get());
-                case "ephemeral-storage" -> known[2] = bytes(amount, quantity.get());
-                default -> others.put(name, quantity.get().whole());
-            }
-        });
-        return new Resources(known[0], known[1], known[2], others);
-    }
-
-    /**
-     * An amount in bytes, which cannot be fractional: {@code 512m} is nearly always a typing error for {@code 512Mi}.
-     */
-    private static long bytes(Part part, ResourceQuantity quantity) {
-        if (!quantity.isWhole()) {
-            String text = part.text("");
-            part.warn("'" + text + "' is a fraction of a byte, rounded up to " + quantity.whole()
-                    + (text.endsWith("m") ? "; did you mean " + text.replace("m", "Mi") + "?" : ""));
-        }
-        return quantity.whole();
     }
 
     private static Optional<HealthCheck> probe(Part part, boolean onceIsEnough) {

@@ -92,7 +92,7 @@ final class ContainerRules {
     }
 
     private static Optional<BigDecimal> amount(YamlValue value) {
-        return value.text().flatMap(ResourceQuantity::parse).map(ResourceQuantity::value);
+        return YamlScalars.canonical(value).flatMap(ResourceQuantity::parse).map(ResourceQuantity::value);
     }
 
     /**

@@ -48,7 +48,7 @@ final class Definitions {
         if (part.isEmptyMap() && isMarked(path)) {
             values.put(path, "{}");
         }
-        part.text().ifPresent(text -> {
+        part.canonical().ifPresent(text -> {
             String value = isAmount(path) ? amount(text) : text;
             if (!Defaults.isUsual(kind, path, value)) {
                 values.put(path, value);

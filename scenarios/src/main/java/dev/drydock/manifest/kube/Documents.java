@@ -103,7 +103,7 @@ final class Documents {
         }
         Optional<Kinds.Kind> read = Kinds.read(kind, version);
         if (read.isPresent()) {
-            anyRead = true;
+            anyRead |= !read.get().isAuxiliary();
             manifest(file, value, read.get(), version);
         } else {
             other(file, value, kind, version);
@@ -146,12 +146,14 @@ final class Documents {
             jobs.add(Manifest.key(kind, namespace(value.under("metadata").orElse(value)), nameOf(value)));
         }
         String of = known.isPresent() ? "" : " of " + version;
-        findings.add(
+        findings.add(new Finding(
                 Finding.Kind.IGNORED,
                 file,
-                place,
+                place.line(),
+                place.column(),
                 kind + "/" + nameOf(value),
-                "objects of kind " + kind + of + " are not simulated");
+                "objects of kind " + kind + of + " are not simulated",
+                UnusedObjects.omission(group, kind, nameOf(value), value)));
     }
 
     private static String nameOf(YamlValue value) {
@@ -164,7 +166,7 @@ final class Documents {
         YamlValue metadata = value.under("metadata").orElse(value);
         String name = text(metadata, "name", text(metadata, "generateName", "").replaceAll("-+$", ""));
         ObjectFindings objectFindings =
-                new ObjectFindings(findings, file, kind.name() + "/" + (name.isEmpty() ? "?" : name), value.path());
+                new ObjectFindings(findings, file, kind, name.isEmpty() ? "?" : name, value.path());
         new Strict(objectFindings, kind.isOld(version)).check(value, kind.otherType(version));
         if (kind.needsSpec()
                 && value.under("spec").filter(each -> !each.isNothing()).isEmpty()) {

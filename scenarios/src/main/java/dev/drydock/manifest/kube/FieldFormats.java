@@ -46,16 +46,20 @@ final class FieldFormats {
         } else if (form.equals("some") && value.isList() && value.elements().isEmpty()) {
             refusals.at(value, "must not be empty");
         } else {
-            value.text()
+            (isNumber(value) ? YamlScalars.canonical(value) : value.text())
                     .filter(text -> field.required() || !text.isEmpty())
                     .flatMap(text -> objection(value, text, form))
                     .ifPresent(text -> refusals.at(value, text));
         }
     }
 
+    private static boolean isNumber(YamlValue value) {
+        return YamlScalars.of(value) == YamlScalars.NUMBER;
+    }
+
     private static Optional<String> objection(YamlValue value, String text, String form) {
-        boolean number = value.plain() instanceof Number;
-        if (form.matches("port|target") && value.plain() instanceof Boolean) {
+        boolean number = isNumber(value);
+        if (form.matches("port|target") && YamlScalars.of(value) == YamlScalars.TRUTH) {
             return Optional.of("a port must be a number or a name, not " + text);
         }
         return switch (form) {

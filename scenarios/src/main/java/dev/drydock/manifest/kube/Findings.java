@@ -40,6 +40,10 @@ final class Findings {
         others.add(new Finding(kind, file, place.line(), place.column(), path, text));
     }
 
+    void add(Finding finding) {
+        others.add(finding);
+    }
+
     /** A finding about something that the API server rejects. */
     Finding refusal(String file, TextPosition place, String path, String text) {
         return new Finding(

@@ -27,6 +27,11 @@ final class Kinds {
                 "scheduling.k8s.io/v1",
                 "PriorityClass",
                 List.of("scheduling.k8s.io/v1beta1", "scheduling.k8s.io/v1alpha1"));
+        read("LimitRange", "v1", "LimitRange", List.of());
+        read("ResourceQuota", "v1", "ResourceQuota", List.of());
+        read("PersistentVolumeClaim", "v1", "PersistentVolumeClaim", List.of());
+        read("PersistentVolume", "v1", "any", List.of());
+        read("StorageClass", "storage.k8s.io/v1", "any", List.of());
         BUILT_IN.put(
                 "",
                 List.of(
@@ -70,8 +75,22 @@ final class Kinds {
 
         /** True if the API server rejects an object without a {@code spec}, although its type does not require one. */
         boolean needsSpec() {
-            return !List.of("HorizontalPodAutoscaler", "Node", "PodDisruptionBudget", "PriorityClass")
-                    .contains(name);
+            return !isAuxiliary()
+                    && !List.of("HorizontalPodAutoscaler", "Node", "PodDisruptionBudget", "PriorityClass")
+                            .contains(name);
+        }
+
+        /** True for kinds whose errors do not keep the other objects from being simulated. */
+        boolean isAuxiliary() {
+            return limitsPods() || isStorage();
+        }
+
+        boolean limitsPods() {
+            return name.equals("LimitRange") || name.equals("ResourceQuota");
+        }
+
+        boolean isStorage() {
+            return name.startsWith("PersistentVolume") || name.equals("StorageClass");
         }
 
         boolean isOld(String apiVersion) {

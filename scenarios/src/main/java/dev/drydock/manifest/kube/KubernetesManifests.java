@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads manifests: Deployments, StatefulSets, DaemonSets, ReplicaSets, ReplicationControllers, Pods, Services,
- * HorizontalPodAutoscalers, PodDisruptionBudgets, Nodes and PriorityClasses. All files are read as if they were applied
+ * HorizontalPodAutoscalers, PodDisruptionBudgets, Nodes, PriorityClasses, ResourceQuotas, LimitRanges and volumes. All files are read as if they were applied
  * to the same empty cluster, so that selectors work across files. To save memory, only one object at a time is kept
  * with all its keys.
  */
@@ -19,7 +19,8 @@ public final class KubernetesManifests {
     /** Maximum size of a file in bytes; the objects of a cluster with thousands of pods fit. */
     public static final int LARGEST_BYTES = 64 << 20;
 
-    private static final Pattern PRIORITY_CLASS = Pattern.compile("kind['\"]?\\s*:\\s*['\"]?PriorityClass");
+    private static final Pattern FOR_ALL_PODS =
+            Pattern.compile("kind['\"]?\\s*:\\s*['\"]?(PriorityClass|LimitRange|ResourceQuota)");
 
     private static final List<String> IDENTITY = List.of(
             "name",
@@ -40,7 +41,9 @@ public final class KubernetesManifests {
     private final Findings findings;
     private final boolean defines;
     private final PriorityClasses priorities = new PriorityClasses();
-    private final WorkloadReader reader = new WorkloadReader(priorities);
+    private final NamespaceRules rules = new NamespaceRules();
+    private final Volumes volumes = new Volumes();
+    private final WorkloadReader reader = new WorkloadReader(priorities, rules);
     private final Ownership ownership = new Ownership();
     private final Workloads workloads = new Workloads();
     private final Attachments attachments = new Attachments(workloads);
@@ -77,7 +80,7 @@ public final class KubernetesManifests {
     }
 
     private Imported readAll(List<ScenarioText> files) {
-        files.forEach(this::readPriorities);
+        files.forEach(this::readFirst);
         Documents documents = new Documents(findings, this::read);
         for (ScenarioText file : files) {
             if (!documents.read(file)) {
@@ -86,6 +89,8 @@ public final class KubernetesManifests {
         }
         ownership.settle(documents.jobs(), workloads);
         attachments.attach();
+        volumes.attach(workloads);
+        rules.reportIdle(workloads.all());
         return new Imported(
                 Imported.Origin.KUBERNETES,
                 workloads.all(),
@@ -94,12 +99,14 @@ public final class KubernetesManifests {
                 findings.sorted());
     }
 
-    /** Reads PriorityClasses first, because pods may refer to one that is defined further below or in another file. */
-    private void readPriorities(ScenarioText file) {
-        if (PRIORITY_CLASS.matcher(file.text()).find()) {
+    /** Reads the objects that apply to pods even if they are defined further below or in another file. */
+    private void readFirst(ScenarioText file) {
+        if (FOR_ALL_PODS.matcher(file.text()).find()) {
             new Documents(new Findings(false), each -> {
                         if (each.is("PriorityClass")) {
                             priorities.add(each);
+                        } else if (each.kind().limitsPods()) {
+                            rules.add(each);
                         }
                     })
                     .read(file);
@@ -110,11 +117,16 @@ public final class KubernetesManifests {
         common(manifest);
         Part hook = manifest.root().at("metadata").at("annotations").at(HOOK);
         if (manifest.is("Pod") && hook.isPresent()) {
-            manifest.root().ignored("Helm runs this pod as a hook (" + hook.text("") + "), not as part of the release");
+            manifest.root()
+                    .harmless("Helm runs this pod as a hook (" + hook.text("") + "), not as part of the release");
             return;
         }
         if (manifest.is("PriorityClass")) {
             priorities.add(manifest);
+        } else if (manifest.kind().limitsPods()) {
+            rules.check(manifest);
+        } else if (manifest.kind().isStorage()) {
+            volumes.add(manifest);
         } else if (manifest.is("Node")) {
             machines.put(manifest.name(), NodeReader.read(manifest));
         } else if (Attachments.reads(manifest)) {

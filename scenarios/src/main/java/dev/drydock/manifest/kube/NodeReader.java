@@ -51,9 +51,8 @@ final class NodeReader {
                             + " are assumed");
             return USUAL;
         }
-        Resources all = ContainerReader.resources(capacity);
-        Resources free = allocatable.isPresent() ? ContainerReader.resources(allocatable) : all;
-        return free;
+        SortedMap<String, Long> all = Needs.amounts(capacity);
+        return Needs.resources(allocatable.isPresent() ? Needs.amounts(allocatable) : all);
     }
 
     private static List<Taint> taints(Part spec) {

@@ -1,31 +1,38 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Finding;
+import dev.drydock.manifest.Omission;
 import dev.drydock.scenario.text.TextPosition;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Tracks which keys of an object are used while it is read, and collects its findings. */
 final class ObjectFindings {
     private final Findings findings;
     private final String file;
+    private final Kinds.Kind kind;
     private final String title;
     private final String base;
     private final Set<String> asked = new HashSet<>();
     private final List<Finding> found = new ArrayList<>();
     private final List<Finding> refused = new ArrayList<>();
 
+    /** The workload that the object is or scales; empty for other objects. */
+    private String workload = "";
+
     /**
-     * @param title such as {@code Deployment/web}
      * @param base the path of the object in its document
      */
-    ObjectFindings(Findings findings, String file, String title, String base) {
+    ObjectFindings(Findings findings, String file, Kinds.Kind kind, String name, String base) {
         this.findings = findings;
         this.file = file;
-        this.title = title;
+        this.kind = kind;
+        this.title = kind.name() + "/" + name;
         this.base = base;
         findings.add(this);
     }
@@ -34,8 +41,15 @@ final class ObjectFindings {
         return file;
     }
 
+    /** Attributes the omissions of the object to a workload. */
+    void belongTo(String name) {
+        workload = name;
+    }
+
     List<Finding> found() {
-        return found;
+        return found.stream()
+                .map(each -> each.with(each.omission().map(omission -> omission.of(workload))))
+                .toList();
     }
 
     /** Findings about what the API server rejects. */
@@ -54,8 +68,25 @@ final class ObjectFindings {
         return title;
     }
 
-    void report(Finding.Kind kind, TextPosition place, String path, String text) {
-        found.add(new Finding(kind, file, place.line(), place.column(), shown(path), text));
+    void report(Finding.Kind severity, TextPosition place, String path, String text) {
+        if (severity == Finding.Kind.ERROR && kind.isAuxiliary()) {
+            refuse(place, path, text);
+            if (kind.limitsPods()) {
+                ignore(
+                        place,
+                        path,
+                        "what is invalid is not simulated",
+                        Optional.of(
+                                new Omission("invalid parts of " + title, "keep pods from starting", Concern.PODS)));
+            }
+        } else {
+            found.add(new Finding(severity, file, place.line(), place.column(), shown(path), text));
+        }
+    }
+
+    /** Reports something that is not simulated. */
+    void ignore(TextPosition place, String path, String text, Optional<Omission> omission) {
+        found.add(new Finding(Finding.Kind.IGNORED, file, place.line(), place.column(), shown(path), text, omission));
     }
 
     private String shown(String path) {
@@ -82,7 +113,11 @@ final class ObjectFindings {
         value.entries().forEach((key, below) -> {
             if (!asked.contains(below.path())) {
                 if (!below.isNothing()) {
-                    report(Finding.Kind.IGNORED, value.placeOf(key), below.path(), "'" + key + "' is not simulated");
+                    ignore(
+                            value.placeOf(key),
+                            below.path(),
+                            "'" + key + "' is not simulated",
+                            kind.isAuxiliary() ? Optional.empty() : UnusedKeys.omission(kind.name(), key, below));
                 }
             } else {
                 unused(below);

@@ -127,9 +127,9 @@ final class Ownership {
         Part root = read.manifest().root();
         Optional<Owner> job = read.owner().filter(Owner::isJob);
         if (job.isPresent() && !jobs.contains(job.get().key(read.manifest().namespace()))) {
-            root.ignored("pods of Jobs are not simulated");
+            root.ignored("pods of Jobs are not simulated", UnusedObjects.ofJob("the " + job.get()));
         } else if (read.ended() && read.owner().isEmpty()) {
-            root.ignored("the pod has already finished");
+            root.harmless("the pod has already finished");
         }
     }
 

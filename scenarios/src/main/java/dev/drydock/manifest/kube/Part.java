@@ -1,6 +1,7 @@
 package dev.drydock.manifest.kube;
 
 import dev.drydock.manifest.Finding;
+import dev.drydock.manifest.Omission;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.TextPosition;
 import dev.drydock.scenario.text.YamlValue;
@@ -124,6 +125,11 @@ final class Part {
         return text;
     }
 
+    /** Like {@link #text()}, but numbers and truth values are in their usual notation. */
+    Optional<String> canonical() {
+        return text().flatMap(text -> YamlScalars.canonical(nearest));
+    }
+
     String text(String otherwise) {
         return text().orElse(otherwise);
     }
@@ -176,7 +182,7 @@ final class Part {
 
     /** An amount of at least 0. */
     Optional<ResourceQuantity> quantity() {
-        Optional<ResourceQuantity> quantity = text().flatMap(ResourceQuantity::parse);
+        Optional<ResourceQuantity> quantity = canonical().flatMap(ResourceQuantity::parse);
         if (quantity.filter(ResourceQuantity::isNegative).isPresent()) {
             error("an amount must be at least 0, not " + nearest.described());
             return Optional.empty();
@@ -206,8 +212,19 @@ final class Part {
         objectFindings.report(Finding.Kind.WARNING, place(), path, text);
     }
 
-    void ignored(String text) {
-        objectFindings.report(Finding.Kind.IGNORED, place(), path, text);
+    /** Reports that this is not simulated, which can change an answer. */
+    void ignored(String text, Omission omission) {
+        objectFindings.ignore(place(), path, text, Optional.of(omission));
+    }
+
+    /** Reports that this is not simulated, which cannot change any answer. */
+    void harmless(String text) {
+        objectFindings.ignore(place(), path, text, Optional.empty());
+    }
+
+    /** The value as it is written, without marking anything as used. */
+    Optional<YamlValue> written() {
+        return present ? Optional.of(nearest) : Optional.empty();
     }
 
     /** Reports every key below that was not used. */

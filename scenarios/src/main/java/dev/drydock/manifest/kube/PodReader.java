@@ -7,12 +7,14 @@ import dev.drydock.sim.orchestration.HostPorts;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.PodContainer;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
+import dev.drydock.sim.orchestration.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads a pod, or a template of pods. */
 final class PodReader {
@@ -26,8 +28,10 @@ final class PodReader {
             new TreeMap<>(Map.of("TCP", Protocol.TCP, "UDP", Protocol.UDP, "SCTP", Protocol.SCTP));
 
     private final PriorityClasses priorities;
+    private final NamespaceRules rules;
 
-    PodReader(PriorityClasses priorities) {
+    PodReader(PriorityClasses priorities, NamespaceRules rules) {
+        this.rules = rules;
         this.priorities = priorities;
     }
 
@@ -45,10 +49,10 @@ final class PodReader {
     /**
      * @param part a map with {@code metadata} and {@code spec}
      */
-    Optional<Pod> read(Part part) {
+    Optional<Pod> read(Part part, String namespace) {
         Part spec = part.at("spec");
         long grace = grace(spec.at("terminationGracePeriodSeconds"));
-        ContainerReader reader = new ContainerReader(grace);
+        ContainerReader reader = new ContainerReader(grace, rules.ranges(namespace));
         List<ContainerSpec> containers = new ArrayList<>();
         SortedMap<String, PodContainer> known = new TreeMap<>();
         for (Part each : spec.at("containers").each()) {
@@ -73,9 +77,35 @@ final class PodReader {
             return Optional.empty();
         }
         known.values().removeIf(PodContainer.USUAL::equals);
-        KubeTerms terms = terms(spec, grace).containers(known).build();
+        KubeTerms terms =
+                terms(spec, grace).namespace(namespace).containers(known).build();
+        Part metadata = part.at("metadata");
+        metadata.written()
+                .flatMap(UnusedObjects::injection)
+                .ifPresent(omission -> metadata.ignored("injected containers are not simulated", omission));
+        Needs whole = Needs.ofPod(Quota.usage(containers, init, terms));
         return Optional.of(
-                new Pod(containers, init, part.at("metadata").at("labels").map(), terms));
+                new Pod(containers, init, metadata.at("labels").map(), admitted(terms, spec, reader.needs(), whole)));
+    }
+
+    /** Adds the quotas of a pod, and the reason why the API server rejects it whatever else runs. */
+    private KubeTerms admitted(KubeTerms terms, Part spec, List<Needs> containers, Needs whole) {
+        List<ResourceQuota> quotas = rules.quotas(
+                terms.namespace(), containers, spec.at("priorityClassName").text(""));
+        // Resources of the whole pod, which are not simulated, may state what its containers do not.
+        boolean unknown = spec.written()
+                .flatMap(value -> Refusals.under(value, "resources"))
+                .filter(value -> !value.entries().isEmpty())
+                .isPresent();
+        Optional<String> rejection = Stream.concat(
+                        rules.ranges(terms.namespace()).stream()
+                                .flatMap(range -> range.violation(containers, whole).stream()),
+                        quotas.stream().flatMap(quota -> quota.violation(containers).stream()))
+                .findFirst();
+        return KubeTermsBuilder.builder(terms)
+                .quotas(quotas.stream().map(ResourceQuota::quota).toList())
+                .rejection(unknown ? Optional.<String>empty() : rejection)
+                .build();
     }
 
     /** The termination grace period of a pod; one second if it is negative (API, SetDefaults_PodSpec). */
@@ -91,6 +121,7 @@ final class PodReader {
                 .tolerations(SchedulingReader.tolerations(spec.at("tolerations")))
                 .spreads(SchedulingReader.spreads(spec.at("topologySpreadConstraints")))
                 .ports(hostPorts(spec))
+                .claims(Volumes.claims(spec.at("volumes")))
                 .priority(priority.value())
                 .preempts(priority.preempts())
                 .graceNanos(grace);

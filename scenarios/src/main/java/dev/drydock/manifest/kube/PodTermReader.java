@@ -1,5 +1,7 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omission;
 import dev.drydock.sim.orchestration.KubeTerms.Operator;
 import dev.drydock.sim.orchestration.KubeTerms.PodTerm;
 import dev.drydock.sim.orchestration.KubeTerms.Requirement;
@@ -9,6 +11,9 @@ import java.util.Optional;
 
 /** Reads pod affinity and anti-affinity. */
 final class PodTermReader {
+    private static final Omission OF_NAMESPACES =
+            new Omission("the namespaces in the pod affinity", "change whether and where pods run", Concern.PODS);
+
     private PodTermReader() {}
 
     /**
@@ -56,7 +61,7 @@ final class PodTermReader {
             return names.isEmpty() ? List.of() : List.of(new Requirement(PodTerm.NAMESPACE, Operator.IN, names));
         }
         if (!names.isEmpty()) {
-            term.at("namespaces").ignored("not simulated together with a namespaceSelector");
+            term.at("namespaces").ignored("not simulated together with a namespaceSelector", OF_NAMESPACES);
         }
         List<Requirement> chosen = new ArrayList<>();
         chosen.add(new Requirement(PodTerm.NAMESPACE, Operator.EXISTS, List.of()));
@@ -64,8 +69,10 @@ final class PodTermReader {
             if (each.key().equals(PodTerm.NAMESPACE)) {
                 chosen.add(each);
             } else {
-                selector.ignored("the only known label of namespaces is " + PodTerm.NAMESPACE + ", not '" + each.key()
-                        + "': all namespaces are assumed to match");
+                selector.ignored(
+                        "the only known label of namespaces is " + PodTerm.NAMESPACE + ", not '" + each.key()
+                                + "': all namespaces are assumed to match",
+                        OF_NAMESPACES);
             }
         }
         return chosen;

@@ -1,5 +1,7 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omission;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +14,8 @@ final class PreStopReader {
             Pattern.compile("(?<![\\w./-])(?:/[\\w./-]*/)?sleep((?:\\s+\\d{1,9}(?:\\.\\d{1,9})?[smhd]?(?![\\w.]))+)");
 
     private static final Pattern TIME = Pattern.compile("([\\d.]+)([smhd]?)");
+
+    private static final Omission UNKNOWN = new Omission("the preStop hook", "make pods end later", Concern.TIMING);
 
     private PreStopReader() {}
 
@@ -27,7 +31,8 @@ final class PreStopReader {
             return command(exec.at("command"));
         }
         if (hook.at("httpGet").used().isPresent()) {
-            hook.at("httpGet").ignored("the duration of this request is unknown: the hook is assumed to end at once");
+            hook.at("httpGet")
+                    .ignored("the duration of this request is unknown: the hook is assumed to end at once", UNKNOWN);
         }
         return 0;
     }
@@ -50,7 +55,7 @@ final class PreStopReader {
             }
         }
         if (!found) {
-            command.ignored("the command contains no sleep: the hook is assumed to end at once");
+            command.ignored("the command contains no sleep: the hook is assumed to end at once", UNKNOWN);
         }
         return Math.round(Math.min(seconds, 1e9) * SECOND);
     }

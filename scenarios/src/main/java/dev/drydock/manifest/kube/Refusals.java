@@ -52,8 +52,7 @@ final class Refusals {
 
     /** The whole number at a path of keys. */
     static long whole(YamlValue value, long otherwise, String... keys) {
-        String text = text(value, keys);
-        return text.matches("[-+]?\\d{1,18}") ? Long.parseLong(text) : otherwise;
+        return YamlScalars.whole(text(value, keys)).orElse(otherwise);
     }
 
     static List<YamlValue> elements(YamlValue value, String... keys) {

@@ -1,5 +1,7 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omission;
 import dev.drydock.sim.orchestration.KubeTerms.IntOrPercent;
 import dev.drydock.sim.orchestration.KubeTerms.Rollout;
 import dev.drydock.sim.orchestration.KubeTerms.Strategy;
@@ -27,7 +29,8 @@ final class RolloutReader {
                 if (most.isPresent()) {
                     most.ignored(
                             "a StatefulSet replaces one pod at a time: Kubernetes ignores this unless the feature gate"
-                                    + " MaxUnavailableStatefulSet is enabled");
+                                    + " MaxUnavailableStatefulSet is enabled",
+                            new Omission("'maxUnavailable'", "shorten the update", Concern.TIMING));
                 }
                 yield new Rollout(
                         type(spec.at("updateStrategy")),
@@ -73,7 +76,7 @@ final class RolloutReader {
 
     /** A number of pods, or a share of them in percent. */
     static IntOrPercent amount(Part part, IntOrPercent otherwise) {
-        Optional<String> text = part.text();
+        Optional<String> text = part.canonical();
         if (text.isEmpty()) {
             return otherwise;
         }

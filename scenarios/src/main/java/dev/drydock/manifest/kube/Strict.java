@@ -130,7 +130,13 @@ final class Strict {
                     refuse(value, "expected true or false: remove the quotes");
                 }
             }
-            case "quantity" -> expect(ResourceQuantity.parse(text.get()).isPresent(), value, described(type));
+            case "quantity" ->
+                expect(
+                        YamlScalars.canonical(value)
+                                .flatMap(ResourceQuantity::parse)
+                                .isPresent(),
+                        value,
+                        described(type));
             case "intOrText" -> {}
             default -> throw new IllegalStateException("unknown type " + type);
         }

@@ -1,5 +1,7 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omission;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.RestartPolicy;
 import dev.drydock.sim.orchestration.KubeTerms;
@@ -19,7 +21,7 @@ final class WorkloadReader {
     /** Only Deployments have a deadline; the API represents none by this value. */
     static final long NO_DEADLINE_NANOS = Integer.MAX_VALUE * 1_000_000_000L;
 
-    private static final int MOST_REPLICAS = 1_000_000;
+    static final int MOST_REPLICAS = 1_000_000;
     private static final Map<String, Kind> KINDS = Map.of(
             "Deployment", Kind.REPLICATED,
             "ReplicaSet", Kind.REPLICATED,
@@ -31,8 +33,8 @@ final class WorkloadReader {
 
     private final PodReader pods;
 
-    WorkloadReader(PriorityClasses priorities) {
-        this.pods = new PodReader(priorities);
+    WorkloadReader(PriorityClasses priorities, NamespaceRules rules) {
+        this.pods = new PodReader(priorities, rules);
     }
 
     static boolean reads(Manifest manifest) {
@@ -43,7 +45,7 @@ final class WorkloadReader {
     Optional<WorkloadSpec> read(Manifest manifest, String name) {
         Kind kind = KINDS.get(manifest.kind().name());
         Part template = kind == Kind.SINGLE ? manifest.root() : manifest.spec().at("template");
-        return pods.read(template).map(pod -> {
+        return pods.read(template, manifest.namespace()).map(pod -> {
             select(manifest, template, pod.labels());
             boolean onFailure = restart(template.at("spec").at("restartPolicy"), kind);
             return new WorkloadSpec(
@@ -100,7 +102,9 @@ final class WorkloadReader {
             return true;
         }
         if (kind == Kind.SINGLE) {
-            part.ignored("'" + policy + "' is not simulated: containers that exit are restarted");
+            part.ignored(
+                    "'" + policy + "' is not simulated: containers that exit are restarted",
+                    new Omission("'restartPolicy'", "let pods end", Concern.ROOM));
         } else {
             part.error("restartPolicy must be Always for pods of this kind, not '" + policy + "'");
         }
@@ -109,8 +113,12 @@ final class WorkloadReader {
 
     private static KubeTerms terms(Manifest manifest, KubeTerms pod) {
         Part spec = manifest.spec();
-        KubeTermsBuilder terms =
-                KubeTermsBuilder.builder(pod).namespace(manifest.namespace()).rollout(RolloutReader.read(manifest));
+        KubeTermsBuilder terms = KubeTermsBuilder.builder(pod).rollout(RolloutReader.read(manifest));
+        if (!manifest.is("Pod")
+                && !manifest.is("DaemonSet")
+                && spec.at("replicas").isPresent()) {
+            terms.statedReplicas(replicas(manifest, KINDS.get(manifest.kind().name())));
+        }
         if (!manifest.is("Pod")) {
             terms.minReadyNanos(spec.at("minReadySeconds").seconds(0));
         }

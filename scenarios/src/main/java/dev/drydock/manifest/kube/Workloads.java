@@ -1,5 +1,6 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
 import dev.drydock.sim.orchestration.KubeTerms.Budget;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The workloads of the files, with their autoscalers, budgets and services. */
@@ -61,6 +63,7 @@ final class Workloads {
                 .findFirst()
                 .orElse(manifest.key());
         names.add(name);
+        manifest.root().objectFindings().belongTo(name);
         Running running = new Running(manifest, named(workload, name));
         all.put(manifest.key(), running);
         workload.labels()
@@ -141,9 +144,22 @@ final class Workloads {
         return Optional.ofNullable(all.get(Manifest.key(kind, namespace, name)));
     }
 
+    /** Gives a workload an autoscaler, and the number of replicas that it has once the autoscaler has acted. */
     void scale(Running running, Autoscaler autoscaler) {
-        running.workload =
-                running.workload.under(terms(running).autoscaler(autoscaler).build());
+        int stated = running.workload.replicas();
+        int bounded = Math.max(autoscaler.min(), Math.min(autoscaler.max(), stated));
+        // An autoscaler leaves a workload without replicas alone.
+        running.workload = running.workload
+                .scaled(stated == 0 ? 0 : Math.min(WorkloadReader.MOST_REPLICAS, bounded))
+                .under(terms(running).autoscaler(autoscaler).build());
+    }
+
+    /** Replaces the claims of each workload. */
+    void claim(Function<Running, List<Claim>> claims) {
+        for (Running running : all.values()) {
+            running.workload = running.workload.under(
+                    terms(running).claims(claims.apply(running)).build());
+        }
     }
 
     boolean isProtected(Running running) {

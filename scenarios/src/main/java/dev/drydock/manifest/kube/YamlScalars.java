@@ -2,6 +2,7 @@ package dev.drydock.manifest.kube;
 
 import dev.drydock.scenario.text.YamlValue;
 import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
@@ -16,7 +17,7 @@ enum YamlScalars {
     NUMBER(
             "a number",
             "[-+]?(0b[01_]+|0o?[0-7_]+|0x[0-9a-fA-F_]+|\\d[\\d_]*|(\\.\\d+|\\d+(\\.\\d*)?)([eE][-+]?\\d+)?|\\.(inf|Inf|INF))"
-                    + "|\\.(nan|NaN|NAN)");
+                + "|\\.(nan|NaN|NAN)");
 
     private static final int LONGEST = 40;
     private static final Pattern PLAIN = Pattern.compile("0|[1-9]\\d{0,17}");
@@ -46,6 +47,15 @@ enum YamlScalars {
         return described;
     }
 
+    /** The text of a scalar as kubectl sends it: {@code 493} for an unquoted {@code 0755}, {@code true} for {@code yes}. */
+    static Optional<String> canonical(YamlValue value) {
+        return value.text().map(text -> switch (of(value)) {
+            case TRUTH -> String.valueOf(text.matches("(?i)y|yes|on|true"));
+            case NUMBER -> whole(text).isPresent() ? Long.toString(whole(text).getAsLong()) : text;
+            case TEXT, NOTHING -> text;
+        });
+    }
+
     /** The whole number represented by a text, quoted or not; empty for all others. */
     static OptionalLong whole(String text) {
         if (PLAIN.matcher(text).matches()) {
@@ -55,7 +65,7 @@ enum YamlScalars {
         boolean negative = digits.startsWith("-");
         String size = negative ? digits.substring(1) : digits;
         try {
-            long number = size.matches("0[xob]?[0-9a-fA-F]+") && !size.matches("0+")
+            long number = size.matches("0(x[0-9a-fA-F]+|o?[0-7]+|b[01]+)")
                     ? Long.parseLong(size.replaceFirst("^0[xob]?", ""), base(size))
                     : decimal(size);
             return OptionalLong.of(negative ? -number : number);

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.manifest.ReplicaReset;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
@@ -61,8 +62,9 @@ final class AutoscalerFlaps implements LintRule {
                     "autoscaler/spec/behavior/scaleDown/stabilizationWindowSeconds",
                     String.format(
                             Locale.ROOT,
-                            "it removes replicas after %s, but checks the load every 15 s and a new replica needs %s to start: if the"
-                                    + " load varies by %.0f %%, it changes %d replicas to %d and back to %d again and again",
+                            "it removes replicas after %s, but checks the load every 15 s and a new replica needs %s"
+                                + " to start: if the load varies by %.0f %%, it changes %d replicas to %d and back to"
+                                + " %d again and again",
                             Texts.seconds(window),
                             Texts.seconds(timeToReady(workload)),
                             100 * swing(from),
@@ -88,7 +90,7 @@ final class AutoscalerFlaps implements LintRule {
             report.add(
                     workload,
                     "spec/replicas",
-                    "the file sets " + Texts.count(workload.replicas(), "replica")
+                    "the file sets " + Texts.count(ReplicaReset.stated(workload).orElse(workload.replicas()), "replica")
                             + " although an autoscaler controls the number: every apply of the file resets it",
                     "no spec.replicas");
         }

@@ -10,6 +10,9 @@ import java.util.Map;
 
 /** Output of lint as text and as trees for JSON. */
 public final class LintText {
+    /** The answer about files without workloads. */
+    public static final String NOTHING_CHECKED = "nothing was checked: the files contain no workloads";
+
     private LintText() {}
 
     /**
@@ -36,10 +39,18 @@ public final class LintText {
                     .append(Visible.of(problem.instead()))
                     .append("\n\n");
         }
+        text.append(summary(files));
+        files.warnings()
+                .forEach(each -> text.append(TextStyle.wrap(each, width, "")).append('\n'));
+        return text.toString();
+    }
+
+    private static String summary(LintedFiles files) {
+        List<LintProblem> problems = files.problems();
         int workloads = files.imported().workloads().size();
         String looked = workloads == 1 ? "1 workload" : workloads + " workloads";
         if (problems.isEmpty()) {
-            return "no problems found in " + looked + "\n";
+            return (workloads == 0 ? NOTHING_CHECKED : "no problems found in " + looked) + "\n";
         }
         List<String> counts = new ArrayList<>();
         for (Level level : Level.values()) {
@@ -53,11 +64,7 @@ public final class LintText {
                                 : count + " " + word(level) + (count == 1 ? "" : "s"));
             }
         }
-        return text.append(String.join(", ", counts))
-                .append(" in ")
-                .append(looked)
-                .append('\n')
-                .toString();
+        return String.join(", ", counts) + " in " + looked + "\n";
     }
 
     public static String of(List<LintRule> rules) {
@@ -87,7 +94,11 @@ public final class LintText {
             tree.put("instead", problem.instead());
             found.add(tree);
         }
-        return Map.of("found", found);
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("found", found);
+        tree.put("checked", files.imported().workloads().size());
+        tree.put("warnings", files.warnings());
+        return tree;
     }
 
     public static Map<String, Object> tree(List<LintRule> rules) {

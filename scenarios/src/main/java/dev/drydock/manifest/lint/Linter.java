@@ -9,6 +9,8 @@ public final class Linter {
     private static final List<LintRule> RULES = List.of(
             new PortTaken(),
             new DoesNotFit(),
+            new PodsRefused(),
+            new VolumeShared(),
             new UpdateCannotProceed(),
             new UpdateTakesAllDown(),
             new SingleReplicaWithoutSurge(),

@@ -111,6 +111,13 @@ public final class Project {
         return routed.contains(workload.name());
     }
 
+    /** The number of pods of a workload; for a DaemonSet those that can be placed, or 1 if the machines are unknown. */
+    int pods(WorkloadSpec workload) {
+        return workload.kind() == WorkloadSpec.Kind.GLOBAL && !machines.isEmpty()
+                ? new TrialPlacement(machines).place(workload, 1).machines().size()
+                : workload.replicas();
+    }
+
     Optional<WorkloadSpec> workload(String name) {
         return Optional.ofNullable(byName.get(name));
     }

@@ -87,6 +87,18 @@ final class TrialPlacement {
         return result;
     }
 
+    /** Finds the machines that have a replica of a global workload, but cannot run a second one; those count as pending. */
+    Result beside(WorkloadSpec workload) {
+        Map<String, Integer> reasons = new TreeMap<>();
+        List<String> refusals = hosts.stream()
+                .filter(host -> host.count(workload) > 0)
+                .map(host -> PlacementFilters.refusal(workload, host, hosts))
+                .filter(refusal -> !refusal.isEmpty())
+                .toList();
+        refusals.forEach(refusal -> reasons.merge(refusal, 1, Integer::sum));
+        return new Result(List.of(), refusals.size(), reasons);
+    }
+
     private Comparator<OccupiedMachine> order(WorkloadSpec workload) {
         Comparator<OccupiedMachine> order = Comparator.comparingInt(host -> 0);
         for (String key : PlacementFilters.spreadKeys(workload)) {

@@ -1,13 +1,17 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.manifest.QuotaUse;
+import dev.drydock.manifest.VolumeUse;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Rollout;
 import dev.drydock.sim.orchestration.KubeTerms.Strategy;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.SwarmTerms.Order;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.List;
+import java.util.Optional;
 
-/** Finds updates that start an additional replica before an old one stops, although no machine can run it. */
+/** Finds updates that start an additional replica before an old one stops, although that replica cannot run. */
 final class UpdateCannotProceed implements LintRule {
     @Override
     public String name() {
@@ -16,13 +20,13 @@ final class UpdateCannotProceed implements LintRule {
 
     @Override
     public String source() {
-        return "kubernetes, pkg/controller/deployment/rolling.go; swarmkit, manager/orchestrator/update/updater.go: it waits"
-                + " without a limit until the new task runs";
+        return "kubernetes, pkg/controller/deployment/rolling.go; swarmkit, manager/orchestrator/update/updater.go: it"
+                + " waits without a limit until the new task runs";
     }
 
     @Override
     public String advice() {
-        return "Stop an old replica first if no machine has enough resources for an additional one.";
+        return "Stop an old replica first if machines, quotas or volumes allow no additional one.";
     }
 
     @Override
@@ -31,17 +35,66 @@ final class UpdateCannotProceed implements LintRule {
     }
 
     @Override
-    public void check(WorkloadSpec workload, Project project, Report report) {
-        if (workload.kind() != WorkloadSpec.Kind.REPLICATED || workload.replicas() == 0) {
-            return;
+    public void check(Project project, Report report) {
+        QuotaUse quotas = new QuotaUse();
+        project.workloads().stream()
+                .filter(workload -> project.kube(workload)
+                        .filter(terms -> !terms.quotas().isEmpty())
+                        .isPresent())
+                .forEach(workload -> quotas.add(workload, project.pods(workload)));
+        for (WorkloadSpec workload : project.workloads()) {
+            Optional<SwarmTerms> startsFirst =
+                    project.stack(workload).filter(terms -> terms.update().order() == Order.START_FIRST);
+            if (workload.kind() == WorkloadSpec.Kind.GLOBAL) {
+                project.kube(workload).ifPresent(terms -> daemons(workload, terms, quotas, project, report));
+                startsFirst
+                        .flatMap(terms -> blockedBeside(workload, project))
+                        .ifPresent(why -> report.add(
+                                workload,
+                                "deploy/update_config/order",
+                                "start-first starts a new task beside the old one on each machine, but " + why
+                                        + ": the update waits for ever",
+                                "deploy.update_config.order: stop-first"));
+            } else if (workload.kind() == WorkloadSpec.Kind.REPLICATED && workload.replicas() > 0) {
+                project.kube(workload).ifPresent(terms -> kube(workload, terms, quotas, project, report));
+                startsFirst.ifPresent(terms -> swarm(workload, terms, project, report));
+            }
         }
-        project.kube(workload).ifPresent(terms -> kube(workload, terms, project, report));
-        project.stack(workload)
-                .filter(terms -> terms.update().order() == Order.START_FIRST)
-                .ifPresent(terms -> swarm(workload, terms, project, report));
     }
 
-    private static void kube(WorkloadSpec workload, KubeTerms terms, Project project, Report report) {
+    private static void daemons(
+            WorkloadSpec workload, KubeTerms terms, QuotaUse quotas, Project project, Report report) {
+        if (terms.rollout().strategy() == Strategy.ROLLING_UPDATE
+                && terms.rollout().maxSurge().value() > 0) {
+            blockedBeside(workload, project)
+                    .or(() -> overQuota(workload, quotas))
+                    .ifPresent(why -> report.add(
+                            workload,
+                            "spec/updateStrategy",
+                            "maxSurge starts a new pod beside the old one on each machine, but " + why
+                                    + ": the update waits for ever",
+                            "maxUnavailable: 1 and maxSurge: 0"));
+        }
+    }
+
+    /** The reason why some machine cannot run a second replica of a global workload. */
+    private static Optional<String> blockedBeside(WorkloadSpec workload, Project project) {
+        List<Integer> ports = PlacementFilters.hostPorts(workload).numbers();
+        if (!ports.isEmpty()) {
+            return Optional.of("the old one occupies port " + ports.getFirst());
+        }
+        return Optional.of(new TrialPlacement(project.machines())
+                        .place(project.workloads())
+                        .beside(workload))
+                .filter(result -> result.pending() > 0)
+                .map(result -> "not every machine can run it (" + result.explained() + ")");
+    }
+
+    private static Optional<String> overQuota(WorkloadSpec workload, QuotaUse quotas) {
+        return quotas.refusal(workload, 1).map(why -> "the quota has no room for it (" + why + ")");
+    }
+
+    private static void kube(WorkloadSpec workload, KubeTerms terms, QuotaUse quotas, Project project, Report report) {
         Rollout rollout = terms.rollout();
         if (rollout.strategy() != Strategy.ROLLING_UPDATE) {
             return;
@@ -53,19 +106,33 @@ final class UpdateCannotProceed implements LintRule {
                     workload,
                     "spec/strategy/rollingUpdate/maxUnavailable",
                     "maxUnavailable: " + rollout.maxUnavailable().value() + "% of " + workload.replicas()
-                            + " rounds down to 0 and maxSurge is 0: the update only continues because Kubernetes then uses 1",
+                            + " rounds down to 0 and maxSurge is 0: the update only continues because Kubernetes then"
+                            + " uses 1",
                     "maxUnavailable: 1");
-        } else if (unavailable == 0 && surge > 0) {
-            String why = blocked(workload, project);
-            if (!why.isEmpty()) {
-                report.add(
-                        workload,
-                        "spec/strategy",
-                        "an update first starts a new replica in addition to the " + workload.replicas()
-                                + " old ones, which must all keep running, but no machine can run it (" + why
-                                + "): it waits until its deadline and fails",
-                        "maxUnavailable: 1 and maxSurge: 0");
-            }
+        } else if (VolumeUse.startsFirst(workload)) {
+            VolumeShared.exclusive(workload, project).stream()
+                    .findFirst()
+                    .ifPresent(claim -> report.add(
+                            workload,
+                            "spec/strategy",
+                            "an update keeps the old pod until the new one is ready, but the new one cannot use "
+                                    + claim.described()
+                                    + (claim.onePod()
+                                            ? " before the old one ends"
+                                            : " unless it happens to run on the same machine")
+                                    + ": it waits until its deadline and fails",
+                            "strategy: { type: Recreate }"));
+            overQuota(workload, quotas)
+                    .or(() -> Optional.of(blocked(workload, project))
+                            .filter(why -> !why.isEmpty())
+                            .map(why -> "no machine can run it (" + why + ")"))
+                    .ifPresent(why -> report.add(
+                            workload,
+                            "spec/strategy",
+                            "an update first starts a new replica in addition to the " + workload.replicas()
+                                    + " old ones, which must all keep running, but " + why
+                                    + ": it waits until its deadline and fails",
+                            "maxUnavailable: 1 and maxSurge: 0"));
         }
     }
 
@@ -84,7 +151,8 @@ final class UpdateCannotProceed implements LintRule {
                     "deploy/update_config/order",
                     "start-first starts a new task in addition to the old ones, but each occupies port "
                             + terms.hostPorts().get(0)
-                            + " of its machine: if there are only as many machines as replicas, the update waits for ever",
+                            + " of its machine: if there are only as many machines as replicas, the update waits for"
+                            + " ever",
                     "deploy.update_config.order: stop-first");
         }
     }

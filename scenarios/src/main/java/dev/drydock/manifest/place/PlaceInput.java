@@ -2,6 +2,7 @@ package dev.drydock.manifest.place;
 
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.scenario.ImportedScenario;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
@@ -32,9 +33,16 @@ import java.util.regex.Pattern;
  * @param lacking workloads without stated CPU and memory needs
  * @param needs keys with which the input would state them
  * @param isForOneMachine whether these are Compose files that {@code docker compose} runs on one machine
+ * @param omissions what is not simulated in its Compose files or manifests
  */
 public record PlaceInput(
-        String name, String arguments, List<Case> cases, List<String> lacking, String needs, boolean isForOneMachine) {
+        String name,
+        String arguments,
+        List<Case> cases,
+        List<String> lacking,
+        String needs,
+        boolean isForOneMachine,
+        List<Omission> omissions) {
     private static final String REQUESTS = "resources.requests";
     private static final String DEFAULT_MACHINES = "count: 3, cpu: 4, memory: 16GiB";
     private static final Pattern SCENARIO = Pattern.compile("(?m)^['\"]?(scenario|nodes)['\"]?\\s*:");
@@ -105,7 +113,7 @@ public record PlaceInput(
         List<Case> assumed = cases.stream()
                 .map(each -> new Case(each.chosen(), amounts.in(each.deployment()), each.limitsAsRequests()))
                 .toList();
-        return new PlaceInput(name, arguments, assumed, lacking, needs, isForOneMachine);
+        return new PlaceInput(name, arguments, assumed, lacking, needs, isForOneMachine, omissions);
     }
 
     /**
@@ -124,6 +132,7 @@ public record PlaceInput(
             settings.add(Setting.parse("nodes.orchestrator=" + orchestrators.get()));
         }
         List<Case> cases = new ArrayList<>();
+        Set<Omission> omissions = new LinkedHashSet<>();
         for (Variant variant :
                 new ScenarioLoader(protocols).load(text, settings).variants()) {
             DeploymentSpec deployment = variant.scenario()
@@ -136,6 +145,8 @@ public record PlaceInput(
                     .flatMap(nodes -> nodes.deployed())
                     .orElseThrow();
             cases.add(new Case(deployed.orchestrators().getFirst(), deployment, deployed.limitsAsRequests()));
+            deployed.files()
+                    .ifPresent(files -> omissions.addAll(files.imported().omissions()));
         }
         // Only some of the cases count limits as requests.
         List<String> lacking = cases.stream()
@@ -148,7 +159,8 @@ public record PlaceInput(
                 cases,
                 lacking,
                 "cpu and memory under nodes.containers",
-                false);
+                false,
+                List.copyOf(omissions));
     }
 
     /** Reads Compose files or manifests that belong together. */
@@ -159,6 +171,9 @@ public record PlaceInput(
             int more = imported.errors().size() - 1;
             throw new InputException(imported.errors().getFirst().headline()
                     + (more > 0 ? " (and " + more + " more: `drydock import` lists them)" : ""));
+        }
+        if (imported.workloads().isEmpty()) {
+            throw new InputException(imported.explaining("the files must contain a workload to place"));
         }
         boolean kubernetes = imported.origin() == Imported.Origin.KUBERNETES;
         StringBuilder text = new StringBuilder("scenario: placement\nabout: Where does it go?\nduration: 10m\n");
@@ -187,6 +202,7 @@ public record PlaceInput(
                 input.cases(),
                 input.lacking(),
                 kubernetes ? REQUESTS : "deploy.resources.reservations",
-                !kubernetes && imported.workloads().stream().noneMatch(ImportedScenario::isForSwarm));
+                !kubernetes && imported.workloads().stream().noneMatch(ImportedScenario::isForSwarm),
+                input.omissions());
     }
 }

@@ -132,7 +132,7 @@ public final class PlaceNotes {
     /**
      * Output in place of the comparison if no needs are stated: the reason, where containers go, and the share of each.
      */
-    static String withoutNeeds(PlaceInput input, List<PlaceResult> shown, int width) {
+    static String withoutNeeds(PlaceInput input, List<PlaceResult> shown, String warnings, int width) {
         ContainerLayout any = shown.getFirst().layout();
         MachineSpec first = any.machines().getFirst();
         int machines = any.machines().size();
@@ -144,7 +144,7 @@ public final class PlaceNotes {
         String why = "The files do not state how much CPU or memory "
                 + (count == 1 ? "it needs, so it counts as 0" : "they need, so each counts as 0 and all fit anywhere")
                 + ": policies cannot be compared.";
-        text.append(TextStyle.wrap(why, width, "")).append('\n');
+        text.append(TextStyle.wrap(why, width, "")).append('\n').append(warnings);
         for (PlaceResult result : shown) {
             text.append("\nPlacement by ").append(result.policy()).append('\n');
             text.append(layout(result.layout(), width));

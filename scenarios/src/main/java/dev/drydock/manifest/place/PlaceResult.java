@@ -22,11 +22,13 @@ import java.util.OptionalInt;
 /**
  * Placement of a deployment's replicas under one orchestrator or policy, and how well they are packed.
  *
+ * @param isByKubernetes true for the whole orchestrator, false for its scheduler as a policy and for all others
  * @param needed number of machines at which nothing is pending; empty if even ten times the given number is too few
  * @param decisions empty unless requested
  */
 record PlaceResult(
         String policy,
+        boolean isByKubernetes,
         DeploymentSpec deployment,
         ContainerLayout layout,
         Packing packing,
@@ -48,10 +50,11 @@ record PlaceResult(
         ContainerLayout layout =
                 scheduler.place(machines, deployment.workloads(), explain ? listening(decisions) : Course.SILENT);
         Packing packing = Packing.of(layout);
-        int least =
-                input.chosen().name().equals("kubernetes") ? PodLimit.leastNodes(machines, deployment.workloads()) : 1;
+        boolean byKubernetes = input.chosen().name().equals("kubernetes");
+        int least = byKubernetes ? PodLimit.leastNodes(machines, deployment.workloads()) : 1;
         return new PlaceResult(
                 name(input.chosen()),
+                byKubernetes,
                 deployment,
                 layout,
                 packing,

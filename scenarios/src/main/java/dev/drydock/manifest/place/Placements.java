@@ -1,11 +1,14 @@
 package dev.drydock.manifest.place;
 
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omissions;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Placements of the same containers under each orchestrator or policy. */
 public final class Placements {
@@ -48,11 +51,25 @@ public final class Placements {
         return all.stream().anyMatch(Placed::isComparable);
     }
 
+    /** Names what the placements ignore in the files although it can change them, in a sentence each. */
+    private List<String> warnings(List<PlaceResult> shown) {
+        Omissions omissions =
+                choices.blast() ? Omissions.about(Concern.ROOM, Concern.MACHINES) : Omissions.about(Concern.ROOM);
+        List<String> others = shown.stream()
+                .filter(each -> !each.isByKubernetes())
+                .map(PlaceResult::policy)
+                .toList();
+        List<String> warnings = new ArrayList<>(omissions.in(input.omissions()));
+        warnings.addAll(omissions.under(others, shown.getFirst().deployment().workloads()));
+        return warnings;
+    }
+
     /** Explains what was assumed, and why containers are pending, in a sentence each. */
     public List<String> notes() {
         List<PlaceResult> results = results();
         List<String> notes = PlaceNotes.of(input, choices.needs());
         notes.addAll(PlaceLabels.notes(results));
+        notes.addAll(PlaceRefusals.notes(results));
         notes.addAll(PlaceNotes.missingLabels(results));
         notes.addAll(PlaceNotes.overbooked(results));
         PlaceNotes.pending(results, choices.explain()).ifPresent(notes::add);
@@ -69,10 +86,13 @@ public final class Placements {
                     .filter(each -> chosen || each.isComparable())
                     .map(Placed::result)
                     .toList();
-            text.append(input.name()).append('\n').append(PlaceText.matrix(shown, width));
+            text.append(input.name())
+                    .append('\n')
+                    .append(PlaceText.matrix(shown, width))
+                    .append(warned(shown, width));
         } else {
             List<PlaceResult> shown = chosen ? results() : List.of(input.usual(results()));
-            text.append(PlaceNotes.withoutNeeds(input, shown, width));
+            text.append(PlaceNotes.withoutNeeds(input, shown, warned(shown, width), width));
         }
         List<String> notes = notes();
         if (!notes.isEmpty()) {
@@ -86,6 +106,12 @@ public final class Placements {
             text.append(details(each, layout, width));
         }
         return text.append('\n').toString();
+    }
+
+    private String warned(List<PlaceResult> shown, int width) {
+        return warnings(shown).stream()
+                .map(each -> "\n" + TextStyle.wrap("Warning: " + each, width, "") + "\n")
+                .collect(Collectors.joining());
     }
 
     private String details(Placed placed, boolean layout, int width) {
@@ -121,6 +147,7 @@ public final class Placements {
         tree.put("name", input.name());
         tree.put("unknownNeeds", input.lacking());
         tree.put("notes", PlaceNotes.of(input, choices.needs()));
+        tree.put("warnings", warnings(results()));
         tree.put("placements", placements);
         return tree;
     }

@@ -2,6 +2,7 @@ package dev.drydock.manifest.rollout;
 
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.change.Consequence;
+import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.RolloutText;
@@ -16,14 +17,20 @@ import java.util.Optional;
  *
  * @param updated workloads whose replicas are replaced
  * @param run simulated run of their updates; empty if there are none
+ * @param warnings what the prediction ignores although it can change it; whole sentences
  */
 public record ChangeForecast(
-        Target target, List<Consequence> consequences, List<String> updated, Optional<RunRecord> run) {
+        Target target,
+        List<Consequence> consequences,
+        List<String> updated,
+        Optional<RunRecord> run,
+        List<String> warnings) {
     private static final String INDENT = "  ";
 
     public ChangeForecast {
         consequences = List.copyOf(consequences);
         updated = List.copyOf(updated);
+        warnings = List.copyOf(warnings);
     }
 
     public static String text(List<ChangeForecast> all, TextStyle style) {
@@ -41,23 +48,38 @@ public record ChangeForecast(
                     + INDENT
                     + padded(each.effect().text(), effects)
                     + INDENT;
-            text.append((start + reasons(each, style.width() - start.length())).stripTrailing())
+            text.append((start + reasons(each, style.width() - start.length(), style.width())).stripTrailing())
                     .append('\n');
         }
         if (run.isPresent()) {
-            text.append('\n').append(RolloutText.renderAll(run.get(), updated, style));
-        } else if (consequences.stream().noneMatch(each -> each.effect().restarts())) {
-            text.append("Nothing is restarted.\n");
+            text.append('\n').append(RolloutText.renderAll(run.get(), updated, warnings, style));
+        } else {
+            text.append(summary()).append(RolloutText.warnings(warnings, style));
         }
         return text.toString();
     }
 
+    private String summary() {
+        if (consequences.isEmpty()) {
+            return "Nothing was compared: the files contain no workloads.\n";
+        }
+        if (consequences.stream().anyMatch(each -> each.effect().restarts())) {
+            return "";
+        }
+        boolean scales = consequences.stream().anyMatch(each -> each.effect() == DeployEffect.SCALED);
+        return scales ? "Nothing is restarted, but the number of replicas changes.\n" : "Nothing is restarted.\n";
+    }
+
     /** Lists as many keys as fit, at least one; only one if there is also a note. */
-    private static String reasons(Consequence each, int room) {
+    private static String reasons(Consequence each, int room, int width) {
         List<String> keys = each.keys();
         if (!each.note().isEmpty()) {
             String text = keys.isEmpty() ? each.note() : listed(keys, 1) + ": " + each.note();
-            return text.length() <= room ? text : listed(keys, 1) + ":\n" + INDENT.repeat(2) + each.note();
+            String below = INDENT.repeat(2);
+            return text.length() <= room
+                    ? text
+                    : (keys.isEmpty() ? "" : listed(keys, 1) + ":") + "\n" + below
+                            + TextStyle.wrap(each.note(), width - below.length(), below);
         }
         for (int shown = keys.size(); shown > 1; shown--) {
             String text = listed(keys, shown);
@@ -93,6 +115,9 @@ public record ChangeForecast(
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("command", target.command());
         json.put("workloads", consequences.stream().map(ChangeForecast::tree).toList());
+        if (!warnings.isEmpty()) {
+            json.put("warnings", warnings);
+        }
         run.ifPresent(record -> json.put("updates", JsonReport.tree(record, null)));
         return json;
     }

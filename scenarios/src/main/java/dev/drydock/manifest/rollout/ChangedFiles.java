@@ -1,13 +1,18 @@
 package dev.drydock.manifest.rollout;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Definition;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Imported.Origin;
+import dev.drydock.manifest.Omission;
+import dev.drydock.manifest.Omissions;
+import dev.drydock.manifest.ReplicaReset;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.Consequences;
 import dev.drydock.manifest.change.DeployEffect;
+import dev.drydock.manifest.change.ReplicaChanges;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
@@ -19,9 +24,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -115,8 +122,13 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
         ImportOptions options = ImportOptions.DEFAULT.of(target);
         Imported old = read(before, ImportOptions.DEFAULT);
         Imported now = read(after, strictness);
-        List<Consequence> consequences =
-                Consequences.of(definitions(before, old, options), definitions(after, now, options), target);
+        List<Definition> was = Manifests.definitions(before, options);
+        List<Definition> is = Manifests.definitions(after, options);
+        List<Consequence> consequences = Consequences.of(active(was, old), active(is, now), target).stream()
+                .map(each -> withReplicas(each, old, now))
+                .toList();
+        List<String> warnings =
+                new ArrayList<>(Omissions.about().in(inactive(Consequences.of(was, is, target), consequences)));
         List<String> updated = consequences.stream()
                 .filter(each -> each.effect() == DeployEffect.REPLACED)
                 .map(Consequence::workload)
@@ -124,7 +136,8 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
                 .limit(MAX_WORKLOADS)
                 .toList();
         if (updated.isEmpty()) {
-            return new ChangeForecast(target, consequences, updated, Optional.empty());
+            warnings.addAll(Omissions.about().in(now.omissions()));
+            return new ChangeForecast(target, consequences, updated, Optional.empty(), warnings);
         }
         RolloutScenario scenario = scenarios.of(old.origin(), before, orchestrator(target));
         List<String> changes = new ArrayList<>();
@@ -134,17 +147,40 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
         for (Consequence each : consequences) {
             if (each.effect() == DeployEffect.SCALED) {
                 workload(now, each.workload())
+                        .filter(to -> !ReplicaReset.isScaled(to))
                         .ifPresent(to ->
                                 changes.add("scale: " + RolloutScenario.quoted(to.name()) + ", to: " + to.replicas()));
             }
         }
         RunRecord run = simulation.apply(scenario.text("A change of files", updated, changes));
-        return new ChangeForecast(target, consequences, updated, Optional.of(run));
+        warnings.addAll(run.warnings());
+        return new ChangeForecast(target, consequences, updated, Optional.of(run), warnings);
+    }
+
+    private static Consequence withReplicas(Consequence consequence, Imported old, Imported now) {
+        return workload(old, consequence.workload())
+                .flatMap(before ->
+                        workload(now, before.name()).map(after -> ReplicaChanges.in(consequence, before, after)))
+                .orElse(consequence);
+    }
+
+    /** Finds changed Compose services that are not shown because their profile is not active. */
+    private static List<Omission> inactive(List<Consequence> all, List<Consequence> shown) {
+        Set<String> active =
+                new HashSet<>(shown.stream().map(Consequence::workload).toList());
+        return all.stream()
+                .filter(each -> each.effect() != DeployEffect.UNCHANGED && !active.contains(each.workload()))
+                .map(each -> new Omission(
+                        "the changes",
+                        "be deployed if COMPOSE_PROFILES names their profile",
+                        Concern.PODS,
+                        each.workload()))
+                .toList();
     }
 
     /** Definitions of all workloads in the files, except Compose services whose profile is not enabled. */
-    private static List<Definition> definitions(List<Path> files, Imported imported, ImportOptions options) {
-        return Manifests.definitions(files, options).stream()
+    private static List<Definition> active(List<Definition> definitions, Imported imported) {
+        return definitions.stream()
                 .filter(each -> imported.origin() == Origin.KUBERNETES
                         || workload(imported, each.name()).isPresent())
                 .toList();

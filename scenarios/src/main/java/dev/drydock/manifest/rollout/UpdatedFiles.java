@@ -32,11 +32,11 @@ public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm) 
         List<String> names =
                 imported.workloads().stream().map(WorkloadSpec::name).toList();
         if (imported.isAccepted() && !names.contains(workload)) {
-            throw new InputException("unknown workload '" + workload + "' in --update; the files have "
-                    + String.join(", ", names)
+            throw new InputException(imported.explaining("unknown workload '" + workload
+                    + "' in --update; the files have " + (names.isEmpty() ? "none" : String.join(", ", names))
                     + Nearest.to(workload, names)
                             .map(near -> "; did you mean '" + near + "'?")
-                            .orElse(""));
+                            .orElse("")));
         }
         imported.workloads().stream()
                 .filter(each -> each.name().equals(workload))

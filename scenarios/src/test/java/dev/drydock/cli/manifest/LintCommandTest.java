@@ -123,7 +123,7 @@ class LintCommandTest {
                 .hasLineCount(1);
         LintProblem problem = new LintProblem("rule", Level.ERROR, "file", 1, 1, "web", "a\u001b[2J@|red b|@", "b");
         Imported nothing = new Imported(Imported.Origin.COMPOSE, List.of(), List.of(), List.of(), List.of());
-        assertThat(LintText.of(new LintedFiles(nothing, List.of(problem)), 100))
+        assertThat(LintText.of(new LintedFiles(nothing, List.of(problem), List.of()), 100))
                 .contains("web: a\\u001b[2J@|red b|@\n");
     }
 

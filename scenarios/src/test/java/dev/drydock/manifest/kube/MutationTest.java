@@ -2,10 +2,17 @@ package dev.drydock.manifest.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.Omissions;
+import dev.drydock.manifest.lint.Linter;
+import dev.drydock.manifest.lint.Project;
+import dev.drydock.sim.orchestration.KubeTerms;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -39,6 +46,27 @@ class MutationTest {
             metadata: { name: web }
             spec: { minAvailable: 50%, selector: { matchLabels: { app: web } } }
             ---
+            apiVersion: v1
+            kind: ResourceQuota
+            metadata: { name: team }
+            spec:
+              hard: { pods: 010, limits.memory: 8Gi, requests.storage: 1Ti }
+              scopeSelector: { matchExpressions: [ { scopeName: PriorityClass, operator: In, values: [ p ] } ] }
+            ---
+            apiVersion: v1
+            kind: LimitRange
+            metadata: { name: team }
+            spec: { limits: [ { type: Container, max: { memory: 2Gi }, maxLimitRequestRatio: { memory: 2 } }, { type: Pod, min: { cpu: 1m } } ] }
+            ---
+            apiVersion: v1
+            kind: List
+            items:
+            - { apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data }, spec: { accessModes: [ ReadWriteOnce ], volumeName: v } }
+            - { apiVersion: v1, kind: PersistentVolume, metadata: { name: v }, spec: { csi: { driver: disk } } }
+            - { apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: s }, provisioner: nfs }
+            - { apiVersion: batch/v1, kind: Job, metadata: { name: j }, spec: { template: { spec: { containers: [ { resources: { limits: { cpu: 1 } } } ] } } } }
+            - { apiVersion: v1, kind: Namespace, metadata: { name: n, labels: { istio-injection: enabled } } }
+            ---
             """
             + Manifests.deployment(
                     "replicas: 3\nstrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 25% } }", """
@@ -50,6 +78,7 @@ class MutationTest {
                     tolerations: [ { key: a, operator: Equal, value: b, effect: NoExecute, tolerationSeconds: 60 } ]
                     topologySpreadConstraints: [ { maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule } ]
                     initContainers: [ { name: i, image: i } ]
+                    volumes: [ { name: v, persistentVolumeClaim: { claimName: data } }, { name: w, secret: { defaultMode: 0400 } } ]
                     """, """
                     resources: { requests: { cpu: 100m }, limits: { memory: 1Gi } }
                     livenessProbe: { httpGet: { port: 80 }, periodSeconds: 5 }
@@ -78,6 +107,9 @@ class MutationTest {
         "0",
         "99999999999999999999",
         "1e99",
+        "0x",
+        "0777",
+        "9Ei",
         "true",
         "!!x ",
         "#",
@@ -90,7 +122,7 @@ class MutationTest {
         "?"
     };
 
-    @Property(tries = 1500)
+    @Property(tries = 700)
     void aMutatedManifestIsReadOrRefused(@ForAll long seed, @ForAll @IntRange(min = 1, max = 4) int times) {
         Random random = new Random(seed);
         StringBuilder text = new StringBuilder(WHOLE);
@@ -104,6 +136,21 @@ class MutationTest {
         assertThat(imported.findings())
                 .filteredOn(each -> each.kind() == Finding.Kind.ERROR)
                 .allMatch(each -> each.line() >= 0);
+        Omissions all = Omissions.about(Concern.values());
+        assertThat(all.in(imported.omissions())).allMatch(each -> each.endsWith("."));
+        assertThat(all.under(List.of("swarm"), imported.workloads())).allMatch(each -> each.endsWith("."));
+        if (imported.isAccepted()) {
+            assertThat(Linter.lint(new Project(imported, List.of(), List.of())))
+                    .allMatch(each -> !each.sentence().isBlank());
+        }
+    }
+
+    @Example
+    void theUnchangedManifestUsesQuotasAndVolumes() {
+        KubeTerms terms = Manifests.terms(Manifests.accepted(WHOLE));
+        assertThat(terms.quotas()).hasSize(1);
+        assertThat(terms.claims()).hasSize(1);
+        assertThat(terms.rejection()).isEmpty();
     }
 
     @Property(tries = 300)

@@ -72,7 +72,9 @@ public final class Derivation {
         for (ContainerSpec container : spec.init()) {
             init.add(container(container, longestGrace(terms, container.name())));
         }
-        return new PodTemplate(containers, init, labels, terms, restart(spec), spec.requests());
+        // Another number of replicas makes no new revision.
+        return new PodTemplate(
+                containers, init, labels, terms.stating(Optional.empty()), restart(spec), spec.requests());
     }
 
     /**

@@ -107,6 +107,19 @@ public final class Kubernetes implements Orchestrator {
         boolean scales = workload.kind() == Kind.REPLICATED || workload.kind() == Kind.STATEFUL;
         if (scales && workload.terms().autoscaler().isEmpty()) {
             api.scale(workload, to.replicas());
+        } else if (scales) {
+            autoscaler.watch(workload);
+            Derivation.terms(to)
+                    .statedReplicas()
+                    .filter(stated -> stated != workload.replicas())
+                    .ifPresent(stated -> {
+                        world.course()
+                                .remark(
+                                        workload.name(),
+                                        "kubectl apply resets the replicas from " + workload.replicas() + " to "
+                                                + stated);
+                        api.scale(workload, stated);
+                    });
         }
     }
 

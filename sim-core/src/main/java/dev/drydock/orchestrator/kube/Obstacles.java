@@ -38,6 +38,12 @@ final class Obstacles {
                 return found;
             }
         }
+        if (!workload.refusal().isEmpty()) {
+            return Optional.of(new Obstacle(
+                    "the API server refuses its next pod: " + workload.refusal(),
+                    "kubectl describe resourcequota,limitrange -n "
+                            + quoted(workload.terms().namespace())));
+        }
         boolean waits =
                 workload.rollout().isUnderWay() && workload.terms().rollout().strategy() == Strategy.ON_DELETE;
         return pods.stream()
@@ -74,6 +80,16 @@ final class Obstacles {
                             + (pod.refusal().isEmpty()
                                     ? ""
                                     : ": " + pod.refusal().replaceFirst("\\.$", "")),
+                    "kubectl describe pod " + quoted(pod.name())));
+        }
+        if (!pod.refusal().isEmpty()) {
+            boolean surges = workload.kind() == Kind.REPLICATED
+                    && workload.replicas() == 1
+                    && api.pods(workload.name()).stream()
+                            .anyMatch(other -> other.isReady() && other.revision() != pod.revision());
+            return Optional.of(new Obstacle(
+                    "pod " + pod.name() + " cannot start: " + pod.refusal()
+                            + (surges ? "; with strategy: Recreate the old pod would end first" : ""),
                     "kubectl describe pod " + quoted(pod.name())));
         }
         if (workload.kind() == Kind.STATEFUL && !workload.terms().parallel() && pod.revision() != workload.revision()) {

@@ -30,8 +30,10 @@ final class PodController extends WorkloadController {
         if (workload.replicas() == 0) {
             pods.forEach(api::delete);
         } else if (isNew && pods.isEmpty()) {
-            created.put(name, workload.revision());
-            api.create(new Pod.Identity(name, name, workload.revision(), -1), workload.template(), 0);
+            if (admits(workload, workload.template())) {
+                created.put(name, workload.revision());
+                api.create(new Pod.Identity(name, name, workload.revision(), -1), workload.template(), 0);
+            }
         } else if (isNew) {
             pods.forEach(api::delete);
         } else if (pods.stream().anyMatch(pod -> pod.isReady() && !pod.isEnding())) {

@@ -3,6 +3,7 @@ package dev.drydock.orchestrator.placement;
 import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
 import dev.drydock.protocol.placement.Demand;
 import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerSpec;
@@ -11,8 +12,10 @@ import dev.drydock.sim.container.ImageSpec;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.machine.RegistrySpec;
 import dev.drydock.sim.orchestration.Course;
+import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
+import dev.drydock.sim.orchestration.PodRequests;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpecBuilder;
 import dev.drydock.sim.orchestration.World;
@@ -86,10 +89,20 @@ public record OrchestratorScheduler(String name, OrchestratorFactory factory, lo
                 .containers(workload.containers().stream()
                         .map(OrchestratorScheduler::healthy)
                         .toList())
-                .init(List.of())
+                .init(reserving(workload))
                 .dependsOn(List.of())
                 .published(List.of())
                 .build();
+    }
+
+    /** Returns the init containers if they reserve more than the other containers; otherwise they only cost time. */
+    private static List<ContainerSpec> reserving(WorkloadSpec workload) {
+        Resources without = PodRequests.of(workload.containers(), List.of(), KubeTerms.DEFAULT, Resources.NONE);
+        return workload.requests().equals(without)
+                ? List.of()
+                : workload.init().stream()
+                        .map(each -> healthy(each).behaving(each.behaviour()))
+                        .toList();
     }
 
     private static ContainerSpec healthy(ContainerSpec container) {

@@ -25,8 +25,8 @@ public sealed interface Change {
     }
 
     /**
-     * Deploys the changed definition of a workload: containers, replicas and terms. An autoscaler keeps controlling the
-     * number of replicas.
+     * Deploys the changed definition of a workload: containers, replicas and terms. Under an autoscaler, the number of
+     * replicas changes only if the terms state one.
      */
     record Redeploy(WorkloadSpec to) implements OfWorkload {
         @Override

@@ -27,6 +27,10 @@ import java.util.TreeMap;
  * @param autoscaler empty without one
  * @param budget empty without one
  * @param containers settings of single containers that only Kubernetes has, by their names
+ * @param claims volumes of its pods that attach to one machine at a time
+ * @param quotas that its pods count against
+ * @param rejection why the API server creates none of its pods, such as a violated LimitRange; empty if it does
+ * @param statedReplicas the number that {@code kubectl apply} sets, even under an autoscaler; empty if it sets none
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, addConcreteSettersForOptional = ConcreteSettersForOptionalMode.ENABLED)
@@ -46,7 +50,11 @@ public record KubeTerms(
         long graceNanos,
         Optional<Autoscaler> autoscaler,
         Optional<Budget> budget,
-        SortedMap<String, PodContainer> containers) {
+        SortedMap<String, PodContainer> containers,
+        List<Claim> claims,
+        List<Quota> quotas,
+        Optional<String> rejection,
+        Optional<Integer> statedReplicas) {
     private static final long SECOND = 1_000_000_000L;
 
     public static final KubeTerms DEFAULT = new KubeTerms(
@@ -72,6 +80,56 @@ public record KubeTerms(
         tolerations = List.copyOf(tolerations);
         spreads = List.copyOf(spreads);
         containers = Collections.unmodifiableSortedMap(new TreeMap<>(containers));
+        claims = List.copyOf(claims);
+        quotas = List.copyOf(quotas);
+    }
+
+    /** Terms without volumes, quotas and a stated number of replicas. */
+    public KubeTerms(
+            String namespace,
+            Rollout rollout,
+            long minReadyNanos,
+            long progressDeadlineNanos,
+            boolean parallel,
+            SortedMap<String, String> nodeSelector,
+            Affinity affinity,
+            List<Toleration> tolerations,
+            List<Spread> spreads,
+            HostPorts ports,
+            int priority,
+            boolean preempts,
+            long graceNanos,
+            Optional<Autoscaler> autoscaler,
+            Optional<Budget> budget,
+            SortedMap<String, PodContainer> containers) {
+        this(
+                namespace,
+                rollout,
+                minReadyNanos,
+                progressDeadlineNanos,
+                parallel,
+                nodeSelector,
+                affinity,
+                tolerations,
+                spreads,
+                ports,
+                priority,
+                preempts,
+                graceNanos,
+                autoscaler,
+                budget,
+                containers,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns the same with another stated number of replicas. */
+    public KubeTerms stating(Optional<Integer> replicas) {
+        return replicas.equals(statedReplicas)
+                ? this
+                : KubeTermsBuilder.builder(this).statedReplicas(replicas).build();
     }
 
     /** Terms in the default namespace with TCP ports on every address, without settings of single containers. */

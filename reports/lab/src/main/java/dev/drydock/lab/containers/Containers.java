@@ -78,6 +78,7 @@ public final class Containers {
      *  "workloads": ["web", "db"],
      *  "found": [{"rule": "latest-tag", "level": "advice", "file": "compose.yaml", "line": 3, "column": 5,
      *             "workload": "web", "sentence": "the image 'nginx' has no tag ...", "instead": "image: nginx:VERSION"}],
+     *  "warnings": ["This ignores the Prometheus 'main', which may run pods."],
      *  "text": "what the command prints"}
      * }</pre>
      *
@@ -103,6 +104,7 @@ public final class Containers {
      * {"errors": [],
      *  "workloads": ["web", "db"],
      *  "notes": ["The files do not state what db needs, so it counts as 0."],
+     *  "warnings": [],
      *  "placements": [{"policy": "swarm", "placed": 2, "pending": 1, "machines": 3, "used": 2, "cpu": 0.5, "memory": 0.25,
      *                  "containers": [{"workload": "web", "replica": 1, "machine": "m1"},
      *                                 {"workload": "web", "replica": 2, "machine": null}], ...}],
@@ -156,7 +158,8 @@ public final class Containers {
                 .filter(each -> each.replicas() > 0 || each.kind() == WorkloadSpec.Kind.GLOBAL)
                 .findFirst()
                 .map(WorkloadSpec::name)
-                .orElseThrow(() -> new InputException("the files must contain a workload with replicas to update"));
+                .orElseThrow(() -> new InputException(
+                        imported.explaining("the files must contain a workload with replicas to update")));
     }
 
     /** Returns what the command prints about the finished run of an update. */
@@ -171,8 +174,8 @@ public final class Containers {
             if (given.length() > LARGEST) {
                 throw new InputException(String.format(
                         Locale.ROOT,
-                        "all files together must be smaller than 1 MB here, not %.1f MB; the command line has no such limit:"
-                                + " drydock lint FILE ...",
+                        "all files together must be smaller than 1 MB here, not %.1f MB; the command line has no such"
+                                + " limit: drydock lint FILE ...",
                         given.length() / 1e6));
             }
             files = new GivenFiles(folder, JsonObject.of(given).all(), files);

@@ -7,6 +7,7 @@ import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import dev.drydock.sim.orchestration.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +30,9 @@ public final class ApiServer extends Entity {
     private final List<SortedMap<Long, Pod>> byMachine = new ArrayList<>();
     private final List<KubeNode> nodes = new ArrayList<>();
     private long uids;
+
+    /** Null until the first pod with a quota is to be created. */
+    private QuotaUsage quotas;
 
     /** Creates a cluster of these machines, all of them ready, without workloads. */
     public ApiServer(World world, KubernetesOptions options) {
@@ -170,6 +174,19 @@ public final class ApiServer extends Entity {
         return List.copyOf(byMachine.get(machine).values());
     }
 
+    /** Returns why the API server refuses to create a pod of a workload; empty if it admits the pod. */
+    Optional<String> refusal(Workload workload, PodTemplate template) {
+        if (template.terms().rejection().isPresent()
+                || workload.terms().quotas().isEmpty()) {
+            return template.terms().rejection();
+        }
+        if (quotas == null) {
+            quotas = new QuotaUsage();
+            byWorkload.values().forEach(pods -> pods.values().forEach(quotas::add));
+        }
+        return quotas.refusal(workload.terms(), template, now());
+    }
+
     /**
      * Creates a pod.
      *
@@ -178,6 +195,9 @@ public final class ApiServer extends Entity {
     public Pod create(Pod.Identity identity, PodTemplate template, long behindNanos) {
         Pod pod = new Pod(uids++, identity, template, simulation.now());
         byWorkload.get(identity.workload()).put(pod.uid(), pod);
+        if (quotas != null) {
+            quotas.add(pod);
+        }
         simulation.schedule(this, options.hopNanos() + behindNanos, POD, 0, pod);
         return pod;
     }
@@ -217,6 +237,9 @@ public final class ApiServer extends Entity {
             return;
         }
         pod.deletedNanos = simulation.now();
+        if (quotas != null) {
+            quotas.deleted(pod);
+        }
         if (pod.isPlaced()) {
             changed(pod);
         } else {
@@ -237,6 +260,9 @@ public final class ApiServer extends Entity {
     }
 
     private void changed(Pod pod) {
+        if (quotas != null && (pod.isRemoved() || pod.isFinished())) {
+            quotas.release(pod);
+        }
         simulation.schedule(this, options.hopNanos(), POD, 0, pod);
     }
 

@@ -94,12 +94,12 @@ public final class Pod {
         return machine >= 0;
     }
 
-    /** Returns why the scheduler found no machine at its last attempt; empty if it did. */
+    /** Returns why the scheduler found no machine for it, or once it has one, why it cannot start; empty otherwise. */
     public String refusal() {
         return refusal;
     }
 
-    /** Sets the scheduler's reason (condition PodScheduled). */
+    /** Sets the reason why it waits. */
     public void refused(String why) {
         refusal = why;
     }

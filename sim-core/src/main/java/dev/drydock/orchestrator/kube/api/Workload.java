@@ -15,6 +15,7 @@ public final class Workload {
     private int previous = 1;
     int replicas;
     RolloutStatus rollout = RolloutStatus.NONE;
+    String refusal = "";
 
     Workload(String name, Kind kind, int replicas, PodTemplate template) {
         this.name = name;
@@ -57,6 +58,11 @@ public final class Workload {
     /** Returns the status of its last update. */
     public RolloutStatus rollout() {
         return rollout;
+    }
+
+    /** Returns why the API server refuses to create its next pod (condition ReplicaFailure); empty if it does not. */
+    public String refusal() {
+        return refusal;
     }
 
     /** Sets the current template, which may be that of an earlier revision; returns true if that changes anything. */

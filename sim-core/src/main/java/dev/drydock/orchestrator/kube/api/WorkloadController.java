@@ -1,7 +1,10 @@
 package dev.drydock.orchestrator.kube.api;
 
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -12,8 +15,22 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
     private static final int NOW = 0;
     private static final int LATER = 1;
 
+    /** Delays between attempts double from the first to the last (DefaultControllerRateLimiter). */
+    private static final long FIRST_RETRY_NANOS = 5_000_000L;
+
+    private static final long LAST_RETRY_NANOS = 1_000_000_000_000L;
+
     private final Kind kind;
     private final Set<String> queued = new TreeSet<>();
+
+    /** Workloads whose pods the API server refused in their last round. */
+    private final SortedMap<String, Retry> retries = new TreeMap<>();
+
+    private static final class Retry {
+        private long delayNanos = FIRST_RETRY_NANOS;
+        private long dueNanos = -1;
+        private boolean refused;
+    }
 
     /** Creates a controller that does not watch yet. */
     protected WorkloadController(ApiServer api, Kind kind) {
@@ -48,12 +65,43 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
     @Override
     protected final void handle(int kindOfEvent, long argument, Object payload) {
         Workload workload = (Workload) payload;
-        if (kindOfEvent == LATER) {
-            enqueue(workload);
-        } else {
+        if (kindOfEvent == NOW) {
             queued.remove(workload.name());
             sync(workload);
+            retryIfRefused(workload);
+        } else {
+            enqueue(workload);
         }
+    }
+
+    /** True if the API server admits another pod of a workload. If it does not, the workload is processed again later. */
+    protected final boolean admits(Workload workload, PodTemplate template) {
+        Optional<String> refusal = api.refusal(workload, template);
+        if (refusal.isEmpty()) {
+            return true;
+        }
+        if (!refusal.get().equals(workload.refusal)) {
+            course.remark(workload.name(), "cannot create a pod: " + refusal.get());
+        }
+        workload.refusal = refusal.get();
+        retries.computeIfAbsent(workload.name(), name -> new Retry()).refused = true;
+        return false;
+    }
+
+    private void retryIfRefused(Workload workload) {
+        Retry retry = retries.get(workload.name());
+        if (retry == null) {
+            return;
+        }
+        if (!retry.refused) {
+            retries.remove(workload.name());
+            workload.refusal = "";
+        } else if (retry.dueNanos <= api.now()) {
+            retry.dueNanos = api.now() + retry.delayNanos;
+            enqueueAfter(workload, retry.delayNanos);
+            retry.delayNanos = Math.min(LAST_RETRY_NANOS, 2 * retry.delayNanos);
+        }
+        retry.refused = false;
     }
 
     /** True if a pod has been ready for the workload's minReadySeconds. */

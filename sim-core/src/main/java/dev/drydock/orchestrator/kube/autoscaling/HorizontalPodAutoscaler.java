@@ -29,6 +29,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
     private final ReplicaCalculator calculator;
     private final Starting starting;
     private final SortedMap<String, Normalisation> normalisations = new TreeMap<>();
+    private final SortedMap<String, Autoscaler> watched = new TreeMap<>();
     private final SortedMap<String, String> silent = new TreeMap<>();
 
     /** Creates the controller without starting it. */
@@ -43,13 +44,21 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
 
     /** Starts each autoscaler at a random offset. */
     public void start() {
-        long period = options.autoscalerSync().toNanos();
-        for (Workload workload : api.workloads()) {
-            if (workload.terms().autoscaler().isPresent()) {
-                long first = simulation.stream("orchestrator/autoscaler").nextLong(period);
+        api.workloads().forEach(this::watch);
+    }
+
+    /** Starts the autoscaler of a workload if it is new, or makes it use its new settings. */
+    public void watch(Workload workload) {
+        workload.terms().autoscaler().ifPresent(autoscaler -> {
+            Autoscaler before = watched.put(workload.name(), autoscaler);
+            if (before == null) {
+                long first = simulation.stream("orchestrator/autoscaler")
+                        .nextLong(options.autoscalerSync().toNanos());
                 simulation.schedule(this, first, SYNC, 0, workload);
+            } else if (!before.equals(autoscaler)) {
+                normalisations.remove(workload.name());
             }
-        }
+        });
     }
 
     @Override

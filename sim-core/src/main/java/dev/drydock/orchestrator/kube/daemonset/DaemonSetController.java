@@ -105,6 +105,9 @@ public final class DaemonSetController extends WorkloadController {
     }
 
     private void create(Workload workload, KubeNode node) {
+        if (!admits(workload, workload.template())) {
+            return;
+        }
         String name = workload.name() + "-" + node.spec().name() + "-" + ++pods;
         api.create(
                 new Pod.Identity(name, workload.name(), workload.revision(), node.machine()), workload.template(), 0);

@@ -78,7 +78,7 @@ final class ReplicaSetController extends WorkloadController {
         }
         long behind = 0;
         int batch = 1;
-        for (int i = 0, inBatch = 0; i < missing; i++, inBatch++) {
+        for (int i = 0, inBatch = 0; i < missing && admits(workload, set.template); i++, inBatch++) {
             if (inBatch == batch) {
                 inBatch = 0;
                 batch *= 2;

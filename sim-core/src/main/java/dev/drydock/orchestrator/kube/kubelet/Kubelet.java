@@ -24,6 +24,7 @@ final class Kubelet extends ClusterPart {
     private static final int TASK = 2;
 
     private final int machine;
+    private final VolumeAttachments volumes;
     private final SimTimer lease;
     private final SimTimer relist;
     private final long relistNanos;
@@ -36,8 +37,9 @@ final class Kubelet extends ClusterPart {
 
     private boolean up;
 
-    Kubelet(int machine, ApiServer api) {
+    Kubelet(int machine, ApiServer api, VolumeAttachments volumes) {
         super(api);
+        this.volumes = volumes;
         this.machine = machine;
         this.lease = simulation.timer(this, LEASE, 0);
         this.relist = simulation.timer(this, RELIST, 0);
@@ -99,6 +101,9 @@ final class Kubelet extends ClusterPart {
         }
         PodWorker worker = workers.get(pod.uid());
         if (worker == null && !pod.isRemoved() && !pod.isFinished()) {
+            if (!pod.isEnding() && !volumes.attach(pod)) {
+                return;
+            }
             worker = new PodWorker(this, pod);
             workers.put(pod.uid(), worker);
             if (!pod.isEnding()) {

@@ -11,12 +11,14 @@ import java.util.List;
 /** The kubelets of a cluster, one on each machine. They crash and restart with their machines. */
 public final class Kubelets implements ApiWatcher, MachineObserver {
     private final List<Kubelet> kubelets = new ArrayList<>();
+    private final VolumeAttachments volumes;
 
     /** Creates kubelets that watch the API server but have not started. */
     public Kubelets(ApiServer api) {
+        this.volumes = new VolumeAttachments(api);
         Machines machines = api.world().machines();
         for (int i = 0; i < machines.size(); i++) {
-            kubelets.add(new Kubelet(i, api));
+            kubelets.add(new Kubelet(i, api, volumes));
         }
         api.watch(this);
         machines.observe(this);
@@ -31,6 +33,9 @@ public final class Kubelets implements ApiWatcher, MachineObserver {
     public void pod(Pod pod) {
         if (pod.isPlaced()) {
             kubelets.get(pod.machine()).podChanged(pod);
+        }
+        if (pod.isRemoved() || pod.isFinished()) {
+            volumes.release(pod, next -> kubelets.get(next.machine()).podChanged(next));
         }
     }
 

@@ -57,7 +57,15 @@ public final class KubeScheduler {
         NodeResourcesFit fit = new NodeResourcesFit(strategy);
         PodTopologySpread spread = new PodTopologySpread();
         InterPodAffinity pods = new InterPodAffinity();
-        this.filters = List.of(new NodeUnschedulable(), taints, affinity, new NodePorts(), fit, spread, pods);
+        this.filters = List.of(
+                new NodeUnschedulable(),
+                taints,
+                affinity,
+                new NodePorts(),
+                fit,
+                new VolumeRestrictions(),
+                spread,
+                pods);
         this.scores =
                 List.of(taints, affinity, fit, spread, pods, new BalancedAllocation(balance), new ImageLocality());
         this.feasible = new int[nodes.size()];

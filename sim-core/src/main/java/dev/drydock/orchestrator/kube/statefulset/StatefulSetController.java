@@ -83,7 +83,9 @@ public final class StatefulSetController extends WorkloadController {
         boolean updated = ordinal >= workload.terms().rollout().partition();
         int revision = updated ? workload.revision() : seenRevision.getOrDefault(workload.name(), 1);
         Pod.Identity identity = new Pod.Identity(workload.name() + "-" + ordinal, workload.name(), revision, ordinal);
-        api.create(identity, workload.template(revision), 0);
+        if (admits(workload, workload.template(revision))) {
+            api.create(identity, workload.template(revision), 0);
+        }
     }
 
     /** Processes the surplus pods, the last first; returns true if the round continues. */

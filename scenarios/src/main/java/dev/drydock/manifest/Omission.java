@@ -1,0 +1,20 @@
+package dev.drydock.manifest;
+
+/**
+ * Something in the files that is not simulated, and that can change an answer.
+ *
+ * @param what such as {@code the Prometheus 'main'}
+ * @param effect continues "which may", such as {@code run pods}
+ * @param workload that it belongs to; empty if it belongs to none
+ */
+public record Omission(String what, String effect, Concern concern, String workload) {
+    /** Creates an omission that does not belong to a workload yet. */
+    public Omission(String what, String effect, Concern concern) {
+        this(what, effect, concern, "");
+    }
+
+    /** Returns the same for a workload. */
+    public Omission of(String name) {
+        return new Omission(what, effect, concern, name);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.drydock.manifest;
+
+import dev.drydock.scenario.text.Visible;
+import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Selects the omissions that can change one answer, and words them for the reader of that answer. */
+public final class Omissions {
+    private static final int MOST_NAMES = 3;
+    private static final int MOST_SENTENCES = 6;
+
+    private final List<Concern> concerns;
+    private final Predicate<String> isAbout;
+
+    /**
+     * @param concerns of the answer, in addition to {@link Concern#PODS}
+     * @param isAbout true for the workloads that the answer is about; of the others, it only matters where they run
+     */
+    public Omissions(List<Concern> concerns, Predicate<String> isAbout) {
+        this.concerns = List.copyOf(concerns);
+        this.isAbout = isAbout;
+    }
+
+    /** Selects for an answer about all workloads. */
+    public static Omissions about(Concern... concerns) {
+        return new Omissions(List.of(concerns), workload -> true);
+    }
+
+    /** Returns sentences such as "This ignores the Prometheus 'main', which may run pods."; none for most files. */
+    public List<String> in(List<Omission> all) {
+        return sentences("This ignores ", all);
+    }
+
+    /**
+     * Returns sentences about what only the model of Kubernetes uses.
+     *
+     * @param others the orchestrators or policies in the answer that are not Kubernetes
+     */
+    public List<String> under(List<String> others, List<WorkloadSpec> workloads) {
+        return others.isEmpty()
+                ? List.of()
+                : sentences("Under " + listed(others) + ", this ignores ", onlyInKubernetes(workloads));
+    }
+
+    private static List<Omission> onlyInKubernetes(List<WorkloadSpec> workloads) {
+        VolumeUse use = new VolumeUse(workloads);
+        List<Omission> all = new ArrayList<>();
+        for (WorkloadSpec workload : workloads) {
+            KubeTerms terms = workload.kube().orElse(KubeTerms.DEFAULT);
+            String name = workload.name();
+            terms.quotas()
+                    .forEach(quota -> all.add(new Omission(
+                            "the ResourceQuota '" + quota.name() + "'", "keep pods from starting", Concern.PODS)));
+            terms.rejection()
+                    .ifPresent(why -> all.add(new Omission(
+                            "the rules for the resources", "keep pods from starting", Concern.PODS, name)));
+            terms.claims()
+                    .forEach(claim -> all.add(
+                            use.omission(claim.described(), workload, claim).of(name)));
+            terms.autoscaler()
+                    .ifPresent(autoscaler -> all.add(
+                            new Omission("the autoscaler", "change the number of replicas", Concern.REQUESTS, name)));
+        }
+        return all;
+    }
+
+    private boolean matters(Omission omission) {
+        return omission.concern() == Concern.PODS
+                || (concerns.contains(omission.concern())
+                        && (omission.workload().isEmpty() || isAbout.test(omission.workload())));
+    }
+
+    /** Makes one sentence for each effect, the most far-reaching first. */
+    private List<String> sentences(String start, List<Omission> all) {
+        Map<String, Map<String, Set<String>>> byEffect = new LinkedHashMap<>();
+        all.stream()
+                .filter(this::matters)
+                .sorted(Comparator.comparing(Omission::concern))
+                .forEach(each -> byEffect.computeIfAbsent(each.effect(), effect -> new LinkedHashMap<>())
+                        .computeIfAbsent(each.what(), what -> new LinkedHashSet<>())
+                        .add(each.workload()));
+        List<String> sentences = new ArrayList<>();
+        byEffect.forEach((effect, whats) -> {
+            List<String> subjects = new ArrayList<>();
+            whats.forEach((what, workloads) -> {
+                workloads.remove("");
+                subjects.add(workloads.isEmpty() ? what : what + " of " + listed(List.copyOf(workloads)));
+            });
+            sentences.add(Visible.of(start + listed(subjects) + ", which may " + effect + "."));
+        });
+        if (sentences.size() > MOST_SENTENCES) {
+            sentences.subList(MOST_SENTENCES - 1, sentences.size()).clear();
+            sentences.add(start + "more that may change the answer; drydock import lists it.");
+        }
+        return sentences;
+    }
+
+    private static String listed(List<String> names) {
+        int shown = names.size() > MOST_NAMES + 1 ? MOST_NAMES : names.size() - 1;
+        String last = shown == names.size() - 1 ? names.getLast() : (names.size() - shown) + " more";
+        return shown == 0 ? last : String.join(", ", names.subList(0, shown)) + " and " + last;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.drydock.manifest.kube;
+
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omission;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The LimitRanges and ResourceQuotas of the files, which the API server applies to every pod of their namespace. */
+final class NamespaceRules {
+    /** By namespace and name. */
+    private final Map<String, Map<String, LimitRange>> ranges = new HashMap<>();
+
+    private final Map<String, Map<String, ResourceQuota>> quotas = new HashMap<>();
+    private final List<Manifest> checked = new ArrayList<>();
+
+    /** Adds an object before any pod is read; it replaces an earlier one with the same name. */
+    void add(Manifest manifest) {
+        if (manifest.is("LimitRange")) {
+            ranges.computeIfAbsent(manifest.namespace(), key -> new LinkedHashMap<>())
+                    .put(manifest.name(), LimitRange.read(manifest));
+        } else {
+            quotas.computeIfAbsent(manifest.namespace(), key -> new LinkedHashMap<>())
+                    .put(manifest.name(), ResourceQuota.read(manifest));
+        }
+    }
+
+    /** Reads an object again, this time for its findings. */
+    void check(Manifest manifest) {
+        new NamespaceRules().add(manifest);
+        checked.add(manifest.emptied());
+    }
+
+    List<LimitRange> ranges(String namespace) {
+        return ranges.containsKey(namespace) ? List.copyOf(ranges.get(namespace).values()) : List.of();
+    }
+
+    /** Returns the quotas that a pod with these containers counts against. */
+    List<ResourceQuota> quotas(String namespace, List<Needs> containers, String priorityClass) {
+        return quotas.containsKey(namespace)
+                ? quotas.get(namespace).values().stream()
+                        .filter(each -> !each.quota().hard().isEmpty() && each.covers(containers, priorityClass))
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * Reports rules for a namespace without workloads if they may be meant for the workloads after all: an object without a
+     * namespace gets that of {@code kubectl apply --namespace}.
+     */
+    void reportIdle(List<WorkloadSpec> workloads) {
+        Set<String> used = new HashSet<>();
+        workloads.forEach(workload -> workload.kube().ifPresent(terms -> used.add(terms.namespace())));
+        for (Manifest each : checked) {
+            boolean unclear = each.namespace().equals(Manifest.DEFAULT_NAMESPACE)
+                    ? !used.isEmpty()
+                    : used.contains(Manifest.DEFAULT_NAMESPACE);
+            if (unclear && !used.contains(each.namespace())) {
+                each.root()
+                        .ignored(
+                                "no workload is in its namespace '" + each.namespace() + "'",
+                                new Omission(
+                                        "the " + each.kind().name() + " '" + each.name() + "' of the namespace '"
+                                                + each.namespace() + "'",
+                                        "apply if kubectl deploys the workloads to the same namespace",
+                                        Concern.PODS));
+            }
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.drydock.manifest.kube;
+
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omission;
+import dev.drydock.manifest.VolumeUse;
+import dev.drydock.sim.orchestration.Claim;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Collects PersistentVolumeClaims, PersistentVolumes and StorageClasses, and after all files have been read, determines which
+ * claims of the workloads attach to one machine at a time.
+ */
+final class Volumes {
+    /** Names of classes, provisioners and drivers whose volumes are on the disk of one machine. */
+    private static final Pattern LOCAL = Pattern.compile("(?i)local|host-?path|no-provisioner|topolvm");
+
+    /** The same for network file systems, which any number of machines can mount whatever the access mode says. */
+    private static final Pattern SHARED =
+            Pattern.compile("(?i)nfs|\\befs\\b|azure-?file|file\\.csi|filestore|cephfs|glusterfs|smb");
+
+    /** By namespace and name. */
+    private final Map<String, Request> claims = new HashMap<>();
+
+    private final Map<String, Storage> volumesByName = new HashMap<>();
+    private final Map<String, Storage> volumesByClass = new HashMap<>();
+    private final Map<String, Storage> classes = new HashMap<>();
+
+    /** How machines reach a volume. */
+    private enum Storage {
+        ATTACHED,
+        LOCAL,
+        SHARED
+    }
+
+    private record Request(List<String> modes, String storageClass, String volume) {}
+
+    /** Returns all claims among the volumes of a pod, before their access modes are known. */
+    static List<Claim> claims(Part volumes) {
+        Set<Claim> claims = new LinkedHashSet<>();
+        for (Part volume : volumes.each()) {
+            volume.at("name");
+            volume.at("persistentVolumeClaim")
+                    .used()
+                    .at("claimName")
+                    .text()
+                    .ifPresent(name -> claims.add(new Claim(name, false)));
+        }
+        return List.copyOf(claims);
+    }
+
+    void add(Manifest manifest) {
+        Part spec = manifest.spec();
+        if (manifest.is("StorageClass")) {
+            classes.put(
+                    manifest.name(),
+                    storage(manifest.root().used().at("provisioner").text("")));
+        } else if (manifest.is("PersistentVolume")) {
+            Storage storage = storage(spec.used());
+            volumesByName.put(manifest.name(), storage);
+            volumesByClass.putIfAbsent(spec.at("storageClassName").text(""), storage);
+        } else {
+            claims.put(
+                    manifest.namespace() + "/" + manifest.name(),
+                    new Request(
+                            spec.at("accessModes").texts(),
+                            spec.at("storageClassName").text(""),
+                            spec.at("volumeName").text("")));
+        }
+    }
+
+    private static Storage storage(Part volume) {
+        if (volume.at("local").isPresent()) {
+            return Storage.LOCAL;
+        }
+        if (volume.at("hostPath").isPresent()) {
+            return volume.at("nodeAffinity").isPresent() ? Storage.LOCAL : Storage.SHARED;
+        }
+        boolean shared = Stream.of("nfs", "cephfs", "glusterfs", "azureFile")
+                .anyMatch(key -> volume.at(key).isPresent());
+        return shared ? Storage.SHARED : storage(volume.at("csi").at("driver").text(""));
+    }
+
+    private static Storage storage(String name) {
+        return SHARED.matcher(name).find()
+                ? Storage.SHARED
+                : LOCAL.matcher(name).find() ? Storage.LOCAL : Storage.ATTACHED;
+    }
+
+    private Storage storage(Request request) {
+        return Optional.ofNullable(volumesByName.get(request.volume()))
+                .or(() -> Optional.ofNullable(volumesByClass.get(request.storageClass())))
+                .or(() -> Optional.ofNullable(classes.get(request.storageClass())))
+                .orElseGet(() -> storage(request.storageClass()));
+    }
+
+    /** Leaves each workload with the claims that attach to one machine, and reports those that cannot be simulated. */
+    void attach(Workloads workloads) {
+        VolumeUse use = new VolumeUse(workloads.all());
+        workloads.claim(running -> running.workload().kube().orElseThrow().claims().stream()
+                .flatMap(claim -> resolved(claim, running, use).stream())
+                .toList());
+    }
+
+    private Optional<Claim> resolved(Claim claim, Workloads.Running running, VolumeUse use) {
+        Request request = claims.get(running.manifest().namespace() + "/" + claim.name());
+        Part root = running.manifest().root();
+        if (request == null || request.modes().isEmpty()) {
+            String what = "the unknown access mode of the volume '" + claim.name() + "'";
+            root.ignored(
+                    "these files have no PersistentVolumeClaim '" + claim.name()
+                            + "' with accessModes: any machine is assumed to reach it",
+                    use.omission(what, running.workload(), claim));
+            return Optional.empty();
+        }
+        if (request.modes().contains("ReadWriteOncePod")) {
+            return Optional.of(new Claim(claim.name(), true));
+        }
+        Storage storage = storage(request);
+        if (storage == Storage.LOCAL) {
+            boolean several = VolumeUse.hasSeveralPods(running.workload())
+                    || use.other(running.workload(), claim).isPresent();
+            root.ignored(
+                    "the volume '" + claim.name() + "' is local: that it ties pods to its machine is not simulated",
+                    new Omission(
+                            "the local volume '" + claim.name() + "'",
+                            "tie pods to one machine",
+                            several ? Concern.PODS : Concern.MACHINES));
+        }
+        boolean many =
+                request.modes().contains("ReadWriteMany") || request.modes().contains("ReadOnlyMany");
+        return storage == Storage.ATTACHED && !many ? Optional.of(claim) : Optional.empty();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.drydock.manifest.lint;
+
+import dev.drydock.manifest.QuotaUse;
+import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.Optional;
+
+/** Finds pods that the API server does not create because of a LimitRange or a ResourceQuota. */
+final class PodsRefused implements LintRule {
+    @Override
+    public String name() {
+        return "pods-refused";
+    }
+
+    @Override
+    public String source() {
+        return "kubernetes, pkg/quota/v1/evaluator/core/pods.go; the admission plugin LimitRanger";
+    }
+
+    @Override
+    public String advice() {
+        return "State requests and limits that the LimitRanges and ResourceQuotas of the namespace allow.";
+    }
+
+    @Override
+    public Level level() {
+        return Level.ERROR;
+    }
+
+    @Override
+    public void check(Project project, Report report) {
+        QuotaUse quotas = new QuotaUse();
+        for (WorkloadSpec workload : project.workloads()) {
+            Optional<String> rejection = project.kube(workload).flatMap(KubeTerms::rejection);
+            if (rejection.isPresent()) {
+                report.add(
+                        workload,
+                        "pod/containers",
+                        "none of its pods is created: " + rejection.get(),
+                        "resources.requests and resources.limits that satisfy it");
+                continue;
+            }
+            int pods = project.pods(workload);
+            quotas.refusal(workload, pods)
+                    .ifPresent(why -> report.add(
+                            workload,
+                            "spec/replicas",
+                            "the quota has no room for " + Texts.count(pods, "replica") + " (" + why + ")",
+                            "fewer replicas, smaller requests and limits, or a larger quota"));
+            quotas.add(workload, pods);
+        }
+    }
+}

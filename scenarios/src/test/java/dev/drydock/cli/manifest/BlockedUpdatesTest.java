@@ -1,0 +1,149 @@
+package dev.drydock.cli.manifest;
+
+import static dev.drydock.cli.manifest.ManifestFiles.object;
+import static dev.drydock.cli.manifest.ManifestFiles.said;
+import static dev.drydock.cli.manifest.ManifestFiles.update;
+import static dev.drydock.cli.manifest.ManifestFiles.web;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code rollout}, {@code lint} and {@code place} say about volumes, quotas, limit ranges and ports that stop pods. */
+class BlockedUpdatesTest {
+    private static final String VOLUME = "volumes: [ { name: v, persistentVolumeClaim: { claimName: team } } ]";
+    private static final String ONCE = object("v1", "PersistentVolumeClaim", "accessModes: [ ReadWriteOnce ]");
+    private static final String THREE = "replicas: 3\nstrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }";
+
+    private ManifestFiles files;
+
+    @BeforeEach
+    void chooseFolder(@TempDir Path folder) {
+        files = new ManifestFiles(folder);
+    }
+
+    @Test
+    void aVolumeOnOneMachineBlocksARollingUpdate() throws IOException {
+        Path file = files.write("a.yaml", web("", VOLUME, "") + ONCE);
+        assertThat(update(file))
+                .contains("update unfinished", "Multi-Attach error", "strategy: Recreate")
+                .doesNotContain("Warning");
+        assertThat(said(1, "lint", file))
+                .contains(
+                        "update-cannot-proceed",
+                        "ReadWriteOnce volume 'team'",
+                        "instead: strategy: { type: Recreate }");
+        assertThat(said(0, "lint", file, "--machines", "1,4,8GiB")).contains("no problems");
+    }
+
+    @Test
+    void recreateCuresIt() throws IOException {
+        Path file = files.write("a.yaml", web("strategy: { type: Recreate }", VOLUME, "") + ONCE);
+        assertThat(update(file)).contains("web: updated");
+        assertThat(said(0, "lint", file)).contains("no problems");
+    }
+
+    @Test
+    void replicasCannotShareAVolumeAcrossMachines() throws IOException {
+        Path file = files.write("a.yaml", web("replicas: 3", VOLUME, "resources: { requests: { cpu: 1 } }") + ONCE);
+        assertThat(said(1, "lint", file))
+                .contains("volume-shared", "all of its pods use the ReadWriteOnce volume 'team'");
+        assertThat(said(0, "place", file, "--policy", "kubernetes"))
+                .contains("kubernetes 1 2 ", "Only pods on one machine can use");
+    }
+
+    @Test
+    void aFullQuotaBlocksAnUpdate() throws IOException {
+        Path file = files.write("a.yaml", web(THREE, "", "") + object("v1", "ResourceQuota", "hard: { pods: 3 }"));
+        assertThat(update(file)).contains("update unfinished", "exceeded quota: team");
+        assertThat(said(1, "lint", file))
+                .contains("update-cannot-proceed", "used: pods=3, limited: pods=3")
+                .doesNotContain("pods-refused");
+
+        files.write("a.yaml", web(THREE, "", "") + object("v1", "ResourceQuota", "hard: { pods: 4 }"));
+        assertThat(update(file)).contains("web: updated");
+        assertThat(said(0, "lint", file)).contains("no problems");
+    }
+
+    @Test
+    void aQuotaThatComesWithTheUpdateCountsTheOldPods() throws IOException {
+        String old = web(THREE, "", "");
+        assertThat(files.change(
+                        old, old.replace("web:1", "web:2") + object("v1", "ResourceQuota", "hard: { pods: 3 }")))
+                .contains("web unfinished", "used: pods=3");
+    }
+
+    @Test
+    void replicasBeyondAQuotaAreNotCreated() throws IOException {
+        Path file = files.write(
+                "a.yaml",
+                web("replicas: 5", "", "resources: { limits: { memory: 1Gi } }")
+                        + object("v1", "ResourceQuota", "hard: { limits.memory: 3Gi }"));
+        assertThat(said(1, "lint", file)).contains("pods-refused", "no room for 5 replicas");
+        assertThat(said(0, "place", file, "--policy", "kubernetes,swarm"))
+                .contains(
+                        "kubernetes 3 2 ",
+                        "swarm 5 0 ",
+                        "Pending: web. The API server refuses its pods: exceeded quota: team",
+                        "Under swarm, this ignores the ResourceQuota 'team'");
+    }
+
+    @Test
+    void aLimitRangeGivesRequestsAndRejectsPods() throws IOException {
+        String range = object("v1", "LimitRange", "limits: [ { type: Container, default: { cpu: 2 } } ]");
+        assertThat(said(
+                        0,
+                        "place",
+                        files.write("a.yaml", web("replicas: 9", "", "") + range),
+                        "--policy",
+                        "kubernetes"))
+                .contains("kubernetes 6 3 ");
+        assertThat(said(1, "lint", files.write("a.yaml", web("", "", "resources: { requests: { cpu: 3 } }") + range)))
+                .contains("pods-refused", "the LimitRange 'team' sets a cpu limit of 2");
+    }
+
+    @Test
+    void initContainersReserveWhatTheyRequest() throws IOException {
+        String init = "initContainers: [ { name: i, image: i:1, resources: { requests: { cpu: 3 } } } ]";
+        assertThat(said(
+                        0,
+                        "place",
+                        files.write("a.yaml", web("replicas: 4", init, "resources: { requests: { cpu: 1 } }")),
+                        "--policy",
+                        "kubernetes"))
+                .contains("kubernetes 3 1 ");
+    }
+
+    @Test
+    void aWorkloadOnEveryMachineCannotStartBesideItself() throws IOException {
+        String stack = "services: { a: { image: a:1, ports: [ PORT ], deploy: { mode: global, update_config: { order:"
+                + " start-first }, resources: { reservations: { cpus: '3' } } } } }";
+        assertThat(said(
+                        1,
+                        "lint",
+                        files.write("a.yaml", stack.replace("PORT", "{ target: 80, published: 80, mode: host }"))))
+                .contains("update-cannot-proceed (error)", "occupies port 80");
+        Path file = files.write("a.yaml", stack.replace("PORT", ""));
+        assertThat(said(1, "lint", file, "--machines", "3,4,8GiB")).contains("not every machine can run it");
+        assertThat(said(0, "lint", file, "--machines", "3,8,8GiB")).doesNotContain("update-cannot-proceed");
+
+        String daemons = web(
+                "updateStrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }",
+                "",
+                "ports: [ { containerPort: 80, hostPort: 80 } ]");
+        assertThat(said(1, "lint", files.write("a.yaml", daemons.replace("Deployment", "DaemonSet"))))
+                .contains("occupies port 80");
+    }
+
+    @Test
+    void aPausedDeploymentWaitsToBeResumed() throws IOException {
+        assertThat(files.change(web("", "", ""), web("paused: yes", "", "").replace("web:1", "web:2")))
+                .contains("web no restart", "until kubectl rollout resume deployment/web")
+                .doesNotContain("deleted");
+        assertThat(update(files.write("a.yaml", web("paused: true", "", ""))))
+                .contains("This ignores 'paused' of web, which may block the update");
+    }
+}
