@@ -15,6 +15,7 @@ cp "$home/.mvn/jdk.sh" "$work/a clone/.mvn/"
 cp "$home/pom.xml" "$work/a clone/"
 cat >"$work/a clone/drydock" <<'STUB'
 #!/bin/sh
+printf '%s' "${ANSWER-}"
 printf '[%s]' "$@"
 echo
 while [ "$#" -gt 1 ]; do
@@ -71,5 +72,6 @@ expect '[lint][--target][swarm][compose.yaml][compose.prod.yaml]' \
   "$scripts/pre-commit.sh" compose --target swarm compose.prod.yaml
 expect '[lint][k8s/db.yaml][k8s/web.yaml]' "$scripts/pre-commit.sh" manifests k8s/web.yaml k8s/db.yaml
 STATUS=1 expect '[lint][compose.yaml][compose.override.yaml] (status 1)' "$scripts/pre-commit.sh" compose compose.yaml
+STATUS=1 ANSWER='nothing was checked' expect 'nothing was checked[lint][k8s/db.yaml][k8s/web.yaml]' "$scripts/pre-commit.sh" manifests k8s/web.yaml
 
 echo "The action and the hooks work."

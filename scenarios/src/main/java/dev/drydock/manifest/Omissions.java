@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Selects the omissions that can change one answer, and words them for the reader of that answer. */
 public final class Omissions {
@@ -96,11 +97,11 @@ public final class Omissions {
             });
             sentences.add(Visible.of(start + listed(subjects) + ", which may " + effect + "."));
         });
-        if (sentences.size() > MOST_SENTENCES) {
-            sentences.subList(MOST_SENTENCES - 1, sentences.size()).clear();
-            sentences.add(start + "more that may change the answer; drydock import lists it.");
-        }
-        return sentences;
+        String more = start + "more that may change the answer; drydock import lists it.";
+        return sentences.size() <= MOST_SENTENCES
+                ? sentences
+                : Stream.concat(sentences.stream().limit(MOST_SENTENCES - 1), Stream.of(more))
+                        .toList();
     }
 
     private static String listed(List<String> names) {

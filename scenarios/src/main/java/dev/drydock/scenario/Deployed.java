@@ -311,6 +311,7 @@ public record Deployed(
                 update.to().map(files -> described(name, files)).orElse(before);
         // Removing an autoscaler leaves the replicas as they are, unless one of the manifests states a number.
         boolean keeps = ReplicaReset.isScaled(before)
+                && !ReplicaReset.isScaled(described)
                 && ReplicaReset.of(before, described).isEmpty();
         WorkloadSpec after = update.with().applyTo(keeps ? described.scaled(before.replicas()) : described);
         if (after.kind() != before.kind()) {

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Findings of lint as tests, and a test that passed for each file without any. Advice and what was ignored count as skipped. */
+/**
+ * Findings of lint as tests, and a test that passed for each file without any. Advice and what was ignored count as
+ * skipped.
+ */
 final class LintTests {
     private static final String GROUP = "drydock.lint";
 

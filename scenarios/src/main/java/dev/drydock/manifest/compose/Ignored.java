@@ -11,16 +11,18 @@ import java.util.TreeSet;
 /** Lists the keys of a project that no model uses. One that is not listed as harmless can change an answer. */
 final class Ignored {
     /** Keys about what happens inside containers, images, names, addresses, storage and permissions. */
+    private static final String HARMLESS_KEYS = """
+        version name networks volumes secrets configs
+        annotations app_protocol attach build cap_add cap_drop cgroup cgroup_parent command container_name
+        credential_spec develop device_cgroup_rules devices dns dns_opt dns_search domainname entrypoint env_file
+        environment external_links extra_hosts group_add hostname init isolation label_file labels logging mac_address
+        mem_swappiness memswap_limit oom_kill_disable oom_score_adj options pids pids_limit privileged pull_policy
+        pull_refresh_after read_only runtime security_opt shm_size stdin_open stop_signal storage_opt sysctls tmpfs tty
+        ulimits use_api_socket user userns_mode uts working_dir
+        """;
+
     private static final Set<String> HARMLESS =
-            new TreeSet<>(List.of("""
-                version name networks volumes secrets configs
-                annotations app_protocol attach build cap_add cap_drop cgroup cgroup_parent command container_name
-                credential_spec develop device_cgroup_rules devices dns dns_opt dns_search domainname entrypoint env_file
-                environment external_links extra_hosts group_add hostname init isolation label_file labels logging mac_address
-                mem_swappiness memswap_limit oom_kill_disable oom_score_adj options pids pids_limit privileged pull_policy
-                pull_refresh_after read_only runtime security_opt shm_size stdin_open stop_signal storage_opt sysctls tmpfs tty
-                ulimits use_api_socket user userns_mode uts working_dir
-                """.strip().split("\\s+", -1)));
+            new TreeSet<>(List.of(HARMLESS_KEYS.strip().split("\\s+", -1)));
 
     private final Findings findings;
     private final Set<String> active;

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 
 /**
  * Reads manifests: Deployments, StatefulSets, DaemonSets, ReplicaSets, ReplicationControllers, Pods, Services,
- * HorizontalPodAutoscalers, PodDisruptionBudgets, Nodes, PriorityClasses, ResourceQuotas, LimitRanges and volumes. All files are read as if they were applied
- * to the same empty cluster, so that selectors work across files. To save memory, only one object at a time is kept
- * with all its keys.
+ * HorizontalPodAutoscalers, PodDisruptionBudgets, Nodes, PriorityClasses, ResourceQuotas, LimitRanges and volumes. All
+ * files are read as if they were applied to the same empty cluster, so that selectors work across files. To save memory,
+ * only one object at a time is kept with all its keys.
  */
 public final class KubernetesManifests {
     /** Maximum size of a file in bytes; the objects of a cluster with thousands of pods fit. */
@@ -91,6 +91,7 @@ public final class KubernetesManifests {
         attachments.attach();
         volumes.attach(workloads);
         rules.reportIdle(workloads.all());
+        rules.reportLimitsOnClaims(volumes.anyClaims(workloads));
         return new Imported(
                 Imported.Origin.KUBERNETES,
                 workloads.all(),

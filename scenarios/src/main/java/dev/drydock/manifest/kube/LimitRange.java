@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** A LimitRange: defaults and bounds for the resources of the containers and pods in a namespace. */
 record LimitRange(String name, List<Item> items) {
@@ -23,14 +24,17 @@ record LimitRange(String name, List<Item> items) {
             SortedMap<String, Long> usualRequests,
             SortedMap<String, Long> usualLimits) {}
 
-    static LimitRange read(Manifest manifest) {
+    /**
+     * @param ofVolumes receives the limits on claims, each with its description
+     */
+    static LimitRange read(Manifest manifest, BiConsumer<Part, String> ofVolumes) {
         List<Item> items = new ArrayList<>();
         for (Part each : manifest.spec().at("limits").each()) {
             String type = each.at("type").text("");
             if (type.equals("Container") || type.equals("Pod")) {
                 items.add(item(each, type.equals("Pod")));
             } else if (type.equals("PersistentVolumeClaim")) {
-                each.used().harmless("limits on the sizes of volumes are not simulated");
+                ofVolumes.accept(each.used(), "the sizes of volumes in the LimitRange '" + manifest.name() + "'");
             } else {
                 each.used().at("type").error("must be Container, Pod or PersistentVolumeClaim, not '" + type + "'");
             }

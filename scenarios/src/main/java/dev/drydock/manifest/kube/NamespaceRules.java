@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** The LimitRanges and ResourceQuotas of the files, which the API server applies to every pod of their namespace. */
 final class NamespaceRules {
@@ -19,20 +20,28 @@ final class NamespaceRules {
     private final Map<String, Map<String, ResourceQuota>> quotas = new HashMap<>();
     private final List<Manifest> checked = new ArrayList<>();
 
+    /** Limits on claims, with their descriptions. */
+    private final Map<Part, String> ofVolumes = new LinkedHashMap<>();
+
     /** Adds an object before any pod is read; it replaces an earlier one with the same name. */
     void add(Manifest manifest) {
         if (manifest.is("LimitRange")) {
             ranges.computeIfAbsent(manifest.namespace(), key -> new LinkedHashMap<>())
-                    .put(manifest.name(), LimitRange.read(manifest));
+                    .put(manifest.name(), LimitRange.read(manifest, (part, what) -> {}));
         } else {
             quotas.computeIfAbsent(manifest.namespace(), key -> new LinkedHashMap<>())
-                    .put(manifest.name(), ResourceQuota.read(manifest));
+                    .put(manifest.name(), ResourceQuota.read(manifest, (part, what) -> {}));
         }
     }
 
     /** Reads an object again, this time for its findings. */
     void check(Manifest manifest) {
-        new NamespaceRules().add(manifest);
+        BiConsumer<Part, String> keep = (part, what) -> ofVolumes.put(part.emptied(), what);
+        if (manifest.is("LimitRange")) {
+            LimitRange.read(manifest, keep);
+        } else {
+            ResourceQuota.read(manifest, keep);
+        }
         checked.add(manifest.emptied());
     }
 
@@ -47,6 +56,18 @@ final class NamespaceRules {
                         .filter(each -> !each.quota().hard().isEmpty() && each.covers(containers, priorityClass))
                         .toList()
                 : List.of();
+    }
+
+    /** Reports limits on claims, which only matter if the files have claims or can create them. */
+    void reportLimitsOnClaims(boolean anyClaims) {
+        String text = "limits on PersistentVolumeClaims are not simulated";
+        ofVolumes.forEach((part, what) -> {
+            if (anyClaims) {
+                part.ignored(text, ResourceQuota.omission(what));
+            } else {
+                part.harmless(text);
+            }
+        });
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
@@ -19,9 +20,9 @@ record ResourceQuota(Quota quota, List<Scope> scopes) {
     /** Resources that every container must state if a quota limits them. */
     private static final List<String> REQUIRED = List.of("cpu", "memory");
 
-    /** Counts of objects, and sizes of volumes, that pods depend on. */
-    private static final Pattern BLOCKING = Pattern.compile(
-            ".*(deployments|replicasets|statefulsets|daemonsets|replicationcontrollers|persistentvolumeclaims|requests\\.storage).*");
+    /** Counts of the objects that create pods. */
+    private static final Pattern BLOCKING =
+            Pattern.compile(".*(deployments|replicasets|statefulsets|daemonsets|replicationcontrollers).*");
 
     /** A condition on pods; only that of priority classes has an operator and values. */
     record Scope(String name, String operator, List<String> values) {
@@ -42,7 +43,10 @@ record ResourceQuota(Quota quota, List<Scope> scopes) {
         }
     }
 
-    static ResourceQuota read(Manifest manifest) {
+    /**
+     * @param ofVolumes receives the limits on claims, each with its description
+     */
+    static ResourceQuota read(Manifest manifest, BiConsumer<Part, String> ofVolumes) {
         Part spec = manifest.spec();
         String of = " of the ResourceQuota '" + manifest.name() + "'";
         List<Scope> scopes = new ArrayList<>();
@@ -58,6 +62,8 @@ record ResourceQuota(Quota quota, List<Scope> scopes) {
             Optional<String> resource = resource(key);
             if (resource.isPresent()) {
                 part.quantity().ifPresent(each -> hard.merge(resource.get(), Needs.amount(key, part, each), Math::min));
+            } else if (key.endsWith("persistentvolumeclaims") || key.endsWith("requests.storage")) {
+                ofVolumes.accept(part, "'" + key + "'" + of);
             } else if (BLOCKING.matcher(key).matches()) {
                 part.ignored("'" + key + "' is not simulated", omission("'" + key + "'" + of));
             } else {
@@ -78,7 +84,7 @@ record ResourceQuota(Quota quota, List<Scope> scopes) {
         return name;
     }
 
-    private static Omission omission(String what) {
+    static Omission omission(String what) {
         return new Omission(what, "keep pods from starting", Concern.PODS);
     }
 

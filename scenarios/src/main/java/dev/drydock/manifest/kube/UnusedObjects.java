@@ -18,7 +18,8 @@ final class UnusedObjects {
             "(rbac\\.authorization|apiextensions|apiregistration|networking|storage|certificates|coordination|discovery|events"
                 + "|flowcontrol\\.apiserver|node|scheduling|gateway\\.networking|snapshot\\.storage)\\.k8s\\.io"
                 + "|(.*\\.)?(cert-manager\\.io|external-secrets\\.io|traefik\\.io|containo\\.us|gke\\.io|konghq\\.com"
-                + "|istio\\.io)|cloud\\.google\\.com|source\\.toolkit\\.fluxcd\\.io");
+                + "|istio\\.io|metallb\\.io|cilium\\.io|projectcalico\\.org|projectcontour\\.io|cni\\.cncf\\.io)"
+                + "|cloud\\.google\\.com|source\\.toolkit\\.fluxcd\\.io");
 
     /** Kinds that configure something, by how their names end. */
     private static final Pattern HARMLESS_KIND = Pattern.compile(

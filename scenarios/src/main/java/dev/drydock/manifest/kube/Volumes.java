@@ -4,6 +4,7 @@ import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.VolumeUse;
 import dev.drydock.sim.orchestration.Claim;
+import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -98,6 +99,12 @@ final class Volumes {
                 .or(() -> Optional.ofNullable(volumesByClass.get(request.storageClass())))
                 .or(() -> Optional.ofNullable(classes.get(request.storageClass())))
                 .orElseGet(() -> storage(request.storageClass()));
+    }
+
+    /** True if the files have claims, or a StatefulSet, which may create them. */
+    boolean anyClaims(Workloads workloads) {
+        return !claims.isEmpty()
+                || workloads.all().stream().anyMatch(each -> each.kind() == WorkloadSpec.Kind.STATEFUL);
     }
 
     /** Leaves each workload with the claims that attach to one machine, and reports those that cannot be simulated. */

@@ -40,6 +40,11 @@ final class PodsRefused implements LintRule {
                         "resources.requests and resources.limits that satisfy it");
                 continue;
             }
+            if (project.kube(workload)
+                    .filter(terms -> !terms.quotas().isEmpty())
+                    .isEmpty()) {
+                continue;
+            }
             int pods = project.pods(workload);
             quotas.refusal(workload, pods)
                     .ifPresent(why -> report.add(

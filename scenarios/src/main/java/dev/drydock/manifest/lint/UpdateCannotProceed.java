@@ -129,9 +129,9 @@ final class UpdateCannotProceed implements LintRule {
                     .ifPresent(why -> report.add(
                             workload,
                             "spec/strategy",
-                            "an update first starts a new replica in addition to the " + workload.replicas()
-                                    + " old ones, which must all keep running, but " + why
-                                    + ": it waits until its deadline and fails",
+                            "an update first starts a new replica in addition to the "
+                                    + Texts.count(workload.replicas(), "old one") + ", which must keep running, but "
+                                    + why + ": it waits until its deadline and fails",
                             "maxUnavailable: 1 and maxSurge: 0"));
         }
     }

@@ -24,9 +24,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -122,17 +124,21 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
         ImportOptions options = ImportOptions.DEFAULT.of(target);
         Imported old = read(before, ImportOptions.DEFAULT);
         Imported now = read(after, strictness);
+        Map<String, WorkloadSpec> running = byName(old);
+        Map<String, WorkloadSpec> wanted = byName(now);
         List<Definition> was = Manifests.definitions(before, options);
         List<Definition> is = Manifests.definitions(after, options);
-        List<Consequence> consequences = Consequences.of(active(was, old), active(is, now), target).stream()
-                .map(each -> withReplicas(each, old, now))
+        List<Consequence> consequences = Consequences.of(active(was, running), active(is, wanted), target).stream()
+                .map(each -> running.containsKey(each.workload()) && wanted.containsKey(each.workload())
+                        ? ReplicaChanges.in(each, running.get(each.workload()), wanted.get(each.workload()))
+                        : each)
                 .toList();
         List<String> warnings =
                 new ArrayList<>(Omissions.about().in(inactive(Consequences.of(was, is, target), consequences)));
         List<String> updated = consequences.stream()
                 .filter(each -> each.effect() == DeployEffect.REPLACED)
                 .map(Consequence::workload)
-                .filter(name -> workload(old, name).isPresent())
+                .filter(running::containsKey)
                 .limit(MAX_WORKLOADS)
                 .toList();
         if (updated.isEmpty()) {
@@ -146,7 +152,7 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
         }
         for (Consequence each : consequences) {
             if (each.effect() == DeployEffect.SCALED) {
-                workload(now, each.workload())
+                Optional.ofNullable(wanted.get(each.workload()))
                         .filter(to -> !ReplicaReset.isScaled(to))
                         .ifPresent(to ->
                                 changes.add("scale: " + RolloutScenario.quoted(to.name()) + ", to: " + to.replicas()));
@@ -157,11 +163,10 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
         return new ChangeForecast(target, consequences, updated, Optional.of(run), warnings);
     }
 
-    private static Consequence withReplicas(Consequence consequence, Imported old, Imported now) {
-        return workload(old, consequence.workload())
-                .flatMap(before ->
-                        workload(now, before.name()).map(after -> ReplicaChanges.in(consequence, before, after)))
-                .orElse(consequence);
+    private static Map<String, WorkloadSpec> byName(Imported imported) {
+        Map<String, WorkloadSpec> all = new HashMap<>();
+        imported.workloads().forEach(each -> all.put(each.name(), each));
+        return all;
     }
 
     /** Finds changed Compose services that are not shown because their profile is not active. */
@@ -179,14 +184,9 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
     }
 
     /** Definitions of all workloads in the files, except Compose services whose profile is not enabled. */
-    private static List<Definition> active(List<Definition> definitions, Imported imported) {
+    private static List<Definition> active(List<Definition> definitions, Map<String, WorkloadSpec> workloads) {
         return definitions.stream()
-                .filter(each -> imported.origin() == Origin.KUBERNETES
-                        || workload(imported, each.name()).isPresent())
+                .filter(each -> workloads.containsKey(each.name()))
                 .toList();
-    }
-
-    private static Optional<WorkloadSpec> workload(Imported in, String name) {
-        return in.workloads().stream().filter(each -> each.name().equals(name)).findFirst();
     }
 }

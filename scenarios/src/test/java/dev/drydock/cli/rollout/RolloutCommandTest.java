@@ -166,7 +166,8 @@ class RolloutCommandTest {
         assertThat(done.out())
                 .containsPattern("docker compose up\n +web +replaced +image\n")
                 .contains("docker stack deploy does not accept these files: drydock lint " + changed)
-                .doesNotContain("debug");
+                .contains("This ignores the changes of debug")
+                .doesNotContainPattern("debug +replaced");
         assertThat(drydock("rollout", shop, changed, "--orchestrator", "swarm")).isEqualTo(2);
         assertThat(done.err()).contains("mem_limit");
     }

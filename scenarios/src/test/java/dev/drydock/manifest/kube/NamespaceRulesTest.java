@@ -7,6 +7,7 @@ import static dev.drydock.manifest.kube.Manifests.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.Omission;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,16 @@ class NamespaceRulesTest {
     void whatIsNotSimulatedOfAQuotaIsNamed(String spec, String words) {
         assertThat(accepted(with("ResourceQuota", spec, "{}")).omissions())
                 .anyMatch(each -> each.what().contains(words));
+    }
+
+    @Test
+    void limitsOnClaimsAreOnlyNamedIfThereAreClaims() {
+        String quota = with("ResourceQuota", "{ hard: { requests.storage: 1Gi } }", "{}");
+        assertThat(accepted(quota).omissions()).isEmpty();
+        assertThat(accepted(quota + "\n---\n{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: a } }")
+                        .omissions())
+                .extracting(Omission::what)
+                .containsExactly("'requests.storage' of the ResourceQuota 'team'");
     }
 
     @Test

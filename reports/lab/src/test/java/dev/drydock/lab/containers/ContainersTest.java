@@ -17,13 +17,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ContainersTest {
     private static final String SHOP = """
-            services:
-              web:
-                image: nginx
-                deploy: { replicas: 3, resources: { reservations: { cpus: "2", memory: 1G } } }
-              db:
-                image: postgres:latest
-            """;
+        services:
+          web:
+            image: nginx
+            deploy: { replicas: 3, resources: { reservations: { cpus: "2", memory: 1G } } }
+          db:
+            image: postgres:latest
+        """;
 
     @TempDir
     private Path folder;
@@ -49,6 +49,14 @@ class ContainersTest {
                 .map(each -> each.get("file").asString() + ":"
                         + each.get("line").asInt() + ": " + each.get("message").asString())
                 .toList();
+    }
+
+    @Test
+    void answersNameWhatTheyIgnore() {
+        String given = files("compose.yaml", "services: { db: { image: a:1, provider: { type: cloud } } }");
+        for (String answer : List.of(containers.lint(given, "{}"), containers.place(given, "{}"))) {
+            assertThat(tree(answer).get("warnings").get(0).asString()).startsWith("This ignores 'provider' of db");
+        }
     }
 
     @Test
