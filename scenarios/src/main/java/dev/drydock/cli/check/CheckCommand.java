@@ -34,10 +34,10 @@ import picocli.CommandLine.Spec;
         description = {
             "",
             "Reads operations in Jepsen's format, such as {:process 0, :type :invoke, :f :cas, :value [1 3]}, one per"
-                + " line or in one vector, lines of Jepsen's log, or whole operations as Porcupine has them. An"
-                + " operation that ended with :ok took effect between its invocation and its completion; with :info,"
-                + " or without an end, it may take effect at any later time or never; with :fail it never did. An :ok"
-                + " read of nil saw an object without a value; Knossos accepts it anywhere.",
+                    + " line or in one vector, lines of Jepsen's log, or whole operations as Porcupine has them. An"
+                    + " operation that ended with :ok took effect between its invocation and its completion; with :info,"
+                    + " or without an end, it may take effect at any later time or never; with :fail it never did. An :ok"
+                    + " read of nil saw an object without a value; Knossos accepts it anywhere.",
             "",
             "If the history is not linearizable, it says why in a sentence, with line numbers, and prints the few"
                     + " operations that conflict."

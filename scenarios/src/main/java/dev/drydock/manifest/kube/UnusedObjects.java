@@ -16,21 +16,21 @@ final class UnusedObjects {
     /** Groups that only have permissions, certificates, secrets, routes, storage and definitions of the API. */
     private static final Pattern HARMLESS_GROUP = Pattern.compile(
             "(rbac\\.authorization|apiextensions|apiregistration|networking|storage|certificates|coordination|discovery|events"
-                + "|flowcontrol\\.apiserver|node|scheduling|gateway\\.networking|snapshot\\.storage)\\.k8s\\.io"
-                + "|(.*\\.)?(cert-manager\\.io|external-secrets\\.io|traefik\\.io|containo\\.us|gke\\.io|konghq\\.com"
-                + "|istio\\.io|metallb\\.io|cilium\\.io|projectcalico\\.org|projectcontour\\.io|cni\\.cncf\\.io)"
-                + "|cloud\\.google\\.com|source\\.toolkit\\.fluxcd\\.io");
+                    + "|flowcontrol\\.apiserver|node|scheduling|gateway\\.networking|snapshot\\.storage)\\.k8s\\.io"
+                    + "|(.*\\.)?(cert-manager\\.io|external-secrets\\.io|traefik\\.io|containo\\.us|gke\\.io|konghq\\.com"
+                    + "|istio\\.io|metallb\\.io|cilium\\.io|projectcalico\\.org|projectcontour\\.io|cni\\.cncf\\.io)"
+                    + "|cloud\\.google\\.com|source\\.toolkit\\.fluxcd\\.io");
 
     /** Kinds that configure something, by how their names end. */
     private static final Pattern HARMLESS_KIND = Pattern.compile(
             ".*(Monitor|Probe|Rules?|Secret|Class|Route|Ingress|NetworkPolicy|SecurityPolicy|Dashboard|Datasource|Role|Binding"
-                + "|Project|Topic|User|Template|Authentication|ImageStream|SecurityContextConstraints)"
-                + "|(Alertmanager|Scrape|Build)Config");
+                    + "|Project|Topic|User|Template|Authentication|ImageStream|SecurityContextConstraints)"
+                    + "|(Alertmanager|Scrape|Build)Config");
 
     /** Labels and annotations that make a webhook add a container to pods. */
     private static final Pattern INJECTION = Pattern.compile(
             "(istio-injection|sidecar\\.istio\\.io/inject|linkerd\\.io/inject|dapr\\.io/enabled|.*/agent-inject|.*/connect-inject)"
-                + "=(enabled|true)|istio\\.io/rev=.*");
+                    + "=(enabled|true)|istio\\.io/rev=.*");
 
     private UnusedObjects() {}
 

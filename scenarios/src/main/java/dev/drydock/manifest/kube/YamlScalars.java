@@ -17,7 +17,7 @@ enum YamlScalars {
     NUMBER(
             "a number",
             "[-+]?(0b[01_]+|0o?[0-7_]+|0x[0-9a-fA-F_]+|\\d[\\d_]*|(\\.\\d+|\\d+(\\.\\d*)?)([eE][-+]?\\d+)?|\\.(inf|Inf|INF))"
-                + "|\\.(nan|NaN|NAN)");
+                    + "|\\.(nan|NaN|NAN)");
 
     private static final int LONGEST = 40;
     private static final Pattern PLAIN = Pattern.compile("0|[1-9]\\d{0,17}");

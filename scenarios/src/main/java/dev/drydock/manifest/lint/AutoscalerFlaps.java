@@ -63,8 +63,8 @@ final class AutoscalerFlaps implements LintRule {
                     String.format(
                             Locale.ROOT,
                             "it removes replicas after %s, but checks the load every 15 s and a new replica needs %s"
-                                + " to start: if the load varies by %.0f %%, it changes %d replicas to %d and back to"
-                                + " %d again and again",
+                                    + " to start: if the load varies by %.0f %%, it changes %d replicas to %d and back to"
+                                    + " %d again and again",
                             Texts.seconds(window),
                             Texts.seconds(timeToReady(workload)),
                             100 * swing(from),

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.data;
 
 import dev.drydock.scenario.form.Quantity;
+import dev.drydock.stats.Digits;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -153,7 +154,7 @@ final class Buckets {
     }
 
     private static BigDecimal rounded(double value, int digits) {
-        return BigDecimal.valueOf(value).round(new MathContext(digits));
+        return Digits.rounded(BigDecimal.valueOf(value), new MathContext(digits));
     }
 
     /**

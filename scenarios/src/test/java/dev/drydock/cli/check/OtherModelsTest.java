@@ -42,8 +42,8 @@ class OtherModelsTest {
                 "queue | 0 enqueue 1 > ok 1; 1 drain nil > ok [] | Lost value: drain -> [] (process 1, line 4) passed"
                         + " over 1:",
                 "queue | 0 enqueue 1 > ok 1; 1 dequeue nil > ok 1; 2 dequeue nil > ok 1 | Duplicate: dequeue -> 1"
-                    + " (process 2, line 6) took 1, as did dequeue -> 1 (process 1, line 4), but it was enqueued only"
-                    + " once.",
+                        + " (process 2, line 6) took 1, as did dequeue -> 1 (process 1, line 4), but it was enqueued only"
+                        + " once.",
                 "queue | 0 enqueue 1 > fail 1; 1 dequeue nil > ok 1 | saw 1, but enqueue 1, failed (process 0, line 2)"
                         + " is recorded as :fail.",
                 "set | 0 add 1 > ok 1; 0 add 2 > ok 2; 1 read nil > ok #{2} | Lost element: read -> #{2} (process 1,"

@@ -62,8 +62,8 @@ class RankingHeadlineTest {
                 folder,
                 "compare",
                 "duration: 10s\n"
-                    + "measure: { trials: 6 }\n"
-                    + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
+                        + "measure: { trials: 6 }\n"
+                        + "sweep: { services.api.servers.faults: { none: [], sinkhole: [ { at: 0s, sinkhole: s1 } ] } }\n"
                         + service(
                                 "250/s",
                                 "work: { exponential: 10ms }, balancer: { policy: [random, round-robin, jsq] },"
@@ -104,8 +104,8 @@ class RankingHeadlineTest {
     void theLossesOfAVariantWithoutAValueAreNamed() {
         Answered run = compare(
                 "duration: 2s\n"
-                    + "measure: { trials: 2 }\n"
-                    + "sweep: { services.api.servers.faults: { none: [], late: [ { at: 1s, pause: s1, for: 9ms } ], "
+                        + "measure: { trials: 2 }\n"
+                        + "sweep: { services.api.servers.faults: { none: [], late: [ { at: 1s, pause: s1, for: 9ms } ], "
                         + DEAD + " } }\n"
                         + service("100/s", "balancer: { policy: random }, servers: { count: 4 }"),
                 "--by",

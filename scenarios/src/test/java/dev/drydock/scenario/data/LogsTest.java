@@ -87,15 +87,15 @@ class LogsTest {
         http_req_duration,1709802900100000,12
         http_req_duration,1709802902338000,250
         """, """
-                    {"seq":0,"code":200,"timestamp":"2024-03-07T09:15:00.5Z","latency":12000000,"bytes_out":0,"bytes_in":2,"headers":{"A":["}"]}}
-                    {"seq":1,"code":200,"timestamp":"2024-03-07T09:15:02.5Z","latency":250000000,"bytes_out":0,"bytes_in":2,"headers":null}
-                    """, """
-                    {"time_local":"07/Mar/2024:09:15:00 +0000","msec":"1709802900.100","agent":"\\x22","request_time":"0.012"}
-                    {"time_local":"07/Mar/2024:09:15:02 +0000","msec":"1709802902.338","agent":"\\"","request_time":0.250}
-                    """, """
-                    [{"time": 3, "began": "2024-03-07 09:15:00", "http": {"took_ms": 12}},
-                     {"time": 4, "began": "2024-03-07 09:15:02", "http": {"took_ms": 250}}]
-                    """})
+            {"seq":0,"code":200,"timestamp":"2024-03-07T09:15:00.5Z","latency":12000000,"bytes_out":0,"bytes_in":2,"headers":{"A":["}"]}}
+            {"seq":1,"code":200,"timestamp":"2024-03-07T09:15:02.5Z","latency":250000000,"bytes_out":0,"bytes_in":2,"headers":null}
+            """, """
+                        {"time_local":"07/Mar/2024:09:15:00 +0000","msec":"1709802900.100","agent":"\\x22","request_time":"0.012"}
+                        {"time_local":"07/Mar/2024:09:15:02 +0000","msec":"1709802902.338","agent":"\\"","request_time":0.250}
+                        """, """
+                        [{"time": 3, "began": "2024-03-07 09:15:00", "http": {"took_ms": 12}},
+                         {"time": 4, "began": "2024-03-07 09:15:02", "http": {"took_ms": 250}}]
+                        """})
     void resultsNeedNoSettings(String text) {
         Reading results = Reading.of(text);
 

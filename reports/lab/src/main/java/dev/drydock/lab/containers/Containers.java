@@ -174,8 +174,8 @@ public final class Containers {
             if (given.length() > LARGEST) {
                 throw new InputException(String.format(
                         Locale.ROOT,
-                        "all files together must be smaller than 1 MB here, not %.1f MB; the command line has no such limit:"
-                                + " drydock lint FILE ...",
+                        "all files together must be smaller than 1 MB here, not %.1f MB; the command line has no such"
+                                + " limit: drydock lint FILE ...",
                         given.length() / 1e6));
             }
             files = new GivenFiles(folder, JsonObject.of(given).all(), files);
