@@ -49,7 +49,8 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--measure",
             completionCandidates = Names.Ranked.class,
             paramLabel = "NAME",
-            description = "Measure to rank by. Default: sojourn.p99 for services, all.p99 for groups with clients.")
+            description = "Measure to rank by. Default: sojourn.p99 of the compared service, all.p99 for groups with"
+                    + " clients.")
     private String measure;
 
     @Option(
