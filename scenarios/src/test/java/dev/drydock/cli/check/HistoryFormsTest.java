@@ -141,4 +141,23 @@ class HistoryFormsTest {
                         .out())
                 .contains("Only 1 of the operations succeeded", "No read or compare-and-set succeeded");
     }
+
+    @Test
+    void anErrorThatIsAnAnswerIsReadOrNamed() {
+        String missed = GET.replace("OUT", "null").replace("}\n", ",MORE}\n");
+
+        assertThat(List.of("\"status\":404", "\"error\":\"key not found\"", "\"err\":\"ErrNoKey\"", "\"err\":\"OK\""))
+                .allSatisfy(more -> assertThat(
+                                check(PUT + missed.replace("MORE", more)).out())
+                        .contains("Lost write"));
+        assertThat(check(PUT + missed.replace("MORE", "\"error\":\"leader not found\""))
+                        .out())
+                .contains(": linearizable", "\"leader not found\" in line 2 counts as an unknown outcome");
+        assertThat(check(PUT + missed.replace("MORE", "\"error\":\"timed out\""))
+                        .out())
+                .doesNotContain("An error");
+        assertThat(check(Checking.sequence("0 write 1 > ok 1; 1 read nil > fail nil, :error :not-found"))
+                        .out())
+                .contains("This ignores reads that failed because there was no value, as in line 4");
+    }
 }

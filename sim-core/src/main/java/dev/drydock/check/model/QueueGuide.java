@@ -19,7 +19,8 @@ final class QueueGuide implements Guide<QueueSpec.Values> {
     /** Dequeues and drains without an answer, which may have taken any value. */
     private final Timeline blind;
 
-    private final boolean blindDrains;
+    /** When the first drain without an answer began, which may have taken any number of values. */
+    private final long blindDrain;
 
     /** The enqueues of values that came out, by invocation. */
     private final Timeline taken;
@@ -61,7 +62,11 @@ final class QueueGuide implements Guide<QueueSpec.Values> {
                 }
             }
         }
-        blindDrains = blind.calls().stream().anyMatch(QueueSpec::drains);
+        blindDrain = blind.calls().stream()
+                .filter(QueueSpec::drains)
+                .mapToLong(Call::invokedNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
         List<Call> enqueues = calls.stream()
                 .filter(call -> call.outcome() != Outcome.FAIL && only(call) != null)
                 .toList();
@@ -175,7 +180,7 @@ final class QueueGuide implements Guide<QueueSpec.Values> {
     /** A value that no answer has must leave the head by a dequeue without one, and may as well do so at once. */
     @Override
     public boolean hasUrgent(QueueSpec.Values queue) {
-        return !blindDrains && queue.size() > 0 && fate(queue.at(0)).taker == null;
+        return blindDrain == Long.MAX_VALUE && queue.size() > 0 && fate(queue.at(0)).taker == null;
     }
 
     @Override
@@ -214,7 +219,9 @@ final class QueueGuide implements Guide<QueueSpec.Values> {
         if (only(enqueue).taker != null) {
             return only(enqueue).taker.invokedNanos();
         }
-        int earlier = blindDrains ? 0 : lost.before(enqueue.completedNanos());
-        return earlier < blind.calls().size() ? blind.calls().get(earlier).invokedNanos() : Long.MAX_VALUE;
+        int earlier = enqueue.completedNanos() >= blindDrain ? 0 : lost.before(enqueue.completedNanos());
+        return earlier < blind.calls().size()
+                ? Math.min(blindDrain, blind.calls().get(earlier).invokedNanos())
+                : blindDrain;
     }
 }

@@ -12,6 +12,7 @@ final class EventDecoder {
 
     private final Vocabulary vocabulary;
     private final EventLog log;
+    private final Outcomes outcomes;
     private final Map<String, Integer> names = new HashMap<>();
 
     /** True if invocations have their time as a start, and completions as an end. */
@@ -20,6 +21,7 @@ final class EventDecoder {
     EventDecoder(Vocabulary vocabulary, EventLog log) {
         this.vocabulary = vocabulary;
         this.log = log;
+        this.outcomes = new Outcomes(log.notes);
     }
 
     /** Adds a record. One without any field of an operation is ignored: a heading in silence, others with a note. */
@@ -84,7 +86,7 @@ final class EventDecoder {
                 draft.unused.add("output");
                 draft.output = null;
             }
-            type = outcome(draft);
+            type = outcomes.of(draft);
         }
         add(draft, type, process);
     }
@@ -108,7 +110,7 @@ final class EventDecoder {
         add(draft, EventType.INVOKE, process);
         draft.key = key;
         draft.value = value;
-        EventType type = outcome(draft);
+        EventType type = outcomes.of(draft);
         boolean never = !draft.end.isGiven()
                 || (draft.end.kind() == GivenTime.Kind.NUMBER && draft.end.whole() <= 0 && draft.end.isBefore(start));
         if (!never && draft.end.kind() == start.kind() && draft.end.isBefore(start)) {
@@ -116,33 +118,6 @@ final class EventDecoder {
         }
         draft.time = never ? start : draft.end;
         add(draft, never && type == EventType.OK ? EventType.INFO : type, process);
-    }
-
-    /** An error does not prove that an operation had no effect, so only "fail" means that. */
-    private static EventType outcome(RawOperation draft) throws HistoryFormatException {
-        boolean known = InputAndOutput.unpackOutput(draft);
-        EdnValue status = draft.status;
-        if (status == null || status.isNil()) {
-            return known && draft.error == null ? EventType.OK : EventType.INFO;
-        }
-        if (status.isBoolean()) {
-            if (!known || draft.error != null) {
-                return EventType.INFO;
-            }
-            draft.refused = status.isFalse();
-            return EventType.OK;
-        }
-        EventType type = EventType.named(status);
-        if (status.name().matches("(?i)error|failed|[1-5]\\d\\d")) {
-            type = status.name().startsWith("2") ? EventType.OK : EventType.INFO;
-        }
-        if (type == null || type == EventType.INVOKE) {
-            throw new HistoryFormatException(
-                    draft.place(),
-                    "the status of an operation must be ok, fail (it had no effect) or unknown, not "
-                            + ReadingNotes.brief(status.text()));
-        }
-        return known ? type : EventType.INFO;
     }
 
     private void add(RawOperation draft, EventType type, int process) throws HistoryFormatException {

@@ -67,11 +67,12 @@ final class RegisterReading implements Vocabulary {
         events.invocations(evidence::add);
         HistoryForm found = new HistoryForm(form.functions(), form.keyed() || evidence.keyed());
         ActionDecoder meaning = new ActionDecoder(found.keyed(), evidence.versioned(), log.notes);
-        HistorySource source = events.convert(pair -> add(pair, meaning));
+        HistorySource source = events.convert(pair -> add(pair, meaning, log.notes));
         return new RecordedHistory(new History(operations), found, evidence.versioned(), failed, source);
     }
 
-    private Operation add(PairedEvents.Pair pair, ActionDecoder meaning) throws HistoryFormatException {
+    private Operation add(PairedEvents.Pair pair, ActionDecoder meaning, ReadingNotes notes)
+            throws HistoryFormatException {
         RegisterFunction function = RegisterFunction.of(pair.invocation());
         if (function == RegisterFunction.NOTHING) {
             return null;
@@ -89,6 +90,13 @@ final class RegisterReading implements Vocabulary {
                 outcome);
         if (outcome == Outcome.FAIL) {
             failed.add(operation);
+            if (function == RegisterFunction.READ
+                    && Outcomes.saysAbsent(pair.completion().error())) {
+                notes.add(
+                        "failed reads",
+                        () -> "This ignores reads that failed because there was no value, as in line "
+                                + pair.completion().line() + "; record them as :ok with nil to have them checked.");
+            }
         }
         if (outcome != Outcome.FAIL
                 || function != RegisterFunction.CAS

@@ -1,0 +1,74 @@
+package dev.drydock.record.edn;
+
+import java.util.regex.Pattern;
+
+/** Finds the outcome of an operation in its output, status and error, where Jepsen has a type. */
+final class Outcomes {
+    private static final Pattern NO_ERROR = Pattern.compile("(?i)[\":]?(ok|success|none|<nil>|0)\"?");
+    private static final Pattern NO_ANSWER = Pattern.compile("(?i)time[d _-]*out|deadline|unknown");
+    private static final Pattern ABSENT =
+            Pattern.compile("(?i)(?<![a-z] )not[ _-]?found|key[ _-]?not[ _-]?found|no[ _-]?(such[ _-]?)?key"
+                    + "|key[ _-]does[ _-]not[ _-]exist|redis: nil|(?<![a-z])empty\"?$|^404$");
+    private static final Pattern READS = Pattern.compile("(?i)read|get|r|dequeue|poll|pop");
+
+    private final ReadingNotes notes;
+
+    Outcomes(ReadingNotes notes) {
+        this.notes = notes;
+    }
+
+    /** Returns true if an error says that there was no value. */
+    static boolean saysAbsent(String error) {
+        return error != null && ABSENT.matcher(error).find();
+    }
+
+    /** Also sets the value of the completion. An error does not prove that there was no effect; only "fail" does. */
+    EventType of(RawOperation draft) throws HistoryFormatException {
+        boolean known = InputAndOutput.unpackOutput(draft);
+        if (draft.error != null && NO_ERROR.matcher(draft.error).matches()) {
+            draft.error = null;
+        }
+        EdnValue status = draft.status == null ? EdnValue.Scalar.NIL : draft.status;
+        String problem = draft.error;
+        if (status.name().matches("(?i)error|failed|[1345]\\d\\d")) {
+            problem = problem == null || status.name().equals("404") ? status.name() : problem;
+        } else if (!status.isNil() && !status.isBoolean() && !status.name().matches("2\\d\\d")) {
+            EventType type = named(status, draft);
+            return known ? type : EventType.INFO;
+        }
+        if (!known) {
+            return EventType.INFO;
+        }
+        draft.refused = problem == null && status.isFalse();
+        return problem == null ? EventType.OK : withProblem(draft, problem);
+    }
+
+    private static EventType named(EdnValue status, RawOperation draft) throws HistoryFormatException {
+        EventType type = EventType.named(status);
+        if (type == null || type == EventType.INVOKE) {
+            throw new HistoryFormatException(
+                    draft.place(),
+                    "the status of an operation must be ok, fail (it had no effect) or unknown, not "
+                            + ReadingNotes.brief(status.text()));
+        }
+        return type;
+    }
+
+    private EventType withProblem(RawOperation draft, String problem) {
+        String where = ReadingNotes.brief(problem) + " in line " + draft.line;
+        if (saysAbsent(problem)
+                && draft.function != null
+                && READS.matcher(draft.function.name()).matches()) {
+            notes.add("not found", () -> "An error such as " + where + " counts as the answer nil.");
+            draft.value = EdnValue.Scalar.NIL;
+            return EventType.OK;
+        }
+        if (!NO_ANSWER.matcher(problem).find()) {
+            notes.add(
+                    "errors",
+                    () -> "An error such as " + where + " counts as an unknown outcome, which fits any order; if it is"
+                            + " an answer, record it as a result, or with the status fail.");
+        }
+        return EventType.INFO;
+    }
+}
