@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.lang.ref.SoftReference;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +40,10 @@ public final class RecentFiles {
         public static Key of(InputStream file, Object question) throws IOException {
             try {
                 MessageDigest digest = MessageDigest.getInstance("SHA-256");
-                for (byte[] part = file.readNBytes(PART); part.length > 0; part = file.readNBytes(PART)) {
-                    digest.update(part);
+                byte[] part = new byte[PART];
+                // Not readNBytes: in a browser, it does not advance a stream over an array.
+                for (int length = file.read(part); length > 0; length = file.read(part)) {
+                    digest.update(Arrays.copyOf(part, length));
                 }
                 return new Key(HexFormat.of().formatHex(digest.digest()), question);
             } catch (NoSuchAlgorithmException e) {
