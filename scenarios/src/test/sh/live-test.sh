@@ -110,7 +110,7 @@ if [ "$fleet" = local ]; then
 
   cat >overloaded.yaml <<YAML
 scenario: More work than this machine can do
-duration: 3s
+duration: 6s
 services:
   api:
     traffic: { arrivals: { poisson: 1/s }, load: 90% }
@@ -119,7 +119,11 @@ services:
     balancer: { policy: random }
 measure: { warmup: 1s }
 YAML
-  ends 0,1 drydock live overloaded.yaml --fleet local --spin --no-compare --no-report --out overloaded
+  # A few seconds can be too short to measure the processors, if the machine is busy anyway.
+  for length in 6s 30s; do
+    ends 0,1 drydock live overloaded.yaml --set duration=$length --fleet local --spin --no-compare --no-report --out overloaded
+    ! grep -q '^The machine was too busy' "$work/out" || break
+  done
   head -n 1 "$work/out" | grep -q '^The machine was too busy' || fail "the first line must say that the machine was too busy"
 else
   ends 0,1 drydock live placed.yaml --simulated-trials 2 --json

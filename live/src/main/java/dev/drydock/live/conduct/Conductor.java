@@ -253,9 +253,10 @@ public final class Conductor {
         }
 
         private void endWarmup() {
+            // First, because overloaded processes may answer only when the load is over.
+            load.begin();
             counting.read();
             processes.inParallel(processes.names(), name -> processes.command(name, "/control/forget", Map.of()));
-            load.begin();
         }
 
         private void awaitAll() throws InterruptedException {
