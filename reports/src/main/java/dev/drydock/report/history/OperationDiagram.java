@@ -47,7 +47,7 @@ public record OperationDiagram(
         List<Long> times = times(shown);
         String lineTitle = shown.stream().allMatch(operation -> line(operation).isEmpty()) ? "" : "line";
         int line = widest(shown.stream().map(this::line), lineTitle);
-        int process = widest(shown.stream().map(OperationDiagram::process), places.client());
+        int process = widest(shown.stream().map(places::clientOf), places.client());
         int room = width - BETWEEN - line - process;
         int longest = Math.max("operation".length(), room - Math.max(MIN_BAR, times.size() + 1));
         int action = widest(shown.stream().map(operation -> action(operation, longest)), "operation");
@@ -59,7 +59,7 @@ public record OperationDiagram(
             text.append(widths.row(
                     operation.equals(marked) ? ">" : " ",
                     line(operation),
-                    process(operation),
+                    places.clientOf(operation),
                     action(operation, longest),
                     bar(operation, times, step)));
         }
@@ -83,10 +83,6 @@ public record OperationDiagram(
         return places.line(operation).isPresent()
                 ? Integer.toString(places.line(operation).getAsInt())
                 : "";
-    }
-
-    private static String process(ClientOperation operation) {
-        return Integer.toString(operation.process());
     }
 
     private String action(ClientOperation operation, int longest) {

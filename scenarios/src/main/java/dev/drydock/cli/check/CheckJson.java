@@ -67,6 +67,7 @@ record CheckJson(Decision decision) {
     private Map<String, Object> operation(ClientOperation operation) {
         Map<String, Object> node = new LinkedHashMap<>();
         node.put("process", operation.process());
+        decision.history().source().processName(operation).ifPresent(name -> node.put("processName", name));
         node.put("operation", OperationText.of(operation));
         node.put("outcome", operation.outcome().name().toLowerCase(Locale.ROOT));
         node.put("invoked", operation.invokedNanos());

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 record CheckPage(Decision decision) {
     /** Number of operations that a browser shows without delay. */
     private static final int MAX_OPERATIONS = 50_000;
+
+    private static final int MAX_NAMES = 20;
 
     private static final int MAX_KEYS = 100;
 
@@ -85,6 +88,21 @@ record CheckPage(Decision decision) {
                     ? keys.getFirst().name() + " of " + byKey.size()
                     : keys.size() + " of " + byKey.size();
             facts.add(new CheckedHistory.Fact(keys.size() == 1 ? "Key" : "Keys on this page", shown));
+        }
+        String names = keys.stream()
+                .flatMap(key -> (key.conflict().isEmpty() ? key.operations() : key.conflict()).stream())
+                .flatMap(each ->
+                        decision
+                                .history()
+                                .source()
+                                .processName(each)
+                                .map(name -> each.process() + " is " + name)
+                                .stream())
+                .distinct()
+                .limit(MAX_NAMES)
+                .collect(Collectors.joining(", "));
+        if (!names.isEmpty()) {
+            facts.add(new CheckedHistory.Fact("Processes", names));
         }
         return facts;
     }

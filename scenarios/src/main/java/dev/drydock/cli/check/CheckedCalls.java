@@ -191,7 +191,8 @@ final class CheckedCalls<S> implements Checked {
     }
 
     private String name(Call call) {
-        return ShortText.of(OperationText.of(call), LONGEST_CALL) + " (process " + call.process() + ", line "
-                + new FilePlaces(source()).line(call).orElseThrow() + ")";
+        FilePlaces places = new FilePlaces(source());
+        return ShortText.of(OperationText.of(call), LONGEST_CALL) + " (process " + places.clientOf(call) + ", line "
+                + places.line(call).orElseThrow() + ")";
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.check.cause.Places;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.edn.HistorySource;
 import dev.drydock.record.edn.OperationLines;
+import dev.drydock.scenario.text.Visible;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -18,5 +19,10 @@ record FilePlaces(HistorySource source) implements Places {
     @Override
     public Optional<String> error(ClientOperation operation) {
         return source.origin(operation).error();
+    }
+
+    @Override
+    public String clientOf(ClientOperation operation) {
+        return source.processName(operation).map(Visible::of).orElseGet(() -> Places.super.clientOf(operation));
     }
 }

@@ -23,7 +23,7 @@ record Checking(Path folder) {
     /** Expands operations such as {@code 0 enqueue 1 > ok 1; 1 dequeue nil > info nil}, one after the other. */
     static String sequence(String operations) {
         return Stream.of(operations.split("; "))
-                .map(operation -> operation.replaceFirst("(\\d+) (\\S+) (.*) > (\\w+) (.*)", """
+                .map(operation -> operation.replaceFirst("(\\S+) (\\S+) (.*) > (\\w+) (.*)", """
                     {:process $1, :type :invoke, :f :$2, :value $3}
                     {:process $1, :type :$4, :f :$2, :value $5}
                     """))

@@ -32,9 +32,9 @@ class OtherModelsTest {
             delimiter = '|',
             value = {
                 "mutex | 0 acquire nil > ok nil; 1 acquire nil > ok nil | Lock held twice: acquire (process 1, line 4)"
-                        + " succeeded, but the mutex could only be held then, after acquire (process 0, line 2).",
-                "mutex | 0 release nil > ok nil | Free lock released: release (process 0, line 2) succeeded, but the"
-                        + " mutex could only be free then.",
+                        + " succeeded at a time when the mutex could only be held, after acquire (process 0, line 2).",
+                "mutex | 0 release nil > ok nil | Free lock released: release (process 0, line 2) succeeded at a"
+                        + " time when the mutex could only be free.",
                 "queue | 0 enqueue 1 > ok 1; 0 enqueue 2 > ok 2; 1 dequeue nil > ok 2; 1 dequeue nil > ok 1 | Out of"
                         + " order: dequeue -> 2 (process 1, line 6) passed over 1: enqueue 1 (process 0, line 2) had"
                         + " completed before enqueue 2 (process 0, line 4) began, and dequeue -> 1 (process 1, line 8)"
@@ -48,14 +48,13 @@ class OtherModelsTest {
                         + " is recorded as :fail.",
                 "set | 0 add 1 > ok 1; 0 add 2 > ok 2; 1 read nil > ok #{2} | Lost element: read -> #{2} (process 1,"
                         + " line 6) missed 1, but add 1 (process 0, line 2) had completed before it began.",
-                "set | 0 add 1 > ok 1; 0 remove 1 > ok 1; 1 contains 1 > ok true | could only be one without 1 then,"
+                "set | 0 add 1 > ok 1; 0 remove 1 > ok 1; 1 contains 1 > ok true | could only be one without 1,"
                         + " after remove 1 (process 0, line 4).",
                 "counter | 0 add 2 > ok 2; 0 add 3 > info 3; 1 read nil > ok 6 | Count too high: read -> 6 (process 1,"
                         + " line 6) found 6, but the calls that had begun make at most 5.",
-                "counter | 0 add 2 > ok 2; 0 add 3 > info 3; 1 read nil > ok 4 | but the counter could only be 2 or 5"
-                        + " then.",
+                "counter | 0 add 2 > ok 2; 0 add 3 > info 3; 1 read nil > ok 4 | the counter could only be 2 or 5.",
                 "multi-register | 0 txn [[:w :x 1] [:w :y 1]] > info nil; 1 txn [[:r :x nil] [:r :y nil]] > ok [[:r :x"
-                        + " 1] [:r :y nil]] | could only be {:x nil, :y nil} or {:x 1, :y 1} then.",
+                        + " 1] [:r :y nil]] | could only be {:x nil, :y nil} or {:x 1, :y 1}.",
                 "multi-register | 1 read {:x nil, :y nil} > ok {:x 0, :y 0} | With --initial 0 there would be an order."
             })
     void aWrongHistoryIsExplainedInOneSentence(String model, String operations, String sentence) {
@@ -90,6 +89,25 @@ class OtherModelsTest {
 
         assertThat(done.status()).as(done.out() + done.err()).isZero();
         assertThat(done.out()).contains(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "mutex | \"ann\" acquire nil > ok nil; \"bo\" acquire nil > ok nil",
+                "register | \"ann\" write 1 > ok 1; \"bo\" read nil > ok nil"
+            })
+    void clientsKeepTheirNames(String model, String operations) {
+        Path page = folder.resolve("why.html");
+
+        assertThat(check(operations, "--model", model, "--html", page).out())
+                .contains("process ann", "process bo")
+                .doesNotContain(" -1", " -2");
+        assertThat(page).content().contains("-1 is ann, -2 is bo");
+        String json = check(operations, "--model", model, "--json").out();
+        assertThat(json).containsPattern("\"processName\" ?: \"bo\"");
+        PrintedJson.assertMatchesSchema("check", json);
     }
 
     @Test
@@ -133,7 +151,7 @@ class OtherModelsTest {
                 .contains("linearizable (4 operations on 1 object, model stack)");
         assertThat(check("0 push 1 > ok 1; 0 push 2 > ok 2; 2 pop nil > ok 1", "--plugin", plugin)
                         .out())
-                .contains("pop -> 1 (process 2, line 6) succeeded, but the stack could only be [2 1] then");
+                .contains("pop -> 1 (process 2, line 6) succeeded at a time when the stack could only be [2 1]");
     }
 
     @Test

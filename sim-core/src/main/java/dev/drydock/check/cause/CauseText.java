@@ -134,7 +134,7 @@ public record CauseText(Places places) {
 
     /** Returns a clause such as {@code process 3 read 1 (line 20)}. */
     private String did(Operation operation) {
-        return places.client() + " " + operation.process() + " " + action(operation);
+        return places.client() + " " + places.clientOf(operation) + " " + action(operation);
     }
 
     /** Returns the same clause, without the process if it is that of the previous clause. */
@@ -153,7 +153,7 @@ public record CauseText(Places places) {
 
     /** Returns a noun such as {@code write 1 (process 0, line 127)}. */
     private String name(Operation operation) {
-        return brief(operation) + " (" + places.client() + " " + operation.process()
+        return brief(operation) + " (" + places.client() + " " + places.clientOf(operation)
                 + places.where(operation).map(where -> ", " + where).orElse("") + ")";
     }
 

@@ -67,6 +67,11 @@ public interface Places {
         return "process";
     }
 
+    /** Returns the name or number of an operation's client. */
+    default String clientOf(ClientOperation operation) {
+        return Integer.toString(operation.process());
+    }
+
     /** Returns a clause that says that an operation has failed. */
     default String failed() {
         return "is recorded as :fail";

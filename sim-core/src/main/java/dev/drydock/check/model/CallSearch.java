@@ -147,7 +147,7 @@ final class CallSearch<S> {
             return null;
         }
         for (int other : from.open) {
-            if (other != call && guide.spoils(call, after, other)) {
+            if (other != call && guide.spoils(call, from.state, after, other)) {
                 return null;
             }
         }

@@ -63,7 +63,7 @@ final class CounterGuide implements Guide<Long> {
     }
 
     @Override
-    public boolean spoils(int call, Long after, int other) {
+    public boolean spoils(int call, Long before, Long after, int other) {
         return onlyGrows && CounterSpec.observes(calls.get(other)) && CounterSpec.seen(calls.get(other)) < after;
     }
 }

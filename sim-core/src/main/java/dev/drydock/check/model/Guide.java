@@ -38,7 +38,7 @@ interface Guide<S> {
     }
 
     /** Returns true if another call, which has begun and must take effect, cannot do so after this one. */
-    default boolean spoils(int call, S after, int other) {
+    default boolean spoils(int call, S before, S after, int other) {
         return false;
     }
 }

@@ -2,12 +2,10 @@ package dev.drydock.check.model;
 
 import dev.drydock.record.Call;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +30,7 @@ final class MultiRegisterSpec implements BuiltIn<MultiRegisterSpec.Registers> {
         }
     }
 
-    private record Access(boolean writes, Object key, Object value) {}
+    record Access(boolean writes, Object key, Object value) {}
 
     @Override
     public String name() {
@@ -76,7 +74,7 @@ final class MultiRegisterSpec implements BuiltIn<MultiRegisterSpec.Registers> {
     }
 
     /** Returns what a call wrote, and what it read if that is known. */
-    private static List<Access> accesses(Call call) {
+    static List<Access> accesses(Call call) {
         boolean told = call.output() instanceof List || call.output() instanceof Map;
         List<Access> asked =
                 call.input() == null || ":read".equals(call.input()) ? List.of() : accesses(call, call.input());
@@ -134,18 +132,9 @@ final class MultiRegisterSpec implements BuiltIn<MultiRegisterSpec.Registers> {
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
-    /** A write without an answer explains nothing unless somebody read one of its values. */
     @Override
     public Guide<Registers> guide(List<Call> calls, Registers initial) {
-        Set<Access> read =
-                calls.stream().flatMap(MultiRegisterSpec::reads).collect(Collectors.toCollection(LinkedHashSet::new));
-        return new Guide<>() {
-            @Override
-            public boolean isNeedless(int call) {
-                return accesses(calls.get(call)).stream()
-                        .noneMatch(write -> read.contains(new Access(false, write.key(), write.value())));
-            }
-        };
+        return new MultiRegisterGuide(calls, initial);
     }
 
     @Override

@@ -201,7 +201,7 @@ final class QueueGuide implements Guide<QueueSpec.Values> {
 
     /** A value cannot be enqueued after one that comes out later. */
     @Override
-    public boolean spoils(int call, QueueSpec.Values after, int other) {
+    public boolean spoils(int call, QueueSpec.Values before, QueueSpec.Values after, int other) {
         Fate first = only(calls.get(call));
         if (first == null || !isTakenOnce(calls.get(other))) {
             return false;

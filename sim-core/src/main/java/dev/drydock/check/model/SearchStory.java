@@ -38,8 +38,8 @@ record SearchStory<S>(Spec<S> spec, S initial, List<Call> calls) {
         List<String> states = search.possible();
         List<Object> words = new ArrayList<>(List.of(
                 culprit,
-                " succeeded, but the " + spec.name() + " could only be " + either(states, search.hasMoreStates())
-                        + " then"));
+                " succeeded at a time when the " + spec.name() + " could only be "
+                        + either(states, search.hasMoreStates())));
         if (states.size() == 1 && !search.hasMoreStates()) {
             lastChange(search.deepest(), culprit).ifPresent(call -> words.addAll(List.of(", after ", call)));
         }

@@ -133,7 +133,7 @@ final class SetGuide implements Guide<Tree> {
     }
 
     @Override
-    public boolean spoils(int call, Tree after, int other) {
+    public boolean spoils(int call, Tree before, Tree after, int other) {
         Object element = calls.get(call).input();
         Call observer = calls.get(other);
         if (!calls.get(call).function().equals("add") || !observer.isAnswered() || fate(element).removed) {

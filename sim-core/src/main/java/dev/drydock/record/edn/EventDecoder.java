@@ -148,6 +148,9 @@ final class EventDecoder {
         if (!text.isEmpty() && text.length() < 10 && EdnNumber.isPlain(text)) {
             return Integer.parseInt(text);
         }
-        return names.computeIfAbsent(text, name -> -1 - names.size());
+        return names.computeIfAbsent(text, name -> {
+            log.processNames.add(ReadingNotes.brief(name));
+            return -log.processNames.size();
+        });
     }
 }

@@ -1,6 +1,8 @@
 package dev.drydock.record.edn;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 
 /** The events of a history in the order of its file. They are stored in columns, at about 35 bytes each. */
 final class EventLog {
@@ -8,6 +10,9 @@ final class EventLog {
     final EventTimes times = new EventTimes();
     final NemesisLog nemesis = new NemesisLog();
     final ReadingNotes notes = new ReadingNotes();
+
+    /** The names of the processes -1, -2 and so on. */
+    final List<String> processNames = new ArrayList<>();
 
     /** True if each record of the file is a whole operation, whose completion is the event after its invocation. */
     boolean ofWholeOperations;

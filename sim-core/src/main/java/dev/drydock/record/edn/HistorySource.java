@@ -2,6 +2,7 @@ package dev.drydock.record.edn;
 
 import dev.drydock.record.ClientOperation;
 import java.util.List;
+import java.util.Optional;
 
 /** What the file of a history has besides its operations, and how it was read. */
 public final class HistorySource {
@@ -10,13 +11,21 @@ public final class HistorySource {
     private final boolean timed;
     private final Ties ties;
     private final List<String> notes;
+    private final List<String> processNames;
 
-    HistorySource(HistoryLines origins, List<NemesisEvent> nemesis, boolean timed, Ties ties, List<String> notes) {
+    HistorySource(
+            HistoryLines origins,
+            List<NemesisEvent> nemesis,
+            boolean timed,
+            Ties ties,
+            List<String> notes,
+            List<String> processNames) {
         this.origins = origins;
         this.nemesis = List.copyOf(nemesis);
         this.timed = timed;
         this.ties = ties;
         this.notes = List.copyOf(notes);
+        this.processNames = List.copyOf(processNames);
     }
 
     /**
@@ -26,6 +35,12 @@ public final class HistorySource {
      */
     public OperationLines origin(ClientOperation operation) {
         return origins.of(operation);
+    }
+
+    /** Returns the name that the file has for the process of an operation; empty if it has a number. */
+    public Optional<String> processName(ClientOperation operation) {
+        int place = -1 - operation.process();
+        return place >= 0 && place < processNames.size() ? Optional.of(processNames.get(place)) : Optional.empty();
     }
 
     /** Returns the events of the nemesis, in order of time. */

@@ -112,7 +112,12 @@ final class PairedEvents {
             }
         }
         return new HistorySource(
-                origins, log.nemesis.events(log.times, chronology), chronology.timed, chronology.ties, log.notes.all());
+                origins,
+                log.nemesis.events(log.times, chronology),
+                chronology.timed,
+                chronology.ties,
+                log.notes.all(),
+                log.processNames);
     }
 
     private Pair pair(int begun, int ended) throws HistoryFormatException {
