@@ -93,7 +93,7 @@ final class EncodedHistogram {
             } else if (count < -Integer.MAX_VALUE) {
                 throw damaged();
             }
-            // A negative count stands for that many empty buckets.
+            // A count of -n skips n empty buckets.
             index += count < 0 ? -count : 1;
         }
     }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 /** The histograms in the text format of Prometheus and OpenMetrics. Other metrics and other text are skipped. */
 final class PrometheusBuckets {
     private static final Pattern BUCKET = Pattern.compile("[{,] ?le ?= ?\"");
+    private static final Pattern OTHER_MATCHER = Pattern.compile("(!=|=~|!~) ?\"");
     private static final Pattern TYPE = Pattern.compile("# TYPE \\S+ (counter|gauge|histogram|summary|untyped)");
 
     /** The lines of one metric with one set of labels. */
@@ -114,6 +115,10 @@ final class PrometheusBuckets {
             Optional<MetricName> selector = MetricName.at(series.get().strip())
                     .filter(sample -> sample.value().isEmpty())
                     .map(sample -> sample.name().ofHistogram("_bucket"));
+            if (selector.isEmpty() && OTHER_MATCHER.matcher(series.get()).find()) {
+                throw new IllegalArgumentException("a series must select labels with =, not with !=, =~ or !~: name"
+                        + " one value of the label, or delete the other lines of " + file.quoted());
+            }
             List<MetricName> matching = all.keySet().stream()
                     .filter(name -> selector.isPresent() && selector.get().selects(name))
                     .toList();

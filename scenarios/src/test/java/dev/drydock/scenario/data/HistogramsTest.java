@@ -158,6 +158,7 @@ class HistogramsTest {
         assertRefused(Reading.of(text)::times, "or add them up with series: rpc_seconds");
         assertRefused(Reading.of(text + BUCKETS)::times, "has 2 series (rpc_seconds, sync_seconds)");
         assertRefused(Reading.of(text).series("rpc")::times, "has no series rpc; it has rpc_seconds{path=");
+        assertRefused(Reading.of(text).series("rpc_seconds{path!=\"/c\"}")::times, "with =, not with !=");
         assertThat(Reading.of(text).series("rpc_seconds{path=\"/c\"}").mean()).isCloseTo(5, within(1e-4));
         assertThat(Reading.of(text + BUCKETS).series("rpc_seconds_bucket").mean())
                 .isCloseTo(4, within(1e-4));
