@@ -8,6 +8,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.report.servers.MachinesText;
+import dev.drydock.report.servers.WorkloadsText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
@@ -40,12 +41,11 @@ public final class RolloutText {
      * @param workload that is updated
      */
     public static String render(RunRecord record, String workload, TextStyle style) {
-        String prefix = workload.replace('.', '-') + ".";
         List<VariantRecord> begun = Variants.begun(record).variants();
         TextTable table = new TextTable();
         table.add(COLUMNS.stream().map(each -> new Cell(each, style::faint)).toList());
         for (VariantRecord variant : begun) {
-            table.add(row(variant, name(variant), prefix));
+            table.add(row(variant, name(variant), workload));
         }
         table.fit(style.width(), SPARE);
         StringBuilder text = new StringBuilder();
@@ -83,7 +83,7 @@ public final class RolloutText {
         TextTable table = new TextTable();
         table.add(COLUMNS.stream().map(each -> new Cell(each, style::faint)).toList());
         for (String workload : workloads) {
-            table.add(row(variant, workload, workload.replace('.', '-') + "."));
+            table.add(row(variant, workload, workload));
         }
         table.fit(style.width(), SPARE);
         return table.render()
@@ -94,7 +94,9 @@ public final class RolloutText {
                 + MachinesText.render(variant, style);
     }
 
-    private static List<Cell> row(VariantRecord variant, String name, String prefix) {
+    private static List<Cell> row(VariantRecord variant, String name, String workload) {
+        String owner = workload.replace('.', '-');
+        String prefix = owner + ".";
         Optional<MeasureSummary> rollout = measure(variant, prefix + Measures.ROLLOUT);
         Optional<MeasureSummary> least = measure(variant, prefix + Measures.SERVING_LEAST);
         List<Cell> row = new ArrayList<>();
@@ -103,7 +105,10 @@ public final class RolloutText {
                 rollout.filter(each -> each.censored().size() < each.samples().size());
         row.add(Cell.of(ended.map(each -> Means.value(variant, each)).orElse("unfinished")));
         row.add(Cell.of(ended.map(Means::interval).orElse("")));
-        row.add(Cell.of(least.map(each -> Quantities.percent(each.min())).orElse("")));
+        row.add(Cell.of(
+                WorkloadsText.neverAllServed(variant, owner)
+                        ? WorkloadsText.NEVER_ALL
+                        : least.map(each -> Quantities.percent(each.min())).orElse("")));
         row.add(Cell.of(measure(variant, prefix + Measures.DEGRADED)
                 .map(each -> Means.value(variant, each))
                 .orElse("")));

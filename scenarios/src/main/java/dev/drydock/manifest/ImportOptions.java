@@ -1,6 +1,8 @@
 package dev.drydock.manifest;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,5 +31,25 @@ public record ImportOptions(List<String> profiles, Map<String, String> variables
     /** The same options for another target. */
     public ImportOptions of(Target other) {
         return new ImportOptions(profiles, variables, Optional.of(other));
+    }
+
+    /** Returns the keys under {@code nodes} with which a scenario reads its files in this way. */
+    public Map<String, Object> inScenario() {
+        Map<String, Object> keys = new LinkedHashMap<>();
+        if (!profiles.isEmpty()) {
+            keys.put("profiles", profiles);
+        }
+        if (!variables.isEmpty()) {
+            keys.put("env", variables);
+        }
+        return keys;
+    }
+
+    /** Returns the words with which a command reads its files in this way. */
+    public List<String> arguments() {
+        List<String> words = new ArrayList<>();
+        profiles.forEach(profile -> words.addAll(List.of("--profile", profile)));
+        variables.forEach((key, value) -> words.addAll(List.of("--env", key + "=" + value)));
+        return words;
     }
 }

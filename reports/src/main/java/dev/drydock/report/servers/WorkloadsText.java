@@ -22,7 +22,17 @@ public final class WorkloadsText {
     /** Columns omitted on narrow terminals: the mean number of replicas, and the time with too few. */
     private static final List<Integer> SPARE = List.of(2, 4);
 
+    /** Replaces the lowest share of serving replicas, which is only measured once all have served. */
+    public static final String NEVER_ALL = "never all";
+
     private WorkloadsText() {}
+
+    /** Returns true if there is a trial in which the replicas of a workload never served all at once. */
+    public static boolean neverAllServed(VariantRecord variant, String workload) {
+        return Variants.summary(variant, workload + "." + Measures.DEPLOYED)
+                .filter(deployed -> !deployed.censored().isEmpty())
+                .isPresent();
+    }
 
     /** Returns a table that ends with an empty line; empty if there are no containers. */
     public static String render(VariantRecord variant, TextStyle style) {
@@ -45,7 +55,10 @@ public final class WorkloadsText {
             List<Cell> row = new ArrayList<>(List.of(style.cell(workload)));
             row.add(mean(variant, workload, Measures.DEPLOYED, "never", style));
             row.add(mean(variant, workload, Measures.REPLICAS, "–", style));
-            row.add(mean(variant, workload, Measures.SERVING_LEAST, "–", style));
+            row.add(
+                    neverAllServed(variant, workload)
+                            ? Cell.of(NEVER_ALL)
+                            : mean(variant, workload, Measures.SERVING_LEAST, "–", style));
             row.add(mean(variant, workload, Measures.DEGRADED_LONGEST, "–", style));
             if (updated) {
                 row.add(mean(variant, workload, Measures.ROLLOUT, "–", style));

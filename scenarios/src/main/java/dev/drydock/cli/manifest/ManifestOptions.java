@@ -9,7 +9,7 @@ import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** Options shared by all commands that read Compose files. */
-final class ManifestOptions {
+public final class ManifestOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
@@ -24,7 +24,7 @@ final class ManifestOptions {
     private List<String> variables = new ArrayList<>();
 
     /** Returns the options for reading the files. */
-    ImportOptions chosen() {
+    public ImportOptions chosen() {
         return new ImportOptions(profiles, environment());
     }
 

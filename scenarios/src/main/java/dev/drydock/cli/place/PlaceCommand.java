@@ -3,6 +3,7 @@ package dev.drydock.cli.place;
 import dev.drydock.cli.given.Library;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.given.PolicyList;
+import dev.drydock.cli.manifest.ManifestOptions;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.StopsImmediately;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -124,6 +126,9 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
+    @Mixin
+    private ManifestOptions compose;
+
     @Spec
     private CommandSpec spec;
 
@@ -146,7 +151,8 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
                 blast,
                 groups,
                 trials,
-                seed);
+                seed,
+                compose.chosen());
         PrintWriter out = spec.commandLine().getOut();
         List<Object> all = new ArrayList<>();
         for (PlaceInput input :

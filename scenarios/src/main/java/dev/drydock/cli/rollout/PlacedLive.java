@@ -50,7 +50,7 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
                     + " nodes.orchestrator=swarm");
         }
         Scenario scenario = loaded.variants().getFirst().scenario();
-        return run(scenario.title(), LivePlacement.of(scenario, protocols));
+        return run(scenario.title(), LivePlacement.of(scenario, protocols).ignoring(scenario));
     }
 
     /** Like {@link #run(Loaded, Protocols)}, but deploys and updates only one workload. */
@@ -61,7 +61,9 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
         }
         Scenario scenario = loaded.variants().getFirst().scenario();
         DeploymentSpec all = scenario.trial(protocols).deployment().orElseThrow();
-        return run(loaded.scenario().title(), LivePlacement.of(alone(all, workload)));
+        return run(
+                loaded.scenario().title(),
+                LivePlacement.of(alone(all, workload)).ignoring(scenario));
     }
 
     /** The deployment reduced to the updated workload. */

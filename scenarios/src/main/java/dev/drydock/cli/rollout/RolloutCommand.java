@@ -1,6 +1,7 @@
 package dev.drydock.cli.rollout;
 
 import dev.drydock.cli.given.Names;
+import dev.drydock.cli.manifest.ManifestOptions;
 import dev.drydock.cli.run.RunRecords;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -146,6 +148,9 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
+    @Mixin
+    private ManifestOptions compose;
+
     @Spec
     private CommandSpec spec;
 
@@ -168,7 +173,8 @@ public final class RolloutCommand implements Callable<Integer> {
         if (machines == null) {
             machines = live ? "1" : usualMachines(orchestrators);
         }
-        Imported.Origin origin = new UpdatedFiles(files, workload, "swarm".equals(orchestrators)).origin();
+        Imported.Origin origin =
+                new UpdatedFiles(files, workload, "swarm".equals(orchestrators), compose.chosen()).origin();
         if (orchestrators == null) {
             orchestrators = live ? "swarm" : RolloutScenario.accepting(origin);
         }
@@ -229,6 +235,7 @@ public final class RolloutCommand implements Callable<Integer> {
         List<Path> before = deployedNow();
         List<Path> after = newFiles();
         List<ChangeForecast> all = new ChangedFiles(
+                        compose.chosen(),
                         this::scenario,
                         text -> simulated(
                                         text,
@@ -252,6 +259,7 @@ public final class RolloutCommand implements Callable<Integer> {
                 place(),
                 origin,
                 deployed,
+                compose.chosen(),
                 under,
                 machines == null ? usualMachines(under) : machines,
                 now,

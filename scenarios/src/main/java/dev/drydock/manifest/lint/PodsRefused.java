@@ -52,7 +52,27 @@ final class PodsRefused implements LintRule {
                             "spec/replicas",
                             "the quota has no room for " + Texts.count(pods, "replica") + " (" + why + ")",
                             "fewer replicas, smaller requests and limits, or a larger quota"));
+            checkAutoscaler(project, workload, quotas, report);
             quotas.add(workload, pods);
+        }
+    }
+
+    /** Counts the workloads before this one with their replicas, and no others. */
+    private static void checkAutoscaler(Project project, WorkloadSpec workload, QuotaUse quotas, Report report) {
+        int max = project.kube(workload)
+                .flatMap(KubeTerms::autoscaler)
+                .map(KubeTerms.Autoscaler::max)
+                .orElse(0);
+        if (max > workload.replicas()
+                && quotas.refusal(workload, workload.replicas()).isEmpty()) {
+            quotas.refusal(workload, max)
+                    .ifPresent(why -> report.add(
+                            Level.ADVICE,
+                            workload,
+                            "spec/replicas",
+                            "the quota has no room for the " + max + " replicas that its autoscaler may ask for (" + why
+                                    + ")",
+                            "a lower maxReplicas, or a larger quota"));
         }
     }
 }

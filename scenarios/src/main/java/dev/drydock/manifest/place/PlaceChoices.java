@@ -1,5 +1,6 @@
 package dev.drydock.manifest.place;
 
+import dev.drydock.manifest.ImportOptions;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param blast whether to find out what the loss of each machine, rack, zone and region takes down
  * @param groups workloads that need a majority of their replicas, besides stateful ones
  * @param trials simulated crashes for each of these losses
+ * @param reading profiles and variables for Compose files
  */
 public record PlaceChoices(
         Optional<String> machines,
@@ -23,7 +25,8 @@ public record PlaceChoices(
         boolean blast,
         List<String> groups,
         int trials,
-        long seed) {
+        long seed,
+        ImportOptions reading) {
     public PlaceChoices {
         policies = List.copyOf(policies);
         groups = List.copyOf(groups);

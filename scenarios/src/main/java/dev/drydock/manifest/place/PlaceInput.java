@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Containers to place, and the policies that place them.
@@ -64,6 +66,10 @@ public record PlaceInput(
         for (Path file : files) {
             ScenarioText text = ScenarioText.read(file, Manifests.LARGEST_BYTES);
             if (SCENARIO.matcher(text.text()).find()) {
+                if (!choices.reading().equals(ImportOptions.DEFAULT)) {
+                    throw new InputException("--env and --profile need Compose files, but " + file
+                            + " is a scenario: set its nodes.env and nodes.profiles instead");
+                }
                 inputs.add(ofScenario(text, choices.machines(), orchestrators, protocols));
             } else {
                 manifests.add(file);
@@ -74,6 +80,7 @@ public record PlaceInput(
                     0,
                     ofFiles(
                             manifests,
+                            choices.reading(),
                             choices.machines(),
                             orchestrators.orElseGet(() -> orchestrators(all(protocols), protocols)),
                             protocols));
@@ -165,8 +172,12 @@ public record PlaceInput(
 
     /** Reads Compose files or manifests that belong together. */
     private static PlaceInput ofFiles(
-            List<Path> files, Optional<String> machines, String orchestrators, Protocols protocols) {
-        Imported imported = Manifests.read(files, ImportOptions.DEFAULT);
+            List<Path> files,
+            ImportOptions reading,
+            Optional<String> machines,
+            String orchestrators,
+            Protocols protocols) {
+        Imported imported = Manifests.read(files, reading);
         if (!imported.isAccepted()) {
             int more = imported.errors().size() - 1;
             throw new InputException(imported.errors().getFirst().headline()
@@ -187,6 +198,7 @@ public record PlaceInput(
                         .toList()))
                 .append("\n  orchestrator: ")
                 .append(kubernetes && protocols.orchestrators().containsKey("kubernetes") ? "kubernetes" : "swarm");
+        reading.inScenario().forEach((key, value) -> text.append("\n  " + key + ": " + YamlPrinter.flow(value)));
         String name = String.join(" ", files.stream().map(Path::toString).toList());
         ScenarioText scenario = new ScenarioText(name, text.append('\n').toString());
         PlaceInput input = kubernetes
@@ -194,11 +206,9 @@ public record PlaceInput(
                 : ofScenario(scenario, machines, Optional.of(orchestrators), protocols);
         return new PlaceInput(
                 input.name(),
-                String.join(
-                        " ",
-                        files.stream()
-                                .map(file -> CommandLineText.quoted(file.toString()))
-                                .toList()),
+                Stream.concat(files.stream().map(Path::toString), reading.arguments().stream())
+                        .map(CommandLineText::quoted)
+                        .collect(Collectors.joining(" ")),
                 input.cases(),
                 input.lacking(),
                 kubernetes ? REQUESTS : "deploy.resources.reservations",

@@ -37,10 +37,11 @@ import java.util.function.Function;
  * Predicts what deploying changed files does, for each command that accepts them: which workloads change, why, and how
  * long that takes.
  *
+ * @param reading applies to the old and the new files
  * @param scenarios create the scenario in which the files are deployed
  * @param simulation runs a scenario
  */
-public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord> simulation) {
+public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<ScenarioText, RunRecord> simulation) {
     private static final int MAX_WORKLOADS = 100;
 
     /** Creates the scenario in which files are deployed. */
@@ -54,8 +55,8 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
      * @param orchestrators comma-separated; empty for those that accept the files
      */
     public List<ChangeForecast> between(List<Path> before, List<Path> after, Optional<String> orchestrators) {
-        Origin origin = read(before, ImportOptions.DEFAULT).origin();
-        if (read(after, ImportOptions.DEFAULT).origin() != origin) {
+        Origin origin = read(before, reading).origin();
+        if (read(after, reading).origin() != origin) {
             throw new InputException("Compose files cannot be compared with Kubernetes manifests");
         }
         List<ChangeForecast> all = new ArrayList<>();
@@ -65,14 +66,13 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
             }
             // Files that docker compose needs, such as an env_file, may exist only where it will run.
             boolean lenient = orchestrators.isEmpty() && target == Target.COMPOSE;
-            all.add(forecast(
-                    before, after, target, lenient ? ImportOptions.DEFAULT : ImportOptions.DEFAULT.of(target)));
+            all.add(forecast(before, after, target, lenient ? reading : reading.of(target)));
         }
         return all;
     }
 
-    private static boolean isStack(List<Path> files) {
-        return Manifests.read(files, ImportOptions.DEFAULT.of(Target.SWARM)).isAccepted();
+    private boolean isStack(List<Path> files) {
+        return Manifests.read(files, reading.of(Target.SWARM)).isAccepted();
     }
 
     private static List<Target> targets(Origin origin, Optional<String> orchestrators) {
@@ -121,8 +121,8 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
      * @param strictness how strictly the new files are read
      */
     private ChangeForecast forecast(List<Path> before, List<Path> after, Target target, ImportOptions strictness) {
-        ImportOptions options = ImportOptions.DEFAULT.of(target);
-        Imported old = read(before, ImportOptions.DEFAULT);
+        ImportOptions options = reading.of(target);
+        Imported old = read(before, reading);
         Imported now = read(after, strictness);
         Map<String, WorkloadSpec> running = byName(old);
         Map<String, WorkloadSpec> wanted = byName(now);
@@ -177,7 +177,7 @@ public record ChangedFiles(Scenarios scenarios, Function<ScenarioText, RunRecord
                 .filter(each -> each.effect() != DeployEffect.UNCHANGED && !active.contains(each.workload()))
                 .map(each -> new Omission(
                         "the changes",
-                        "be deployed if COMPOSE_PROFILES names their profile",
+                        "be deployed if --profile or COMPOSE_PROFILES names their profile",
                         Concern.PODS,
                         each.workload()))
                 .toList();

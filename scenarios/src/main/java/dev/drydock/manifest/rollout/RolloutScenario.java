@@ -1,8 +1,10 @@
 package dev.drydock.manifest.rollout;
 
+import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported.Origin;
 import dev.drydock.scenario.keys.MachineText;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.YamlPrinter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,7 @@ public record RolloutScenario(
         Path place,
         Origin origin,
         List<Path> files,
+        ImportOptions reading,
         String orchestrators,
         String machines,
         List<String> now,
@@ -58,6 +61,7 @@ public record RolloutScenario(
         lines.add("machines: { " + machineKeys() + " }");
         lines.add("nodes:");
         lines.add("  " + (origin == Origin.KUBERNETES ? "kubernetes" : "compose") + ": " + names(files));
+        reading.inScenario().forEach((key, value) -> lines.add("  " + key + ": " + YamlPrinter.flow(value)));
         lines.add("  orchestrator: [" + orchestrators + "]");
         if (!now.isEmpty() && !updated.isEmpty()) {
             lines.add("  containers:");

@@ -16,7 +16,7 @@ import java.util.List;
  *
  * @param forSwarm whether they must be a stack that Swarm accepts
  */
-public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm) {
+public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm, ImportOptions reading) {
 
     /** Determines the type of the files, after checking that they are readable and contain the workload. */
     public Imported.Origin origin() {
@@ -25,7 +25,7 @@ public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm) 
                 throw new InputException("no such file: " + file);
             }
         }
-        Imported imported = Manifests.read(files, ImportOptions.DEFAULT);
+        Imported imported = Manifests.read(files, reading);
         if (forSwarm && imported.origin() == Imported.Origin.COMPOSE) {
             requireTakenBySwarm();
         }
@@ -50,7 +50,7 @@ public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm) 
     }
 
     private void requireTakenBySwarm() {
-        Manifests.read(files, ImportOptions.DEFAULT.of(Target.SWARM)).errors().stream()
+        Manifests.read(files, reading.of(Target.SWARM)).errors().stream()
                 .findFirst()
                 .ifPresent(first -> {
                     throw new InputException(first.headline());

@@ -108,12 +108,7 @@ public final class ImportedScenario {
         Map<String, Object> nodes = new LinkedHashMap<>();
         String key = imported.origin() == Origin.COMPOSE ? "compose" : "kubernetes";
         nodes.put(key, files.size() == 1 ? files.get(0) : files);
-        if (!options.profiles().isEmpty()) {
-            nodes.put("profiles", options.profiles());
-        }
-        if (!options.variables().isEmpty()) {
-            nodes.put("env", options.variables());
-        }
+        nodes.putAll(options.inScenario());
         nodes.put("orchestrator", orchestrator);
         Map<String, Object> containers = new LinkedHashMap<>();
         imported.workloads()

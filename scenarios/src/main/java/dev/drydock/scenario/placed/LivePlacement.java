@@ -6,6 +6,7 @@ import dev.drydock.live.orchestration.ServiceScript;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.deployment.PlannedChange;
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.IgnoredInFiles;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
@@ -86,6 +87,13 @@ public record LivePlacement(
                 spec.workloads().stream().map(LiveWorkloads::of).toList();
         requireFew(spec);
         return new LivePlacement(spec, swarm, workloads, script(spec), notes(spec));
+    }
+
+    /** Adds notes on what both the model and the live run ignore in the files of a scenario. */
+    public LivePlacement ignoring(Scenario scenario) {
+        List<String> all = new ArrayList<>(IgnoredInFiles.warnings(List.of(scenario)));
+        all.addAll(notes);
+        return new LivePlacement(spec, swarm, workloads, script, all);
     }
 
     private static void requireFew(DeploymentSpec spec) {

@@ -53,6 +53,23 @@ class BlockedUpdatesTest {
                 .contains("volume-shared", "all of its pods use the ReadWriteOnce volume 'team'");
         assertThat(said(0, "place", file, "--policy", "kubernetes"))
                 .contains("kubernetes 1 2 ", "Only pods on one machine can use");
+        assertThat(update(file))
+                .contains("never all", "at most 2 of 3")
+                .containsOnlyOnce("try: kubectl")
+                .doesNotContain(" 0 %");
+    }
+
+    @Test
+    void aQuotaBelowTheAutoscalersMaxIsNamed() throws IOException {
+        String scaled = web("", "", "resources: { requests: { cpu: 100m } }")
+                + object(
+                        "autoscaling/v1",
+                        "HorizontalPodAutoscaler",
+                        "minReplicas: 2, maxReplicas: 10, scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }");
+        assertThat(said(0, "lint", files.write("a.yaml", scaled + object("v1", "ResourceQuota", "hard: { pods: 5 }"))))
+                .contains("no room for the 10 replicas that its autoscaler may ask for");
+        assertThat(said(0, "lint", files.write("a.yaml", scaled + object("v1", "ResourceQuota", "hard: { pods: 10 }"))))
+                .doesNotContain("pods-refused");
     }
 
     @Test

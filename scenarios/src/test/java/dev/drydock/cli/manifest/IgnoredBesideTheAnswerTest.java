@@ -117,6 +117,23 @@ class IgnoredBesideTheAnswerTest {
     }
 
     @Test
+    void placeAndRolloutTakeProfilesAndVariables() throws IOException {
+        Path file = files.write("compose.yaml", PROFILED.replace("worker:1", "'worker:1', scale: '${N:-1}'"));
+        Path changed = files.write("new.yaml", PROFILED.replace("worker:1", "worker:2"));
+
+        assertThat(said(0, "place", file, "--policy", "swarm")).doesNotContain("worker");
+        assertThat(said(0, "place", file, "--policy", "swarm", "--profile", "full", "--env", "N=7"))
+                .contains("8 containers", "--profile full --env N=7");
+        assertThat(said(2, "rollout", file, "--update", "worker")).contains("unknown workload 'worker'");
+        assertThat(said(0, "rollout", file, "--update", "worker", "--profile", "*", "--trials", "1", "--for", "4m"))
+                .contains("worker: updated");
+        assertThat(said(0, "rollout", file, changed, "--env", "COMPOSE_PROFILES=full", "--trials", "1", "--for", "4m"))
+                .contains("worker replaced image");
+        assertThat(said(2, "place", files.write("s.yaml", "scenario: s"), "--env", "N=7"))
+                .contains("nodes.env");
+    }
+
+    @Test
     void composeProfilesComeFromTheVariableUnlessTheyAreGiven() throws IOException {
         String changed = PROFILED.replace("worker:1", "worker:2");
         assertThat(files.change(PROFILED, changed))

@@ -205,18 +205,23 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
 
     private List<String> missingNow() {
         List<String> all = new ArrayList<>();
+        List<String> ofChanges = changes.missing();
         for (int i = 0; i < meters.size(); i++) {
             String workload = spec.workloads().get(i).name();
             String why = orchestrator.obstacle(workload).map(Obstacle::toString).orElse(course.lastRemark(workload));
             meters.get(i)
                     .missing()
-                    .map(each -> why.isEmpty() ? each : each + " (" + why + ")")
+                    .map(each -> why.isEmpty() || isReasonOfAny(why, ofChanges) ? each : each + " (" + why + ")")
                     .ifPresent(all::add);
         }
-        all.addAll(changes.missing());
+        all.addAll(ofChanges);
         all.addAll(upgrades.missing());
         all.addAll(faults.tooLate());
         return all;
+    }
+
+    private static boolean isReasonOfAny(String reason, List<String> sentences) {
+        return sentences.stream().anyMatch(sentence -> sentence.contains(reason));
     }
 
     private static String prefix(String workload) {

@@ -1,6 +1,7 @@
 package dev.drydock.lab.containers;
 
 import dev.drydock.lab.json.JsonObject;
+import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.place.AssumedNeeds;
 import dev.drydock.manifest.place.PlaceChoices;
 import dev.drydock.protocol.placement.MachineSpec;
@@ -32,7 +33,8 @@ record Choices(JsonObject given) {
                 false,
                 List.of(),
                 0,
-                1);
+                1,
+                ImportOptions.DEFAULT);
     }
 
     /** Names choices where a sentence names options of the command line. */

@@ -139,8 +139,9 @@ public final class Containers {
             String workload = choices.text("update").orElseGet(() -> updatable(imported));
             RolloutScenario deployed = new RolloutScenario(
                     folder.resolve("rollout.yaml"),
-                    new UpdatedFiles(files.read(), workload, false).origin(),
+                    new UpdatedFiles(files.read(), workload, false, ImportOptions.DEFAULT).origin(),
                     files.read(),
+                    ImportOptions.DEFAULT,
                     RolloutScenario.accepting(imported.origin()),
                     choices.machineText().orElse("3"),
                     List.of(),
