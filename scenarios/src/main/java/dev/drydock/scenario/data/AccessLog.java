@@ -48,7 +48,8 @@ final class AccessLog implements Log.Format {
 
     /**
      * Finds the only field after the common ones that is written like a duration, or else the only whole number.
-     * ingress-nginx writes two durations, that of the request before the name of the upstream in brackets.
+     * ingress-nginx writes two durations, that of the request before the name of the upstream in brackets. Of others, the
+     * request's includes those of upstreams.
      */
     private static int duration(List<List<String>> records) {
         SortedSet<Integer> durations = new TreeSet<>();
@@ -63,6 +64,9 @@ final class AccessLog implements Log.Format {
                 if (seconds && i + 1 < fields.size() && fields.get(i + 1).startsWith("[")) {
                     return i;
                 }
+                if (seconds && Double.parseDouble(value) > Times.YEAR_2010) {
+                    continue;
+                }
                 if (seconds || WITH_UNIT.matcher(value).matches()) {
                     durations.add(i);
                 } else if (WHOLE.matcher(value).matches()) {
@@ -71,7 +75,26 @@ final class AccessLog implements Log.Format {
             }
         }
         SortedSet<Integer> found = durations.isEmpty() ? numbers : durations;
-        return found.size() == 1 ? found.first() : -1;
+        return found.size() == 1
+                ? found.first()
+                : durations.stream()
+                        .filter(place -> isLongest(place, durations, records))
+                        .findFirst()
+                        .orElse(-1);
+    }
+
+    private static boolean isLongest(int place, SortedSet<Integer> durations, List<List<String>> records) {
+        // nginx rounds each time by itself.
+        return records.stream()
+                .allMatch(fields -> seconds(fields, place) >= 0
+                        && durations.stream()
+                                .allMatch(other -> seconds(fields, other) < seconds(fields, place) + 0.0015));
+    }
+
+    /** Returns a duration in the form of nginx; -1 for anything else. */
+    private static double seconds(List<String> fields, int place) {
+        String value = place < fields.size() ? bare(fields.get(place)) : "";
+        return Log.NGINX_SECONDS.matcher(value).matches() ? Double.parseDouble(value) : -1;
     }
 
     @Override

@@ -14,7 +14,8 @@ import org.apache.commons.math3.util.FastMath;
 
 /**
  * Turns a histogram into times with counts. Within their buckets the times are spread evenly, or, if the file gives
- * their sum, leaning to one end by as much as that sum requires.
+ * their sum, leaning to one end by as much as that sum requires. If all are in a first bucket that is far too large, they
+ * are spread evenly from 0 to twice their mean.
  */
 final class Buckets {
     /** More buckets are refused. */
@@ -69,7 +70,8 @@ final class Buckets {
         double lean = fits && room > 0 ? Math.max(0, Math.min(open.isEmpty() ? 1 : 0.5, extra / room)) : 0.5;
         double beyond = fits && !open.isEmpty() ? Math.max(0, extra - lean * room) / count(open) : 0;
         MeasuredTimes times = spread(total, lean, beyond);
-        if (room > COARSE * (least + room / 2) && lean > TOLERANCE && lean < 1 - TOLERANCE) {
+        // A mean at the very end of the buckets leaves the times little room, unless that end is 0.
+        if (room > COARSE * (least + room / 2) && lean * room > TOLERANCE * least && lean < 1 - TOLERANCE) {
             noteWidest(total, fits);
         }
         if (!open.isEmpty()) {
@@ -97,10 +99,13 @@ final class Buckets {
      */
     private MeasuredTimes spread(double total, double lean, double beyond) {
         double[] places = new double[STEPS];
+        boolean fromZero = lean < 0.5 && sumOfLows(closed) == 0;
         for (int i = 0; i < STEPS && lean > 0; i++) {
-            places[i] = STEPS
-                    * lean
-                    * (FastMath.pow((i + 1.0) / STEPS, 1 / lean) - FastMath.pow((double) i / STEPS, 1 / lean));
+            places[i] = fromZero
+                    ? lean * (2 * i + 1) / STEPS
+                    : STEPS
+                            * lean
+                            * (FastMath.pow((i + 1.0) / STEPS, 1 / lean) - FastMath.pow((double) i / STEPS, 1 / lean));
         }
         // Rates of Prometheus are fractions.
         double scale = total >= 1e6 && total <= 1e13 ? 1 : 1e9 / total;

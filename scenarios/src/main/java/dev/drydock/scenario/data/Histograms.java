@@ -5,6 +5,18 @@ import java.util.Optional;
 
 /** Recognises the files that are histograms rather than tables or logs. */
 final class Histograms {
+    /** What load tools print by default, known by two texts. */
+    private record Summary(String tool, String words, String moreWords, String instead) {}
+
+    private static final List<Summary> SUMMARIES = List.of(
+            new Summary("wrk", "Thread Stats", "Requests/sec", "the output of wrk2 with --latency"),
+            new Summary("hey or oha", "Response time histogram:", "Slowest:", "the output of hey -o csv"),
+            new Summary("ab", "Concurrency Level:", "Time taken for tests:", "the file of ab -g"),
+            new Summary("vegeta", "Bucket  ", "  Histogram", "the output of vegeta encode"),
+            new Summary("vegeta", "Latencies ", "[total, rate", "the output of vegeta encode"),
+            new Summary("k6", "http_req_duration", "p(95)\":", "the file of k6 --out csv"),
+            new Summary("k6", "http_req_duration.", "p(95)=", "the file of k6 --out csv"));
+
     private Histograms() {}
 
     /**
@@ -30,10 +42,7 @@ final class Histograms {
             }
             return Optional.of(PrometheusBuckets.read(file, named.unit(), named.series()));
         }
-        if (PercentileOutput.isMissingIn(start)) {
-            throw file.wrong("has only a summary by wrk, which does not show how the times are distributed: use the"
-                    + " output of wrk2 with --latency, or { lognormal: { median: 1ms, p99: 8ms } }");
-        }
+        refuseSummary(file);
         return Optional.empty();
     }
 
@@ -43,6 +52,18 @@ final class Histograms {
         if (PercentileOutput.isIn(start) || IntervalLog.isIn(start) || PrometheusBuckets.isIn(start)) {
             throw file.wrong("has histograms, which do not say when requests arrived: use it as { empirical: "
                     + file.name() + " }, and a log or a rate for the arrivals");
+        }
+        refuseSummary(file);
+    }
+
+    private static void refuseSummary(DataFile file) {
+        String start = file.start();
+        for (Summary summary : SUMMARIES) {
+            if (start.contains(summary.words()) && start.contains(summary.moreWords())) {
+                throw file.wrong(
+                        "has only a summary by " + summary.tool() + ", which does not show the single requests: use "
+                                + summary.instead() + ", or { lognormal: { median: 1ms, p99: 8ms } } for their times");
+            }
         }
     }
 }

@@ -18,6 +18,9 @@ final class Log {
     static final String REQUEST_TIME = "request_time";
 
     private static final Pattern NGINX_DURATION = Pattern.compile("(.*\\.)?(request_time|upstream_\\w+_time|u[chr]t)");
+    private static final Pattern DURATION = Pattern.compile("(?i).*(duration|latency|elapsed).*");
+    private static final Pattern NO_DURATION = Pattern.compile("(?i).*(status|bytes|size)");
+
     /** The finest first. */
     private static final List<String> TIMES =
             List.of("msec", "time", "time_iso8601", "time_local", "timestamp", "@timestamp", "ts");
@@ -62,6 +65,31 @@ final class Log {
         return table.find(REQUEST_TIME).filter(column -> table.isLog());
     }
 
+    /**
+     * Returns the error for a log in which no field is known to be the duration.
+     *
+     * @param filled the fields with numbers
+     */
+    static IllegalArgumentException withoutDuration(Table table, List<Column> filled) {
+        List<Column> possible = filled.stream()
+                .filter(column -> !NO_DURATION.matcher(column.name()).matches())
+                .toList();
+        Optional<Column> likely = possible.stream()
+                .filter(column -> DURATION.matcher(column.name()).matches())
+                .findFirst();
+        if (likely.isPresent()) {
+            return table.wrong("does not give the unit of " + likely.get().called() + ": write { file: " + table.file()
+                    + ", column: " + likely.get().inScenario() + ", unit: 1s } if it is in seconds");
+        }
+        return table.wrong("does not say how long its requests took: add $request_time (nginx) or %D (Apache) to the"
+                + " format of the log"
+                + (possible.isEmpty()
+                        ? ""
+                        : ", or add 'unit:' and 'column:' beside 'file:' with one of "
+                                + Table.listed(
+                                        possible.stream().map(Column::called).toList())));
+    }
+
     /** The field of a log with the time of each request: dates with a usual name, or the only dates. */
     static Column time(Table table) {
         List<Column> dates = table.columns().stream().filter(Log::isOfDates).toList();
@@ -86,7 +114,8 @@ final class Log {
 
     /** True if nginx would write the end of a request into this field. */
     static boolean isEnd(Column time) {
-        return TIMES.contains(time.name());
+        // A field of an access log that has only a number is $msec or $time_iso8601.
+        return TIMES.contains(time.name()) || time.name().matches("\\d+");
     }
 
     /** Visits the records. The first pass finds the fields, and notes the lines that are not records. */

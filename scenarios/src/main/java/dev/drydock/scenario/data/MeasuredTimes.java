@@ -27,8 +27,16 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
             "(?i)(.*[^a-z])?(n|num|number|count|counts|freq|frequency|weight|share|shares|probability|prob|hits|samples|requests)"
                     + "([^a-z].*)?");
 
-    private static final Set<String> PERCENTILES =
-            Set.of("percentile", "percentiles", "quantile", "quantiles", "pct", "pctl", "percent");
+    private static final Set<String> PERCENTILES = Set.of(
+            "percentile",
+            "percentiles",
+            "quantile",
+            "quantiles",
+            "pct",
+            "pctl",
+            "percent",
+            "percentage",
+            "percentageserved");
     private static final Set<String> CUMULATIVE = Set.of(
             "le", "cdf", "ecdf", "cumulative", "cumulativecount", "cumulativeshare", "cumulativepercent", "totalcount");
     private static final long LARGEST_SUM = 1L << 53;
@@ -116,9 +124,7 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
                         column.facts().count(Kind.DURATION) > 0 || column.unit().isPresent())
                 .toList();
         if (times.isEmpty() && table.isLog()) {
-            throw table.wrong("does not say how long its requests took: add $request_time (nginx) or %D (Apache) to the"
-                    + " format of the log, or add 'unit:' and 'column:' beside 'file:' with one of "
-                    + Table.listed(filled.stream().map(Column::called).toList()));
+            throw Log.withoutDuration(table, filled);
         }
         if (times.isEmpty() && (hasUnit || filled.size() == 1)) {
             times = filled.stream()
@@ -168,10 +174,16 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
             boolean percentiles = PERCENTILES.contains(key)
                     || column.facts().isOfPercentiles()
                     || (!table.hasNames() && column.facts().ascendsInPercent());
-            if (CUMULATIVE.contains(key) || (percentiles && !counted)) {
+            if (CUMULATIVE.contains(key) || (percentiles && !counted && !isEveryPercent(table, column))) {
                 throw summary(table, column);
             }
         }
+    }
+
+    /** All percentiles from 0 or 1 to 99 or 100, as {@code ab -e} writes them, are as good as a hundred samples. */
+    private static boolean isEveryPercent(Table table, Column column) {
+        return Cells.key(column.name()).equals("percentageserved")
+                && column.facts().values() >= 100;
     }
 
     private static IllegalArgumentException summary(Table table, Column column) {

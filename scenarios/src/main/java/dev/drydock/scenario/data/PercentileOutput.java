@@ -46,11 +46,6 @@ final class PercentileOutput {
         return start.contains("TotalCount") && HEADING.matcher(start).find();
     }
 
-    /** True for the output of wrk, or of wrk2 without {@code --latency}. */
-    static boolean isMissingIn(String start) {
-        return start.contains("Thread Stats") && start.contains("Requests/sec");
-    }
-
     static MeasuredTimes read(DataFile file, Optional<Long> unit, Optional<String> series) {
         PercentileOutput output = new PercentileOutput(file);
         file.lines(output::add);

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.data;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,8 +128,11 @@ final class PrometheusBuckets {
             }
             chosen = matching;
         }
-        List<String> metrics =
-                chosen.stream().map(MetricName::metric).distinct().toList();
+        List<String> metrics = chosen.stream()
+                .map(MetricName::metric)
+                .distinct()
+                .sorted(Comparator.comparing(metric -> Units.inName(metric).isEmpty()))
+                .toList();
         if (metrics.size() > 1) {
             throw Series.several(file, metrics, "");
         }

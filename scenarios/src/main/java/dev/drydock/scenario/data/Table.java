@@ -21,6 +21,9 @@ public final class Table {
 
     private static final Pattern JSON = Pattern.compile("\\s*(\\{|\\[\\s*([{\\[\"\\]]|-?[\\d.]+(e-?\\d+)?\\s*[,\\]]))");
 
+    /** Nanoseconds since 1970, status, latency, and bytes out and in. */
+    private static final Pattern VEGETA = Pattern.compile("\\d{19},\\d{1,3},\\d+,\\d+,\\d+,");
+
     private final DataFile file;
     private final boolean isLog;
     private final Survey survey;
@@ -60,6 +63,10 @@ public final class Table {
         if (log.isPresent()) {
             Survey survey = Survey.of(log.get());
             return new Table(file, survey, log.get().heading(), sign.or(() -> Optional.of(DecimalSign.POINT)), 0);
+        }
+        if (VEGETA.matcher(file.start()).lookingAt() && wanted.isEmpty()) {
+            throw file.wrong(
+                    "looks like the CSV of vegeta, which has no names: convert it with vegeta encode --to json");
         }
         if (JSON.matcher(file.start()).lookingAt()) {
             throw file.wrong("must be a table, such as CSV, or have one object per line, not JSON of another form:"

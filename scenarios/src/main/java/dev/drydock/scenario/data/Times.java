@@ -107,6 +107,13 @@ final class Times {
                     Cells.shown(cell) + " was rounded, probably by a spreadsheet, which shortens large"
                             + " numbers: format the column to show all digits, and save it again");
         }
+        if (unit.isEmpty()
+                && column.facts().least() > YEAR_2010
+                && column.facts().most() > 100 * column.facts().least()) {
+            throw new IllegalArgumentException(
+                    "the times of " + column.called()
+                            + " must have one unit, but some are a thousand times as large as others: convert them, or use one file");
+        }
         if (unit.isEmpty() && value.signum() != 0) {
             throw new IllegalArgumentException("the time " + Cells.shown(cell) + " needs a unit: " + hint(cell));
         }

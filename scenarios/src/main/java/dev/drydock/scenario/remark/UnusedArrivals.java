@@ -6,9 +6,15 @@ import dev.drydock.sim.service.traffic.RequestDraws;
 import dev.drydock.sim.workload.ArrivalSpec;
 import java.util.List;
 
-/** Finds files of arrivals of which the run replays less than half, so that it may miss their busiest time. */
+/**
+ * Finds files of arrivals that do not fit the run. If it replays less than half, it may miss their busiest time; if they end
+ * early, the idle rest lowers all rates.
+ */
 final class UnusedArrivals implements RemarkRule {
     private static final long SECOND = 1_000_000_000L;
+
+    /** The share of the measured time after the last arrival from which on rates are misleading. */
+    private static final double IDLE = 0.2;
 
     @Override
     public void check(VariantView view) {
@@ -31,9 +37,23 @@ final class UnusedArrivals implements RemarkRule {
             return;
         }
         List<Long> times = trace.atNanos();
+        if (times.isEmpty()) {
+            return;
+        }
         long duration = view.scenario().durationNanos();
         long used = times.stream().filter(at -> at < duration).count();
-        if (2 * used < times.size()) {
+        long measured = duration - view.trial().measure().warmupNanos();
+        long idle = Math.min(measured, duration - times.getLast());
+        if (used > 0 && (double) idle > IDLE * (double) measured && idle > 2 * times.getLast() / times.size()) {
+            view.remark(new Remark(
+                    key,
+                    "ends before " + (times.getLast() / SECOND + 1) + "s of the run's "
+                            + Quantity.DURATION.print(duration)
+                            + ", so rates and utilisation are means over a time that is "
+                            + Math.round(100.0 * (double) idle / (double) measured) + "% idle",
+                    "set duration: " + (times.getLast() / SECOND + 1) + "s"
+                            + (idle == measured ? " and a shorter measure.warmup" : "")));
+        } else if (2 * used < times.size()) {
             view.remark(new Remark(
                     key,
                     "has " + times.size() + " arrivals, of which the run of " + Quantity.DURATION.print(duration)

@@ -145,6 +145,42 @@ class HistogramsTest {
     }
 
     @Test
+    void aBucketFarAboveAllTimesIsNamed() {
+        Reading wide = Reading.of("""
+            a_seconds_bucket{le="0.1"} 1000
+            a_seconds_bucket{le="+Inf"} 1000
+            a_seconds_sum 1
+            """);
+
+        assertThat(wide.mean()).isCloseTo(1, within(1e-4));
+        assertThat(wide.times().nanos()).allMatch(nanos -> nanos > 0 && nanos < 2 * MS);
+        assertThat(wide.notes()).contains("100% of them may be anywhere from");
+    }
+
+    @Test
+    void summariesOfLoadToolsAreRefused() {
+        assertRefused(
+                Reading.of("Percentage served,Time in ms\n50,22\n90,30\n100,300\n")::times, "contains percentiles");
+        assertRefused(Reading.of("Summary:\n  Slowest:\t0.3 secs\nResponse time histogram:\n")::times, "hey -o csv");
+        assertRefused(Reading.of("Bucket    #   %   Histogram\n[0s, 5ms]  25  5%  ###\n")::arrivals, "vegeta encode");
+        assertRefused(Reading.of("time\n1798273319\n1798273320000\n")::arrivals, "must have one unit");
+        assertRefused(Reading.of("1798273319944668928,200,10410070,0,2,,,,0\n")::times, "the CSV of vegeta");
+        assertRefused(
+                Reading.of("{\"ts\": 1798273319.9, \"status\": 200, \"duration\": 0.01}\n")::times,
+                "column: duration, unit: 1s");
+    }
+
+    @Test
+    void theLongestOfSeveralDurationsIsThatOfTheRequest() {
+        String line = "a - - [17/Mar/2024:09:15:00 +0000] \"GET /\" 200 1 \"-\" \"-\" 1710666900.250 ";
+
+        assertThat(Reading.of(line + "0.011 0.018\n" + line + "- 0.002\n")
+                        .times()
+                        .nanos())
+                .containsExactly(18 * MS, 2 * MS);
+    }
+
+    @Test
     void oneOfSeveralSeriesIsChosen() {
         String text = """
             # TYPE rpc_seconds histogram

@@ -69,7 +69,7 @@ class LogsTest {
     @Test
     void durationsWithTwoReadingsAreRefused() {
         Reading apache = Reading.of(log(" 12000", " 250000"));
-        Reading two = Reading.of(log(" 0.012 -", " 0.250 0.249"));
+        Reading two = Reading.of(log(" 0.012 -", " 0.150 0.249"));
 
         assertRefused(apache::times, "add 'unit: 1us' beside 'file:' if it is Apache's %D");
         assertThat(apache.unit(1_000).times().nanos()).containsExactly(12 * MS, 250 * MS);

@@ -79,6 +79,7 @@ class DataFilesTest {
         for (int i = 0; i < 2; i++) {
             assertThat(loaded("{ trace: access.log }", "").remarks())
                     .map(Object::toString)
+                    .filteredOn(remark -> !remark.contains("idle"))
                     .satisfiesExactly(
                             first -> assertThat(first).startsWith("services.api.traffic.arrivals.trace ignores line 3"),
                             second -> assertThat(second).contains("has only whole seconds in 'access.log'"));
@@ -86,12 +87,13 @@ class DataFilesTest {
     }
 
     @Test
-    void aTraceThatIsMostlyNotReplayedIsARemark() throws Mistakes, IOException {
+    void aTraceThatDoesNotFitTheRunIsARemark() throws Mistakes, IOException {
         Files.writeString(folder.resolve("day.csv"), "1s\n1h\n2h\n");
 
         assertThat(loaded("{ trace: day.csv }", "").remarks().toString())
                 .contains("has 3 arrivals", "replays only the first 1; set duration: 7201s");
-        assertThat(loaded("{ trace: day.csv, scale: 0.0001 }", "").remarks()).isEmpty();
+        assertThat(loaded("{ trace: day.csv, scale: 0.0001 }", "").remarks().toString())
+                .contains("ends before 1s of the run's", "% idle; set duration: 1s");
     }
 
     @Test
