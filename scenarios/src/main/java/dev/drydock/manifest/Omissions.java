@@ -61,8 +61,8 @@ public final class Omissions {
                     .forEach(quota -> all.add(new Omission(
                             "the ResourceQuota '" + quota.name() + "'", "keep pods from starting", Concern.PODS)));
             terms.rejection()
-                    .ifPresent(why -> all.add(new Omission(
-                            "the rules for the resources", "keep pods from starting", Concern.PODS, name)));
+                    .ifPresent(why -> all.add(
+                            new Omission("the rules for the pods", "keep pods from starting", Concern.PODS, name)));
             terms.claims()
                     .forEach(claim -> all.add(
                             use.omission(claim.described(), workload, claim).of(name)));

@@ -5,6 +5,8 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Omissions;
 import dev.drydock.manifest.ReplicaReset;
 import dev.drydock.scenario.text.Visible;
+import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -39,6 +41,7 @@ public final class IgnoredInFiles {
                         .toList()));
                 warnings.addAll(omissions.under(others, files.getFirst().workloads()));
                 warnings.addAll(unapplied(deployed));
+                warnings.addAll(leftAlone(deployed));
             });
         }
         return List.copyOf(warnings);
@@ -92,5 +95,42 @@ public final class IgnoredInFiles {
                                 + workload.replicas() + " to " + reset + "."))
                         .stream())
                 .toList();
+    }
+
+    /** Names pods that an update does not touch, although its name suggests it. */
+    private static List<String> leftAlone(Deployed deployed) {
+        List<WorkloadSpec> all = deployed.files().orElseThrow().imported().workloads();
+        List<String> sentences = new ArrayList<>();
+        updates(deployed)
+                .forEach(update -> update.to().map(to -> to.imported().workloads()).orElse(all).stream()
+                        .filter(workload -> workload.name().equals(update.workload()))
+                        .flatMap(workload -> workload.kube().stream())
+                        .forEach(terms -> {
+                            int partition = terms.rollout().partition();
+                            if (partition > 0) {
+                                sentences.add("Because of its partition, the update of " + update.workload()
+                                        + " leaves its pods with a number below " + partition + " as they are.");
+                            }
+                            if (update.to().isEmpty()) {
+                                all.stream()
+                                        .filter(other -> isNamesake(other, update.workload(), terms.namespace()))
+                                        .forEach(other -> sentences.add(update.workload()
+                                                + " is the one in the namespace "
+                                                + terms.namespace() + "; that in "
+                                                + other.kube().orElseThrow().namespace()
+                                                + " is called " + other.name() + "."));
+                            }
+                        }));
+        return sentences.stream().map(Visible::of).toList();
+    }
+
+    /** A workload whose name is taken gets its kind or namespace before it. */
+    private static boolean isNamesake(WorkloadSpec other, String name, String namespace) {
+        return other.kube()
+                .map(KubeTerms::namespace)
+                .filter(own -> !own.equals(namespace))
+                .filter(own -> Stream.of("deployment", "statefulset", "daemonset", own)
+                        .anyMatch(prefix -> other.name().equals(prefix + "-" + name)))
+                .isPresent();
     }
 }

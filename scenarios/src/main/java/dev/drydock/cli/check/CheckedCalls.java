@@ -100,6 +100,8 @@ final class CheckedCalls<S> implements Checked {
                 .distinct()
                 .toList();
         if (functions.size() == 1
+                && !(model().equals("mutex")
+                        && operations().stream().filter(Call::isAnswered).count() > 1)
                 && operations().stream()
                         .allMatch(call -> call.output() == null || call.output().equals(call.input()))) {
             notes.add("Only calls of " + functions.getFirst() + " succeeded, and none returned a value.");

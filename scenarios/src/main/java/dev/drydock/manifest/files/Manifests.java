@@ -1,10 +1,12 @@
 package dev.drydock.manifest.files;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Definition;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Imported.Origin;
+import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.compose.ComposeFiles;
 import dev.drydock.manifest.kube.KubernetesManifests;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads Compose files and manifests after determining their kind. */
@@ -137,5 +140,17 @@ public final class Manifests {
         return given.manifests.isEmpty()
                 ? ComposeFiles.definitions(files, options)
                 : KubernetesManifests.definitions(given.manifests);
+    }
+
+    /** Finds Jobs whose pod template changes, which {@code kubectl apply} refuses as long as they exist. */
+    public static List<Omission> changedJobs(List<Path> before, List<Path> after) {
+        Map<String, String> old = KubernetesManifests.jobTemplates(new Given(before).manifests);
+        return KubernetesManifests.jobTemplates(new Given(after).manifests).entrySet().stream()
+                .filter(job -> !old.getOrDefault(job.getKey(), job.getValue()).equals(job.getValue()))
+                .map(job -> new Omission(
+                        "the change of the Job '" + job.getKey() + "'",
+                        "fail as immutable unless the old Job is gone",
+                        Concern.PODS))
+                .toList();
     }
 }

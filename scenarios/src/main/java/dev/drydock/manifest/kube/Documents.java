@@ -8,10 +8,13 @@ import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.TextPosition;
 import dev.drydock.scenario.text.YamlValue;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads the objects of files one after the other: the supported kinds, each checked against its type. */
@@ -22,6 +25,8 @@ final class Documents {
     private final Consumer<Manifest> to;
     private final Set<String> keys = new HashSet<>();
     private final Set<String> jobs = new HashSet<>();
+    private final Map<String, String> securityLevels = new HashMap<>();
+    private final Map<String, String> jobTemplates = new TreeMap<>();
     private boolean anyRead;
 
     /**
@@ -36,6 +41,16 @@ final class Documents {
     /** Keys of Jobs and CronJobs, which are not simulated. */
     Set<String> jobs() {
         return jobs;
+    }
+
+    /** The pod template of each Job as it is written, by name. */
+    Map<String, String> jobTemplates() {
+        return jobTemplates;
+    }
+
+    /** The level of Pod Security that each namespace enforces; an empty text for none. */
+    Map<String, String> securityLevels() {
+        return securityLevels;
     }
 
     /**
@@ -144,6 +159,13 @@ final class Documents {
         }
         if (kind.endsWith("Job") && group.equals("batch")) {
             jobs.add(Manifest.key(kind, namespace(value.under("metadata").orElse(value)), nameOf(value)));
+        }
+        if (kind.equals("Job") && group.equals("batch")) {
+            Refusals.under(value, "spec", "template")
+                    .ifPresent(template -> jobTemplates.put(nameOf(value), template.inline()));
+        }
+        if (kind.equals("Namespace")) {
+            securityLevels.put(nameOf(value), Refusals.text(value, "metadata", "labels", PodSecurity.LABEL));
         }
         String of = known.isPresent() ? "" : " of " + version;
         findings.add(new Finding(

@@ -79,6 +79,13 @@ public final class KubernetesManifests {
         return Definitions.of(manifests.workloads);
     }
 
+    /** Returns the pod template of each Job as it is written, by name. */
+    public static Map<String, String> jobTemplates(List<ScenarioText> files) {
+        Documents documents = new Documents(new Findings(false), manifest -> {});
+        files.stream().filter(file -> file.text().contains("Job")).forEach(documents::read);
+        return documents.jobTemplates();
+    }
+
     private Imported readAll(List<ScenarioText> files) {
         files.forEach(this::readFirst);
         Documents documents = new Documents(findings, this::read);
@@ -102,15 +109,16 @@ public final class KubernetesManifests {
 
     /** Reads the objects that apply to pods even if they are defined further below or in another file. */
     private void readFirst(ScenarioText file) {
-        if (FOR_ALL_PODS.matcher(file.text()).find()) {
-            new Documents(new Findings(false), each -> {
-                        if (each.is("PriorityClass")) {
-                            priorities.add(each);
-                        } else if (each.kind().limitsPods()) {
-                            rules.add(each);
-                        }
-                    })
-                    .read(file);
+        if (FOR_ALL_PODS.matcher(file.text()).find() || file.text().contains(PodSecurity.LABEL)) {
+            Documents documents = new Documents(new Findings(false), each -> {
+                if (each.is("PriorityClass")) {
+                    priorities.add(each);
+                } else if (each.kind().limitsPods()) {
+                    rules.add(each);
+                }
+            });
+            documents.read(file);
+            documents.securityLevels().forEach(rules::enforce);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.drydock.manifest.kube;
 
 import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Omission;
+import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,15 +10,17 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** The LimitRanges and ResourceQuotas of the files, which the API server applies to every pod of their namespace. */
+/** The LimitRanges, ResourceQuotas and levels of Pod Security in the files, which the API server applies to every pod of their namespace. */
 final class NamespaceRules {
     /** By namespace and name. */
     private final Map<String, Map<String, LimitRange>> ranges = new HashMap<>();
 
     private final Map<String, Map<String, ResourceQuota>> quotas = new HashMap<>();
+    private final Map<String, String> securityLevels = new HashMap<>();
     private final List<Manifest> checked = new ArrayList<>();
 
     /** Limits on claims, with their descriptions. */
@@ -43,6 +46,18 @@ final class NamespaceRules {
             ResourceQuota.read(manifest, keep);
         }
         checked.add(manifest.emptied());
+    }
+
+    void enforce(String namespace, String securityLevel) {
+        securityLevels.put(namespace, securityLevel);
+    }
+
+    /** Returns why the level of Pod Security of a namespace rejects a pod; empty if it does not. */
+    Optional<String> insecurity(String namespace, YamlValue pod) {
+        String level = securityLevels.getOrDefault(namespace, "");
+        return PodSecurity.violation(level, pod)
+                .map(clause -> "the namespace '" + namespace + "' enforces the Pod Security level " + level + ", which "
+                        + clause);
     }
 
     List<LimitRange> ranges(String namespace) {

@@ -104,7 +104,9 @@ final class PodReader {
                 .findFirst();
         return KubeTermsBuilder.builder(terms)
                 .quotas(quotas.stream().map(ResourceQuota::quota).toList())
-                .rejection(unknown ? Optional.<String>empty() : rejection)
+                .rejection(spec.written()
+                        .flatMap(pod -> rules.insecurity(terms.namespace(), pod))
+                        .or(() -> rejection.filter(any -> !unknown)))
                 .build();
     }
 

@@ -5,7 +5,7 @@ import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.Optional;
 
-/** Finds pods that the API server does not create because of a LimitRange or a ResourceQuota. */
+/** Finds pods that the API server does not create because of a LimitRange, a ResourceQuota or Pod Security. */
 final class PodsRefused implements LintRule {
     @Override
     public String name() {
@@ -19,7 +19,7 @@ final class PodsRefused implements LintRule {
 
     @Override
     public String advice() {
-        return "State requests and limits that the LimitRanges and ResourceQuotas of the namespace allow.";
+        return "State requests, limits and privileges that the rules of the namespace allow.";
     }
 
     @Override
@@ -37,7 +37,7 @@ final class PodsRefused implements LintRule {
                         workload,
                         "pod/containers",
                         "none of its pods is created: " + rejection.get(),
-                        "resources.requests and resources.limits that satisfy it");
+                        "pods that satisfy it");
                 continue;
             }
             if (project.kube(workload)

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -135,6 +136,7 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
                 .toList();
         List<String> warnings =
                 new ArrayList<>(Omissions.about().in(inactive(Consequences.of(was, is, target), consequences)));
+        warnings.addAll(Omissions.about().in(Manifests.changedJobs(before, after)));
         List<String> updated = consequences.stream()
                 .filter(each -> each.effect() == DeployEffect.REPLACED)
                 .map(Consequence::workload)
@@ -147,7 +149,7 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
         }
         RolloutScenario scenario = scenarios.of(old.origin(), before, orchestrator(target));
         List<String> changes = new ArrayList<>();
-        for (String each : updated) {
+        for (String each : dependenciesFirst(updated, wanted)) {
             changes.add("update: " + RolloutScenario.quoted(each) + ", to: " + scenario.names(after));
         }
         for (Consequence each : consequences) {
@@ -161,6 +163,21 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
         RunRecord run = simulation.apply(scenario.text("A change of files", updated, changes));
         warnings.addAll(run.warnings());
         return new ChangeForecast(target, consequences, updated, Optional.of(run), warnings);
+    }
+
+    /** A service without a running container is replaced at once, so it must already see the updates that it waits for. */
+    private static Set<String> dependenciesFirst(List<String> updated, Map<String, WorkloadSpec> workloads) {
+        Set<String> ordered = new LinkedHashSet<>();
+        List<String> left = new ArrayList<>(updated);
+        while (!left.isEmpty()) {
+            String next = left.stream()
+                    .filter(each -> workloads.get(each).dependsOn().stream().noneMatch(on -> left.contains(on.on())))
+                    .findFirst()
+                    .orElse(left.getFirst());
+            left.remove(next);
+            ordered.add(next);
+        }
+        return ordered;
     }
 
     private static Map<String, WorkloadSpec> byName(Imported imported) {

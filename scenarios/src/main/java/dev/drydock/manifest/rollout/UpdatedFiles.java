@@ -32,6 +32,12 @@ public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm, 
         List<String> names =
                 imported.workloads().stream().map(WorkloadSpec::name).toList();
         if (imported.isAccepted() && !names.contains(workload)) {
+            ImportOptions everything = new ImportOptions(List.of("*"), reading.variables());
+            if (Manifests.read(files, everything).workloads().stream()
+                    .anyMatch(each -> each.name().equals(workload))) {
+                throw new InputException(
+                        "'" + workload + "' belongs to a profile that is not enabled: name it with --profile");
+            }
             throw new InputException(imported.explaining("unknown workload '" + workload
                     + "' in --update; the files have " + (names.isEmpty() ? "none" : String.join(", ", names))
                     + Nearest.to(workload, names)

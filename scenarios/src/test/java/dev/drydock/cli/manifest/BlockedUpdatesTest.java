@@ -123,6 +123,45 @@ class BlockedUpdatesTest {
     }
 
     @Test
+    void podSecurityRejectsPods() throws IOException {
+        String namespace = "---\n{ apiVersion: v1, kind: Namespace, metadata: { name: default, labels: {"
+                + " pod-security.kubernetes.io/enforce: LEVEL } } }\n";
+        String baseline = namespace.replace("LEVEL", "baseline");
+        String restricted = namespace.replace("LEVEL", "restricted");
+        String careful = web(
+                "",
+                "securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }",
+                "securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }");
+
+        assertThat(update(files.write("a.yaml", web("", "hostNetwork: yes", "") + baseline)))
+                .contains("never all", "level baseline, which forbids hostNetwork");
+        assertThat(said(1, "lint", files.write("a.yaml", web("", "", "") + restricted)))
+                .contains("pods-refused", "requires allowPrivilegeEscalation: false");
+        assertThat(said(0, "lint", files.write("a.yaml", web("", "", "") + baseline)))
+                .contains("no problems");
+        assertThat(said(0, "lint", files.write("a.yaml", careful + restricted))).contains("no problems");
+    }
+
+    @Test
+    void podsThatAnUpdateLeavesAloneAreNamed() throws IOException {
+        String partitioned =
+                web("replicas: 3\nserviceName: a\nupdateStrategy: { rollingUpdate: { partition: 2 } }", "", "");
+        assertThat(update(files.write("a.yaml", partitioned.replace("Deployment", "StatefulSet"))))
+                .contains("leaves its pods with a number below 2");
+        String other = web("", "", "").replace("{ name: web }", "{ name: web, namespace: prod }");
+        assertThat(update(files.write("a.yaml", web("", "", "") + "---\n" + other)))
+                .contains("web is the one in the namespace default; that in prod is called deployment-web");
+    }
+
+    @Test
+    void aChangedJobIsNamed() throws IOException {
+        String old = web("", "", "")
+                + object("batch/v1", "Job", "template: { spec: { containers: [ { name: j, image: j:1 } ] } }");
+        assertThat(files.change(old, old.replace("j:1", "j:2"))).contains("the change of the Job 'team'");
+        assertThat(files.change(old, old)).doesNotContain("Job");
+    }
+
+    @Test
     void initContainersReserveWhatTheyRequest() throws IOException {
         String init = "initContainers: [ { name: i, image: i:1, resources: { requests: { cpu: 3 } } } ]";
         assertThat(said(

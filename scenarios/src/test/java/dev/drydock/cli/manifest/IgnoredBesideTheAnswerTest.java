@@ -124,7 +124,7 @@ class IgnoredBesideTheAnswerTest {
         assertThat(said(0, "place", file, "--policy", "swarm")).doesNotContain("worker");
         assertThat(said(0, "place", file, "--policy", "swarm", "--profile", "full", "--env", "N=7"))
                 .contains("8 containers", "--profile full --env N=7");
-        assertThat(said(2, "rollout", file, "--update", "worker")).contains("unknown workload 'worker'");
+        assertThat(said(2, "rollout", file, "--update", "worker")).contains("'worker' belongs to a profile");
         assertThat(said(0, "rollout", file, "--update", "worker", "--profile", "*", "--trials", "1", "--for", "4m"))
                 .contains("worker: updated");
         assertThat(said(0, "rollout", file, changed, "--env", "COMPOSE_PROFILES=full", "--trials", "1", "--for", "4m"))

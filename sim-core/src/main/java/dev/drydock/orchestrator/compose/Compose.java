@@ -28,6 +28,7 @@ import java.util.Optional;
  *
  * <p>An update creates the new containers of a service, stops and removes all old ones at once, and then starts the new
  * ones. Dependents keep running, unless {@code restart: true} is set: then they are stopped first and started last.
+ * A dependent that is updated by the same {@code up} starts its new containers only when its conditions hold again.
  * Going back to the previous revision is an update, too. Names resolve to all running containers, in the order of their
  * numbers, whatever their health; the machine's name server rotates them.
  */
@@ -213,6 +214,15 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
         service.outdated = true;
         reportRollout(service, RolloutStatus.UPDATING);
         dependents(service).stream().filter(ComposeService::isUp).forEach(ComposeService::pause);
+        byNumber.stream()
+                .filter(each -> each.isUp() && each.awaitsReplacements() && dependsOnReplaced(each))
+                .forEach(ComposeService::hold);
+    }
+
+    private boolean dependsOnReplaced(ComposeService service) {
+        return service.spec.dependsOn().stream()
+                .map(dependency -> services.get(dependency.on()))
+                .anyMatch(on -> on != null && on.isBeingReplaced());
     }
 
     /** Allows a service that did not start another attempt, as every {@code up} does. */

@@ -154,9 +154,21 @@ final class ComposeService implements ContainerListener {
 
     /** Stops its containers until its dependency has been replaced. */
     void pause() {
+        hold();
+        containers.forEach(engine::stop);
+    }
+
+    /** Starts no container until its dependencies allow it. */
+    void hold() {
         phase = Phase.WAITING;
         toStart.clear();
-        containers.forEach(engine::stop);
+    }
+
+    /** True if it is being updated, and none of its new containers has been started. */
+    boolean awaitsReplacements() {
+        return outdated
+                || (isBeingReplaced()
+                        && lastStarted.filter(containers::contains).isEmpty());
     }
 
     /** True if none of its containers has a process. */

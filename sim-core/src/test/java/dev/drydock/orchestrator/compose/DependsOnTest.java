@@ -14,6 +14,8 @@ import dev.drydock.sim.orchestration.Dependency.Condition;
 import dev.drydock.sim.orchestration.Orchestrator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dependencies whose containers restart, fail or are replaced (docker/compose, pkg/compose). */
 class DependsOnTest extends OneMachine {
@@ -155,5 +157,25 @@ class DependsOnTest extends OneMachine {
         assertThat(compose.wanted("job")).isZero();
         assertThat(compose.wanted("broken")).isEqualTo(1);
         assertThat(compose.wanted("web")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDependentThatIsUpdatedTooWaitsForItsNewDependency(boolean dependencyFirst) {
+        Orchestrator compose = compose(
+                service(ContainerSpec.of("web"), 1, on("db", Condition.HEALTHY)),
+                service(checked("db", Behaviour.USUAL), 1));
+        simulation.runFor(10 * SECOND);
+        List<Change> changes = List.of(
+                new Change.Update("db", List.of(checked("db", Behaviour.USUAL))),
+                new Change.Update("web", List.of(ContainerSpec.of("web"))));
+
+        (dependencyFirst ? changes : changes.reversed()).forEach(compose::change);
+        simulation.runFor(10 * SECOND);
+
+        Container db = docker.containers(0).get(dependencyFirst ? 0 : 1);
+        Container web = docker.containers(0).get(dependencyFirst ? 1 : 0);
+        assertThat(web.runningSince()).isGreaterThan(db.runningSince() + SECOND);
+        assertThat(reports).endsWith("db COMPLETED", "web COMPLETED");
     }
 }
