@@ -3,7 +3,9 @@ package dev.drydock.stats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
+import org.apache.commons.math3.stat.inference.TTest;
 import org.apache.commons.math3.util.FastMath;
 
 /**
@@ -27,6 +29,9 @@ public final class Steps {
 
     private static final double SPLIT = 0.01;
     private static final double STEP = 0.001;
+
+    /** With fewer values on both sides together, the rank test cannot reach {@link #STEP} for the shortest level. */
+    private static final int ENOUGH_FOR_RANKS = 23;
 
     private Steps() {}
 
@@ -65,10 +70,36 @@ public final class Steps {
         return new Levels(logs, splits).strongerThan(STEP * rarer, FastMath.log1p(margin));
     }
 
+    /**
+     * Returns true if values without a step may hide one: they are few and far apart, or the newest two are beyond all of
+     * the level before them.
+     */
+    public static boolean mayHide(double[] values, double margin) {
+        if (values.length <= 3 * SHORTEST && StatUtils.max(values) > (1 + 3 * margin) * StatUtils.min(values)) {
+            return true;
+        }
+        int level = values.length - SHORTEST + 1;
+        if (level < SHORTEST) {
+            return false;
+        }
+        double[] before = Arrays.copyOfRange(values, Math.max(0, level - ENOUGH_FOR_RANKS), level);
+        return StatUtils.min(values, values.length - 2, 2) > (1 + margin) * StatUtils.max(before)
+                || (1 + margin) * StatUtils.max(values, values.length - 2, 2) < StatUtils.min(before);
+    }
+
+    /** Returns the probability of such a difference by chance. Few values need a t-test, which sees how far apart they are. */
+    private static double chance(double[] left, double[] right) {
+        double byRanks = RankSum.pValue(left, right);
+        boolean apart = StatUtils.min(left) > StatUtils.max(right) || StatUtils.max(left) < StatUtils.min(right);
+        return apart && left.length + right.length < ENOUGH_FOR_RANKS
+                ? Math.min(byRanks, new TTest().homoscedasticTTest(left, right))
+                : byRanks;
+    }
+
     /** Adds the splits between two indices, in order. */
     private static void split(double[] logs, int from, int until, double chance, List<Integer> splits) {
         BestSplit best = BestSplit.of(logs, from, until);
-        if (best == null || RankSum.pValue(best.left(logs), best.right(logs)) > chance) {
+        if (best == null || chance(best.left(logs), best.right(logs)) > chance) {
             return;
         }
         split(logs, from, best.at(), chance, splits);
@@ -101,8 +132,7 @@ public final class Steps {
             double[] left = Arrays.copyOfRange(logs, from, at);
             double[] right = Arrays.copyOfRange(logs, at, until);
             Median median = new Median();
-            return new Border(
-                    from, at, until, median.evaluate(left), median.evaluate(right), RankSum.pValue(left, right));
+            return new Border(from, at, until, median.evaluate(left), median.evaluate(right), chance(left, right));
         }
 
         private List<Step> strongerThan(double chance, double least) {

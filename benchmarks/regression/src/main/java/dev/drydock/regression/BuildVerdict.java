@@ -8,5 +8,7 @@ public enum BuildVerdict {
     /** More measurements are needed. */
     UNCLEAR,
     /** The two builds do different work for one operation, so their times are not compared. */
-    OTHER_WORK
+    OTHER_WORK,
+    /** No times were compared. */
+    NOT_CHECKED
 }

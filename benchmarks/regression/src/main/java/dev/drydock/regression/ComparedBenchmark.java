@@ -5,16 +5,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Result of comparing one benchmark in two builds; one line of JSON in a results file.
  *
- * @param time by the clock that decided; empty if only counts were compared
+ * @param verdict of the score and its parts together
+ * @param time of the score, by the clock that decided; empty if only counts were compared
  * @param otherClock by the other clock, if its verdict differs
  * @param counts exact counts of an operation by name: {@code bytes}, {@code events} and the benchmark's own counters
  * @param seconds duration of the measurement
  * @param at time of the measurement, in ISO 8601 with seconds, UTC
  * @param machine the processor and Java version, such as {@code "AMD EPYC, 2 cores, JDK 25.0.1"}
+ * @param typical the change of a typical turn, if the totals of all turns show another and are the {@code time}
+ * @param parts times besides the score by name: of the methods of a group, and of the tail of sampled times
  */
 public record ComparedBenchmark(
         Benchmark benchmark,
@@ -26,10 +30,45 @@ public record ComparedBenchmark(
         String newBuild,
         double seconds,
         String at,
-        String machine) {
+        String machine,
+        Optional<Change> typical,
+        SortedMap<String, Change> parts) {
 
     public ComparedBenchmark {
         counts = Collections.unmodifiableSortedMap(new TreeMap<>(counts));
+        parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
+    }
+
+    /** Creates a result with one time at most. */
+    public ComparedBenchmark(
+            Benchmark benchmark,
+            BuildVerdict verdict,
+            Optional<Change> time,
+            Optional<Change> otherClock,
+            SortedMap<String, Count> counts,
+            String oldBuild,
+            String newBuild,
+            double seconds,
+            String at,
+            String machine) {
+        this(
+                benchmark,
+                verdict,
+                time,
+                otherClock,
+                counts,
+                oldBuild,
+                newBuild,
+                seconds,
+                at,
+                machine,
+                Optional.empty(),
+                new TreeMap<>());
+    }
+
+    /** Returns the changes of the score and of its parts. */
+    public Stream<Change> changes() {
+        return Stream.concat(time.stream(), parts.values().stream());
     }
 
     /**

@@ -11,8 +11,10 @@ import java.util.Map;
  * @param cpuNanos processor time of an operation, summed over the benchmark's threads
  * @param wallNanos time of an operation as reported by JMH; throughput is inverted
  * @param queuedNanos time of an operation in which threads were ready but waited for a processor; NaN if unknown
- * @param bytes allocated by an operation
+ * @param bytes allocated by an operation; NaN if unknown
  * @param counts other exact counts of an operation by name, such as simulated events
+ * @param withFixtures whether the processor time includes that of fixtures, which are not part of the score
+ * @param parts times besides the score by name: of the methods of a group, and of the tail of sampled times
  */
 public record ProcessTurn(
         int side,
@@ -22,9 +24,32 @@ public record ProcessTurn(
         double wallNanos,
         double queuedNanos,
         double bytes,
-        Map<String, Double> counts) {
+        Map<String, Double> counts,
+        boolean withFixtures,
+        Map<String, Part> parts) {
     /** Name of the count of simulated events. */
     public static final String EVENTS = "events";
+
+    /**
+     * A time besides the score.
+     *
+     * @param nanos NaN if the turn does not show it
+     * @param operations number of operations whose mean this is; 0 for a quantile
+     */
+    public record Part(double nanos, long operations) {}
+
+    /** Creates a turn of a benchmark that has only its score, and no fixtures for each invocation. */
+    public ProcessTurn(
+            int side,
+            boolean warmup,
+            long operations,
+            double cpuNanos,
+            double wallNanos,
+            double queuedNanos,
+            double bytes,
+            Map<String, Double> counts) {
+        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, false, Map.of());
+    }
 
     /** Creates a turn without the time that its threads waited for a processor. */
     public ProcessTurn(

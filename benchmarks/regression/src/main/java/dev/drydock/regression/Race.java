@@ -8,6 +8,11 @@ public interface Race extends AutoCloseable {
     /** Benchmarks that all sides have, in the order in which to measure them. */
     List<Benchmark> benchmarks();
 
+    /** Benchmarks that only some of the sides have. */
+    default List<Benchmark> unmatched() {
+        return List.of();
+    }
+
     /** Sentences for the user about benchmarks that only some of the sides have. */
     List<String> notes();
 

@@ -20,12 +20,12 @@ import org.openjdk.jmh.runner.options.Options;
  */
 final class BenchmarkFinder {
     private final Options options;
-    private final Map<String, String> fixed;
+    private final Map<String, List<String>> fixed;
 
     /**
      * @param fixed parameter values that replace those of the command line and the benchmark
      */
-    BenchmarkFinder(Options options, Map<String, String> fixed) {
+    BenchmarkFinder(Options options, Map<String, List<String>> fixed) {
         this.options = options;
         this.fixed = fixed;
     }
@@ -76,7 +76,7 @@ final class BenchmarkFinder {
 
     private Collection<String> values(BenchmarkListEntry benchmark, String param, String[] declared) {
         if (fixed.containsKey(param)) {
-            return Collections.singletonList(fixed.get(param));
+            return fixed.get(param);
         }
         Collection<String> values = options.getParameter(param).orElse(Arrays.asList(declared));
         if (values.isEmpty()) {

@@ -41,13 +41,13 @@ final class JmhBenchmarks {
     }
 
     /**
-     * @param request the number of fixed parameters, their names and values, then JMH's command line
+     * @param request the number of fixed values of parameters, each with its name before it, then JMH's command line
      */
     static JmhBenchmarks find(List<String> request) throws CommandLineOptionException {
         int words = 1 + 2 * Integer.parseInt(request.get(0));
-        Map<String, String> fixed = new HashMap<>();
+        Map<String, List<String>> fixed = new HashMap<>();
         for (int i = 1; i < words; i += 2) {
-            fixed.put(request.get(i), request.get(i + 1));
+            fixed.computeIfAbsent(request.get(i), name -> new ArrayList<>()).add(request.get(i + 1));
         }
         CommandLineOptions options =
                 new CommandLineOptions(request.subList(words, request.size()).toArray(new String[0]));
@@ -89,7 +89,7 @@ final class JmhBenchmarks {
                 String.join(" ", options.getIncludes()));
         for (BenchmarkListEntry entry : entries) {
             List<String> words = new ArrayList<>(
-                    List.of("benchmark", entry.getUsername(), entry.getMode().shortLabel()));
+                    List.of("benchmark", entry.getUsername(), entry.getMode().shortLabel(), entry.generatedTarget()));
             for (String param : entry.getWorkloadParams().keys()) {
                 words.add(param);
                 words.add(entry.getWorkloadParams().get(param));

@@ -1,5 +1,6 @@
 package dev.drydock.turns;
 
+import java.util.List;
 import java.util.Map;
 
 /** Measurements of a process in one turn. */
@@ -11,6 +12,26 @@ public final class Measured {
     final double queuedNanos;
     final double bytes;
     final Map<String, Double> counts;
+
+    /** True if the processor time includes that of fixtures. */
+    boolean withFixtures;
+
+    List<Part> parts = List.of();
+
+    /** A time besides the score. */
+    static final class Part {
+        final String name;
+        final double nanos;
+
+        /** The number of operations whose mean this is; 0 for a quantile. */
+        final long operations;
+
+        Part(String name, double nanos, long operations) {
+            this.name = name;
+            this.nanos = nanos;
+            this.operations = operations;
+        }
+    }
 
     /**
      * @param warmup whether the turn belongs to the warm-up

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Time in which the benchmark's threads were ready to run, but waited for a processor because the machine was busy.
@@ -17,6 +18,7 @@ import java.util.Map;
  */
 final class ProcessorQueue {
     private static final Path THREADS = Paths.get("/proc/self/task");
+    private static final Path THIS_THREAD = Paths.get("/proc/thread-self");
 
     /** Name prefixes of threads that do not work for the benchmark: those of the JVM and of this package. */
     private static final List<String> OTHERS = Arrays.asList("C1 ", "C2 ", "GC ", "G1 ", "VM ", "drydock");
@@ -45,23 +47,28 @@ final class ProcessorQueue {
     private Map<String, Long> read() {
         Map<String, Long> all = new HashMap<>();
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
-            String caller = Files.readSymbolicLink(Paths.get("/proc/thread-self"))
-                    .getFileName()
-                    .toString();
+            String caller = Files.readSymbolicLink(THIS_THREAD).getFileName().toString();
             for (Path thread : threads) {
                 String id = thread.getFileName().toString();
                 if (!id.equals(caller) && !ours.computeIfAbsent(id, any -> isOurs(thread))) {
-                    // Time on a processor, time waiting for one, number of time slices.
-                    String[] times = read(thread.resolve("schedstat")).split(" ", -1);
-                    if (times.length > 1) {
-                        all.put(id, Long.parseLong(times[1]));
-                    }
+                    waited(thread).ifPresent(time -> all.put(id, time));
                 }
             }
         } catch (IOException | RuntimeException e) {
             return new HashMap<>(); // Another system, or one that does not count it.
         }
         return all;
+    }
+
+    /** Returns how long the calling thread has waited since it began; 0 if the system does not record it. */
+    static long ofThisThread() {
+        return waited(THIS_THREAD).orElse(0);
+    }
+
+    private static OptionalLong waited(Path thread) {
+        // Time on a processor, time waiting for one, number of time slices.
+        String[] times = read(thread.resolve("schedstat")).split(" ", -1);
+        return times.length > 1 ? OptionalLong.of(Long.parseLong(times[1])) : OptionalLong.empty();
     }
 
     private static boolean isOurs(Path thread) {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.concurrent.TimeUnit;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -29,8 +28,10 @@ public final class TurnProfiler implements InternalProfiler {
     /** Shared, because JMH creates new profilers for each benchmark that warms up in the process. */
     private static Turns turns;
 
-    private final ThreadCosts costs = new ThreadCosts();
+    private final ThreadCosts costs = new ThreadCosts(Thread.currentThread());
     private final ProcessorQueue queue = new ProcessorQueue();
+    private final PartTimes parts = new PartTimes();
+    private long began;
     private int measured;
 
     @Override
@@ -48,8 +49,10 @@ public final class TurnProfiler implements InternalProfiler {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        Fixtures.reset(benchmark.getThreads());
         queue.start();
         costs.start();
+        began = System.nanoTime();
     }
 
     /** Limit of a turn: JMH interrupts a benchmark that exceeds the iteration's time by the timeout. */
@@ -64,6 +67,7 @@ public final class TurnProfiler implements InternalProfiler {
     @Override
     public Collection<ScalarResult> afterIteration(
             BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
+        double elapsed = (double) (System.nanoTime() - began);
         costs.stop();
         queue.stop();
         long operations = result.getMetadata().getAllOps();
@@ -71,15 +75,18 @@ public final class TurnProfiler implements InternalProfiler {
             return Collections.emptyList(); // The benchmark failed, which JMH reports next.
         }
         boolean warmup = iteration.getType() == IterationType.WARMUP;
+        Measured turn = new Measured(
+                warmup,
+                result.getMetadata().getMeasuredOps(),
+                (double) (costs.cpuNanos - Fixtures.CPU_NANOS.sum()) / operations,
+                PartTimes.nanos(benchmark, result.getPrimaryResult().getScore()),
+                Math.max(0, queue.nanos - (double) Fixtures.QUEUED_NANOS.sum()) / operations,
+                bytes(benchmark) / operations,
+                OwnCounts.of(benchmark, result));
+        turn.withFixtures = Fixtures.perInvocation;
+        turn.parts = parts.of(benchmark, result, warmup, elapsed);
         try {
-            turns.report(new Measured(
-                    warmup,
-                    operations,
-                    (double) costs.cpuNanos / operations,
-                    nanos(benchmark, result.getPrimaryResult().getScore()),
-                    queue.nanos / operations,
-                    bytes(benchmark) / operations,
-                    OwnCounts.of(benchmark, result)));
+            turns.report(turn);
             if (!warmup && ++measured == benchmark.getMeasurement().getCount()) {
                 turns.close();
             }
@@ -94,12 +101,7 @@ public final class TurnProfiler implements InternalProfiler {
      * operations.
      */
     private double bytes(BenchmarkParams benchmark) {
-        return costs.bytes <= JMH_BYTES * benchmark.getThreads() ? 0 : costs.bytes;
-    }
-
-    /** Time of an operation, computed from JMH's score, which is a rate in throughput mode. */
-    private static double nanos(BenchmarkParams benchmark, double score) {
-        double unit = benchmark.getTimeUnit().toNanos(1);
-        return benchmark.getMode() == Mode.Throughput ? unit / score : score * unit;
+        double bytes = costs.bytes - Fixtures.BYTES.sum();
+        return bytes <= (double) JMH_BYTES * benchmark.getThreads() ? 0 : bytes;
     }
 }

@@ -75,7 +75,12 @@ public final class Turns implements Closeable {
                 Double.toString(measured.cpuNanos),
                 Double.toString(measured.wallNanos),
                 Double.toString(measured.queuedNanos),
-                Double.toString(measured.bytes)));
+                Double.toString(measured.bytes),
+                Boolean.toString(measured.withFixtures),
+                Integer.toString(measured.parts.size())));
+        for (Measured.Part part : measured.parts) {
+            words.addAll(List.of(part.name, Double.toString(part.nanos), Long.toString(part.operations)));
+        }
         for (Map.Entry<String, Double> count : measured.counts.entrySet()) {
             words.add(count.getKey());
             words.add(Double.toString(count.getValue()));

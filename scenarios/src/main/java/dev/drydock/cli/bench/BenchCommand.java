@@ -6,9 +6,11 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.regression.Build;
 import dev.drydock.regression.build.BuildOptions;
 import dev.drydock.regression.build.Builds;
 import dev.drydock.regression.scenario.MeasuredScenario;
+import dev.drydock.regression.turns.BenchmarkJava;
 import dev.drydock.regression.turns.JmhRun;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -38,12 +41,13 @@ import picocli.CommandLine.Spec;
                     + " faster, or unclear. That takes one to three minutes. Without --against, JMH runs as usual.",
             "",
             "JMH's own flags keep their meaning, such as -p size=10,1000, -t 4, -prof gc or -jvmArgs"
-                    + " \"-Xmx1g\". In a comparison, -f is the maximum number of pairs of processes (default: 20), -i"
+                    + " \"-Xmx1g\". In a comparison, -f is the maximum number of pairs of processes (default: 40), -i"
                     + " the number of turns in each (100) and -r their length (20ms)."
         },
         exitCodeList = {
             "0:no difference, or faster",
             "1:slower, changed counts, or a failed benchmark",
+            "3:nothing was compared, or a build failed",
             "130:stopped by Ctrl-C (143: by SIGTERM); results so far are printed"
         },
         footer = {
@@ -53,6 +57,8 @@ import picocli.CommandLine.Spec;
             "  drydock bench --jar new.jar --against old.jar",
             "  # a shorter measurement, with one value of a parameter",
             "  drydock bench Pick -f 6 -p policy=random --against main",
+            "  # a large suite: the second of four runners, for 20 minutes",
+            "  drydock bench --against main --shard 2/4 --budget 20m",
             "  # a whole scenario as a benchmark",
             "  drydock bench leader-partition --against main",
             "  # since which commit is it slower?",
@@ -62,7 +68,8 @@ import picocli.CommandLine.Spec;
         })
 public final class BenchCommand implements Callable<Integer> {
     /** Drydock's options that only apply to a comparison. */
-    private static final Set<String> COMPARING = Set.of("--margin", "--strict", "--save", "--json", "--no-profile");
+    private static final Set<String> COMPARING =
+            Set.of("--margin", "--strict", "--save", "--json", "--no-profile", "--budget", "--shard");
 
     private static final Set<String> WITH_HISTORY = Set.of("--history", "--margin", "--json");
 
@@ -156,10 +163,12 @@ public final class BenchCommand implements Callable<Integer> {
         }
         boolean isScenario = patterns.stream().anyMatch(ScenarioBenchmarks::isScenario);
         if (!isScenario && (against == null || flags.has(QUESTIONS))) {
-            return JmhRun.run(builds(false).current(), flags.words());
+            Build built = builds(false).current();
+            return JmhRun.run(
+                    built, BenchmarkJava.ofProject(List.of(built), OptionalInt.empty(), this::note), flags.words());
         }
         flags.check();
-        BenchSubject subject = isScenario ? scenarios() : new BenchSuites(flags);
+        BenchSubject subject = isScenario ? scenarios() : new BenchSuites(flags, this::note);
         return Interruption.during(
                 spec,
                 "Stopped before anything was measured.",

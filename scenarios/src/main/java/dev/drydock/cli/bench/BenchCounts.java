@@ -12,6 +12,8 @@ import dev.drydock.regression.counts.Counted;
 import dev.drydock.regression.counts.CountsCheck;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.regression.scenario.ScenarioRace;
+import dev.drydock.regression.turns.BenchmarkJava;
+import dev.drydock.regression.turns.JmhCommand;
 import dev.drydock.regression.turns.JmhRace;
 import dev.drydock.regression.turns.Side;
 import dev.drydock.scenario.text.Mistakes;
@@ -22,6 +24,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -37,7 +41,9 @@ import java.util.stream.Stream;
  */
 final class BenchCounts {
     private static final List<String> NOT_OPTIMIZED = List.of("-XX:TieredStopAtLevel=1");
-    private static final List<String> SHORT = List.of("-f", "1", "-wi", "1", "-w", "20ms", "-i", "2", "-r", "20ms");
+    /** The warm-up is long enough to show allocations that come a few times a second. */
+    private static final List<String> SHORT = List.of("-f", "1", "-wi", "5", "-w", "300ms", "-i", "2", "-r", "20ms");
+
     private static final ScenarioPlan ONE_RUN =
             new ScenarioPlan(1, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1));
 
@@ -47,9 +53,7 @@ final class BenchCounts {
     private final ScenarioOptions scenario;
     private final Builds builds;
     private final BenchCountsText text;
-    private final int jdk;
     private final AcceptedCounts accepted;
-    private final CountsCheck check;
     private final List<CountFinding> findings = new ArrayList<>();
 
     /** Provides the build to measure. */
@@ -80,9 +84,7 @@ final class BenchCounts {
         this.scenario = scenario;
         this.builds = builds;
         this.text = text;
-        this.jdk = BenchMachine.jdk(flags.value("jvm"));
         this.accepted = read();
-        this.check = new CountsCheck(accept ? accepted : accepted.comparableOn(jdk), accept);
     }
 
     private AcceptedCounts read() {
@@ -93,41 +95,55 @@ final class BenchCounts {
         }
         if (!Files.exists(file)) {
             if (accept) {
-                return new AcceptedCounts(jdk, List.of());
+                return new AcceptedCounts(0, List.of());
             }
             throw new InputException("there is no file " + file + " with accepted counts; --accept creates it");
         }
-        AcceptedCounts there = AcceptedCounts.read(file);
-        if (accept && there.jdk() != jdk && !isWholeFile(there)) {
-            throw new InputException(file + " has counts for JDK " + there.jdk() + ", and this is JDK " + jdk
-                    + ": remove the pattern to accept all counts again");
-        }
-        return there;
+        return AcceptedCounts.read(file);
     }
 
     /** Returns true if everything in the file is measured. */
-    private boolean isWholeFile(AcceptedCounts there) {
-        return flags.patterns().isEmpty() && !there.all().isEmpty();
+    private boolean isWholeFile() {
+        return flags.patterns().isEmpty() && !accepted.all().isEmpty();
     }
 
     /** Measures, reports changes, and returns the exit status. */
     int run() throws Mistakes, IOException {
-        if (!accept && accepted.jdk() != jdk) {
-            text.note("Allocated bytes are not compared, because " + file + " has those for JDK " + accepted.jdk()
-                    + ", and this is JDK " + jdk + ".");
-        }
         List<MeasuredScenario> scenarios = scenarios();
+        List<String> patterns = patterns();
+        boolean hasMethods = !patterns.isEmpty() || (flags.patterns().isEmpty() && !isWholeFile());
+        Optional<Build> build = hasMethods ? Optional.of(builds.current(false)) : Optional.empty();
+        BenchmarkJava java = build.map(
+                        each -> BenchMachine.java(flags, List.of(each), wantedJdk(scenarios), text::note))
+                .orElseGet(BenchmarkJava::own);
+        CountsCheck check = checkOn(java.feature());
         Path log = Files.createTempFile("drydock-counts", ".log");
         try {
-            measureMethods(log);
-            measureScenarios(scenarios, log);
+            build.ifPresent(each -> measureMethods(each, java, patterns, check, log));
+            measureScenarios(scenarios, check, log);
         } finally {
             Files.deleteIfExists(log);
         }
         if (accept) {
-            accepted.accepting(findings, jdk).write(file);
+            accepted.accepting(findings, java.feature()).write(file);
         }
-        return text.summary(findings, file, accept);
+        return text.summary(findings, file, accept, java, accepted.jdk());
+    }
+
+    /** A file is for one version of Java, and scenarios run on Drydock's own. */
+    private OptionalInt wantedJdk(List<MeasuredScenario> scenarios) {
+        if (!scenarios.isEmpty()) {
+            return OptionalInt.of(BenchmarkJava.own().feature());
+        }
+        return accept && isWholeFile() ? OptionalInt.empty() : OptionalInt.of(accepted.jdk());
+    }
+
+    private CountsCheck checkOn(int jdk) {
+        if (accept && accepted.jdk() != jdk && !accepted.all().isEmpty() && !isWholeFile()) {
+            throw new InputException(file + " has counts for JDK " + accepted.jdk() + ", and this is JDK " + jdk
+                    + ": remove the pattern to accept all counts again");
+        }
+        return new CountsCheck(accept ? accepted : accepted.comparableOn(jdk), accept);
     }
 
     private void add(CountFinding finding) {
@@ -135,31 +151,31 @@ final class BenchCounts {
         text.print(finding);
     }
 
-    private void measureMethods(Path log) {
-        List<Counted> methods =
-                accepted.all().stream().filter(not(Counted::isScenario)).toList();
-        boolean wholeFile = isWholeFile(accepted);
-        List<String> patterns = wholeFile
-                ? methods.stream()
+    private List<Counted> methods() {
+        return accepted.all().stream().filter(not(Counted::isScenario)).toList();
+    }
+
+    /** Patterns for the JMH benchmarks named on the command line, or else in the file. */
+    private List<String> patterns() {
+        return isWholeFile()
+                ? methods().stream()
                         .map(each -> "^" + Pattern.quote(each.benchmark().name()) + "$")
                         .distinct()
                         .toList()
                 : flags.patterns().stream()
                         .filter(not(ScenarioBenchmarks::isScenario))
                         .toList();
-        if (patterns.isEmpty() && (wholeFile || !flags.patterns().isEmpty())) {
-            return;
-        }
-        List<String> words = Stream.of(
-                        SHORT,
-                        flags.without("f", "wi", "w", "i", "r"),
-                        wholeFile ? params(methods) : List.<String>of(),
-                        List.of("--"),
-                        patterns)
+    }
+
+    private void measureMethods(Build build, BenchmarkJava java, List<String> patterns, CountsCheck check, Path log) {
+        List<Counted> methods = methods();
+        boolean wholeFile = isWholeFile();
+        List<String> words = Stream.of(SHORT, flags.without("f", "wi", "w", "i", "r"), List.of("--"), patterns)
                 .flatMap(List::stream)
                 .toList();
+        JmhCommand command = new JmhCommand(java, words, params(wholeFile ? methods : List.of()));
         List<Benchmark> there = new ArrayList<>();
-        try (JmhRace race = JmhRace.start(List.of(Side.of(builds.current(false))), words, log, new Random())) {
+        try (JmhRace race = JmhRace.start(List.of(Side.of(build)), command, log, new Random())) {
             text.labels(
                     Stream.concat(race.benchmarks().stream(), methods.stream().map(Counted::benchmark))
                             .map(Counted::withoutMode)
@@ -186,22 +202,20 @@ final class BenchCounts {
         }
     }
 
-    /** JMH flags for all parameter values in the file, which can differ from those of the annotations. */
-    private static List<String> params(List<Counted> methods) {
+    /** All parameter values in the file, which can differ from those of the annotations. */
+    private static SortedMap<String, SortedSet<String>> params(List<Counted> methods) {
         SortedMap<String, SortedSet<String>> values = new TreeMap<>();
         methods.forEach(each -> each.benchmark()
                 .params()
                 .forEach((name, value) ->
                         values.computeIfAbsent(name, any -> new TreeSet<>()).add(value)));
-        List<String> words = new ArrayList<>();
-        values.forEach((name, all) -> words.addAll(List.of("-p", name + "=" + String.join(",", all))));
-        return words;
+        return values;
     }
 
     /** Scenarios named on the command line, or else in the file. */
     private List<MeasuredScenario> scenarios() {
         List<MeasuredScenario> scenarios = new ArrayList<>();
-        if (isWholeFile(accepted)) {
+        if (isWholeFile()) {
             for (Counted each : accepted.all()) {
                 if (each.isScenario()) {
                     String name = each.benchmark().name();
@@ -222,7 +236,7 @@ final class BenchCounts {
         return scenarios;
     }
 
-    private void measureScenarios(List<MeasuredScenario> scenarios, Path log) {
+    private void measureScenarios(List<MeasuredScenario> scenarios, CountsCheck check, Path log) {
         if (scenarios.isEmpty()) {
             return;
         }

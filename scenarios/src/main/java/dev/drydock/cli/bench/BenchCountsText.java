@@ -10,8 +10,10 @@ import dev.drydock.regression.counts.CountFinding.Broken;
 import dev.drydock.regression.counts.CountFinding.Changed;
 import dev.drydock.regression.counts.CountFinding.Gone;
 import dev.drydock.regression.counts.CountFinding.New;
+import dev.drydock.regression.counts.CountFinding.NotChecked;
 import dev.drydock.regression.counts.CountFinding.Same;
 import dev.drydock.regression.counts.Counts;
+import dev.drydock.regression.turns.BenchmarkJava;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
@@ -50,6 +52,7 @@ final class BenchCountsText {
         String label = labels.of(finding.benchmark()) + ": ";
         switch (finding) {
             case Same same -> {}
+            case NotChecked unchecked -> out.println(label + "not checked, no exact counts to compare");
             case Changed changed -> changed.names().forEach(name -> out.println(label + change(changed, name)));
             case New fresh -> out.println(label + "new, with " + all(fresh.now()));
             case Gone gone -> out.println(label + "removed; it had " + all(gone.before()));
@@ -65,6 +68,11 @@ final class BenchCountsText {
     }
 
     private static String change(Changed changed, String name) {
+        if (name.equals(Counts.MEAN_BYTES)) {
+            return "allocates more on average: about "
+                    + Quantities.count(changed.before().meanBytes().orElseThrow()) + " bytes before, "
+                    + Quantities.count(changed.now().meanBytes().orElseThrow()) + " now";
+        }
         Double before = changed.before().exact().get(name);
         Double now = changed.now().exact().get(name);
         if (before != null && now != null) {
@@ -87,26 +95,44 @@ final class BenchCountsText {
         return values.isEmpty() ? "no exact counts" : String.join(", ", values);
     }
 
-    /** Prints the number of benchmarks that differ, and returns the exit status. */
-    int summary(List<CountFinding> findings, Path file, boolean accepted) {
+    /**
+     * Prints the number of benchmarks that differ, and returns the exit status.
+     *
+     * @param jdk the version of Java for which the file had counts
+     */
+    int summary(List<CountFinding> findings, Path file, boolean accepted, BenchmarkJava java, int jdk) {
         long same = findings.stream().filter(Same.class::isInstance).count();
         long broken = findings.stream().filter(Broken.class::isInstance).count();
-        long others = findings.size() - same - broken;
+        long unchecked = findings.stream().filter(NotChecked.class::isInstance).count();
+        long others = findings.size() - same - broken - unchecked;
+        String rest = (broken == 0 ? "" : ", " + broken + " failed")
+                + (unchecked == 0 ? "" : ", " + unchecked + " not checked")
+                + " (JDK " + java.version() + ")";
+        boolean otherJdk = !accepted && jdk != java.feature();
         if (accepted) {
-            out.println(file + ": " + others + " accepted, " + same + " unchanged"
-                    + (broken == 0 ? "" : ", " + broken + " failed"));
+            out.println(file + ": " + others + " accepted, " + same + " unchanged" + rest);
+        } else if (same + others == 0) {
+            out.println("Nothing was compared with " + file + rest);
         } else if (others == 0) {
             out.println(same
                     + (same == 1 ? " benchmark matches " : " benchmarks match ")
                     + file
-                    + (broken == 0 ? "" : ", " + broken + " failed"));
+                    + (otherJdk ? " in all but bytes" : "")
+                    + rest);
         } else {
-            out.println(others + " of " + findings.size() + " differ from " + file + ". If that is intended:");
+            out.println(others + " of " + findings.size() + " differ from " + file + rest + ". If that is intended:");
             out.println("    "
                     + String.join(
                             " ", command.stream().map(CommandLineText::quoted).toList()) + " --accept");
         }
+        if (otherJdk) {
+            out.println("Allocated bytes were not checked, because the file has those of JDK " + jdk
+                    + ": set JAVA_HOME to that, or accept the counts again.");
+        }
         out.flush();
-        return broken > 0 || (!accepted && others > 0) ? Exit.FAILED : Exit.OK;
+        if (broken > 0 || (!accepted && others > 0)) {
+            return Exit.FAILED;
+        }
+        return accepted || same > 0 ? Exit.OK : Exit.ENVIRONMENT;
     }
 }

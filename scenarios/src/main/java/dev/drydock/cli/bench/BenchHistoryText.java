@@ -32,7 +32,7 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
                     .append(Steps.SHORTEST)
                     .append(" results before it and ")
                     .append(Steps.SHORTEST)
-                    .append(" from it on.\n");
+                    .append(" from it on, more if they vary.\n");
         }
         return text.toString();
     }
@@ -54,7 +54,8 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
     }
 
     private static boolean hasTooFew(BenchHistoryCurves.Course course) {
-        return !course.hasSteps() && course.main().points().size() < 2 * Steps.SHORTEST;
+        return course.curves().stream().anyMatch(Curve::unsettled)
+                || (!course.hasSteps() && course.main().points().size() < 2 * Steps.SHORTEST);
     }
 
     private String lines(BenchHistoryCurves.Course course) {
@@ -72,7 +73,7 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
         String curve = BenchHistoryCurve.of(
                 course.main().points().stream().mapToDouble(Point::value).toArray(), width, style.unicode());
         text.append(curve);
-        if (!course.hasSteps()) {
+        if (!course.hasSteps() || hasTooFew(course)) {
             text.append(" ".repeat(width - curve.length())).append(GAP).append(hasTooFew(course) ? FEW : FLAT);
         }
         text.append('\n');

@@ -28,7 +28,8 @@ final class BenchHistoryWords {
         if (curve.isTime()) {
             double change = 100 * Math.abs(step.change());
             String size = String.format(Locale.ROOT, change < 9.95 ? "%.1f" : "%.0f", change);
-            return (step.change() > 0 ? "slower by " : "faster by ") + size.replaceFirst("\\.0$", "") + " %";
+            return part(curve) + (step.change() > 0 ? "slower by " : "faster by ") + size.replaceFirst("\\.0$", "")
+                    + " %";
         }
         return Quantities.count(step.after()) + " " + Visible.of(curve.quantity()) + " instead of "
                 + Quantities.count(step.before());
@@ -38,8 +39,16 @@ final class BenchHistoryWords {
     static String title(Curve curve) {
         String name = Visible.of(curve.quantity());
         return curve.isTime()
-                ? "Time compared with " + Visible.of(curve.reference())
+                ? "Time " + (part(curve).isEmpty() ? "" : "of " + part(curve)) + "compared with "
+                        + Visible.of(curve.reference())
                 : (curve.quantity().equals(AllocatedBytes.NAME) ? "Allocated bytes" : "Exact count of " + name)
                         + " per operation";
+    }
+
+    /** Returns the name of the part whose time a curve shows, and a blank; empty for the score. */
+    private static String part(Curve curve) {
+        return curve.quantity().startsWith(Curve.TIME_OF)
+                ? Visible.of(curve.quantity().substring(Curve.TIME_OF.length())) + " "
+                : "";
     }
 }

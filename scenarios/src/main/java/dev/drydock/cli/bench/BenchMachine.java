@@ -1,9 +1,14 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.regression.Build;
+import dev.drydock.regression.turns.BenchmarkJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Description of the machine for results. */
@@ -12,28 +17,22 @@ final class BenchMachine {
 
     private BenchMachine() {}
 
-    /**
-     * Processor and Java version that benchmarks run on, such as {@code AMD EPYC, 2 cores, JDK 25.0.1}.
-     *
-     * @param jvm the value of JMH's {@code -jvm}
-     */
-    static String name(Optional<String> jvm) {
+    /** Describes the processor and a Java, such as {@code AMD EPYC, 2 cores, JDK 25.0.1}. */
+    static String name(BenchmarkJava java) {
         int cores = Runtime.getRuntime().availableProcessors();
-        String java = jvm.flatMap(BenchMachine::version)
-                .orElse(Runtime.version().toString().replaceFirst("[+-].*", ""));
         return processor().orElse(System.getProperty("os.arch")) + ", " + cores + (cores == 1 ? " core" : " cores")
-                + ", JDK " + java;
+                + ", JDK " + java.version();
     }
 
     /**
-     * Major version of the Java that benchmarks run on.
+     * Returns the Java for the JMH benchmarks of some builds: that of {@code -jvm}, or else the project's.
      *
-     * @param jvm the value of JMH's {@code -jvm}
+     * @param wanted a version to prefer
      */
-    static int jdk(Optional<String> jvm) {
-        return jvm.flatMap(BenchMachine::version)
-                .map(version -> Runtime.Version.parse(version).feature())
-                .orElse(Runtime.version().feature());
+    static BenchmarkJava java(BenchFlags flags, List<Build> builds, OptionalInt wanted, Consumer<String> notes) {
+        return flags.value("jvm")
+                .map(BenchmarkJava::named)
+                .orElseGet(() -> BenchmarkJava.ofProject(builds, wanted, notes));
     }
 
     private static Optional<String> processor() {
@@ -43,17 +42,6 @@ final class BenchMachine {
                     .filter(name -> !name.isEmpty())
                     .findFirst();
         } catch (IOException | java.io.UncheckedIOException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** Version reported by a {@code java} program. */
-    private static Optional<String> version(String java) {
-        try (Stream<String> lines = Files.lines(Path.of(java).toRealPath().resolve("../../release"))) {
-            return lines.filter(line -> line.startsWith("JAVA_VERSION="))
-                    .map(line -> line.replaceAll("JAVA_VERSION=|\"", ""))
-                    .findFirst();
-        } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }
     }

@@ -7,6 +7,8 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.build.Builds;
+import dev.drydock.regression.turns.BenchmarkJava;
+import dev.drydock.regression.turns.JmhCommand;
 import dev.drydock.regression.turns.JmhRace;
 import dev.drydock.regression.turns.Side;
 import java.io.IOException;
@@ -72,12 +74,12 @@ final class BenchPeers {
     }
 
     /** Line above the tables: machine, version and method of the measurement. */
-    private String origin() {
+    private String origin(BenchmarkJava java) {
         String command = Stream.concat(
                         Stream.of("drydock", "bench", "--peers"),
                         flags.words().stream().map(CommandLineText::quoted))
                 .collect(Collectors.joining(" "));
-        return "Measured with `" + command + "` on " + BenchMachine.name(flags.value("jvm")) + ", on "
+        return "Measured with `" + command + "` on " + BenchMachine.name(java) + ", on "
                 + LocalDate.now(ZoneOffset.UTC)
                 + ". In parentheses: speed of Drydock relative to the other project"
                 + (rounds == 1 ? "." : ", with a 95 % confidence interval.");
@@ -97,10 +99,11 @@ final class BenchPeers {
             err.println(forecast());
             err.flush();
             Build build = builds.current();
-            out.println(origin());
+            BenchmarkJava java = flags.value("jvm").map(BenchmarkJava::named).orElseGet(BenchmarkJava::own);
+            out.println(origin(java));
             out.flush();
             for (BenchPeersRace race : races) {
-                String table = run(race, build, log);
+                String table = run(race, build, java, log);
                 out.println();
                 out.print(table);
                 out.flush();
@@ -111,7 +114,7 @@ final class BenchPeers {
         }
     }
 
-    private String run(BenchPeersRace race, Build build, Path log) {
+    private String run(BenchPeersRace race, Build build, BenchmarkJava java, Path log) {
         List<Side> sides = race.sides().keySet().stream()
                 .map(value -> Side.with(build, race.side(), value))
                 .toList();
@@ -124,7 +127,7 @@ final class BenchPeers {
         }
         words.addAll(flags.without("f"));
         BenchPeersTable table = new BenchPeersTable(race);
-        try (JmhRace running = JmhRace.start(sides, words, log, new Random())) {
+        try (JmhRace running = JmhRace.start(sides, new JmhCommand(java, words), log, new Random())) {
             for (Benchmark benchmark : running.benchmarks()) {
                 table.addColumn(race.heading(benchmark.params()), measure(race, running, benchmark));
             }

@@ -8,9 +8,13 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.comparison.BenchmarkOutcome;
 import dev.drydock.regression.comparison.ComparisonProgress;
 import dev.drydock.regression.comparison.ExactCounts;
+import dev.drydock.regression.comparison.TimeBudget;
 import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -19,7 +23,7 @@ import java.util.function.Consumer;
  */
 final class BenchProgress implements ComparisonProgress {
     /** Number of pairs after which most comparisons are decided. */
-    static final int DEFAULT_PAIRS = 8;
+    static final int DEFAULT_PAIRS = 10;
 
     private static final String CLEAR = "\r\u001b[K";
 
@@ -28,11 +32,12 @@ final class BenchProgress implements ComparisonProgress {
     private final BenchLabels labels;
     private final int benchmarks;
     private final int mostPairs;
+    private final TimeBudget budget;
     private final Consumer<BenchmarkOutcome> results;
     private final long began = System.nanoTime();
     private int pairs;
-    private String remark = "";
-    private String counts = "";
+    private final Set<Benchmark> checked = new HashSet<>();
+    private final Map<Benchmark, String> counts = new HashMap<>();
 
     /**
      * @param terminal whether standard error is a terminal
@@ -44,12 +49,14 @@ final class BenchProgress implements ComparisonProgress {
             BenchLabels labels,
             int benchmarks,
             int mostPairs,
+            TimeBudget budget,
             Consumer<BenchmarkOutcome> results) {
         this.err = err;
         this.terminal = terminal;
         this.labels = labels;
         this.benchmarks = benchmarks;
         this.mostPairs = mostPairs;
+        this.budget = budget;
         this.results = results;
     }
 
@@ -59,15 +66,23 @@ final class BenchProgress implements ComparisonProgress {
         if (benchmarks > 1) {
             line.append(number).append(" of ").append(benchmarks).append(", ");
         }
-        if (pairs > 0) {
+        if (budget.limit().isPresent()) {
+            line.append("at most ")
+                    .append(BenchWords.roughly(budget.secondsLeft()))
+                    .append(" left, ");
+        } else if (pairs > 0) {
             int usual = Math.min(DEFAULT_PAIRS, mostPairs);
             int expected = Math.max(1, usual - pair + 1) + (benchmarks - number) * usual;
             double each = (System.nanoTime() - began) / 1e9 / pairs;
             line.append(BenchWords.roughly(expected * each)).append(" left, ");
         }
-        line.append(remark).append("pair ").append(pair).append(" of ").append(labels.of(benchmark));
+        line.append(checked.contains(benchmark) ? "checking with " : "")
+                .append("pair ")
+                .append(pair)
+                .append(" of ")
+                .append(labels.of(benchmark));
         soFar.ifPresent(change -> line.append(": ").append(BenchWords.estimate(change)));
-        line.append(counts);
+        line.append(counts.getOrDefault(benchmark, ""));
         pairs++;
         draw(line.toString());
     }
@@ -75,14 +90,16 @@ final class BenchProgress implements ComparisonProgress {
     @Override
     public void countsChanged(Benchmark benchmark, Map<String, Count> changed) {
         Count bytes = changed.get(AllocatedBytes.NAME);
-        counts = ExactCounts.isDifferentWork(changed)
-                ? ", different work"
-                : ", " + BenchWords.bytes(bytes).replaceFirst(":.*", "");
+        counts.put(
+                benchmark,
+                ExactCounts.isDifferentWork(changed)
+                        ? ", different work"
+                        : ", " + BenchWords.bytes(bytes).replaceFirst(":.*", ""));
     }
 
     @Override
     public void again(Benchmark benchmark, Change slower) {
-        remark = "checking with ";
+        checked.add(benchmark);
     }
 
     @Override
@@ -92,8 +109,6 @@ final class BenchProgress implements ComparisonProgress {
 
     @Override
     public void done(BenchmarkOutcome outcome) {
-        remark = "";
-        counts = "";
         draw("");
         results.accept(outcome);
     }

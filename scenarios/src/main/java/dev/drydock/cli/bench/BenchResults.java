@@ -1,14 +1,19 @@
 package dev.drydock.cli.bench;
 
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.comparison.BenchmarkOutcome;
+import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.comparison.BenchmarkOutcome.NotChecked;
+import dev.drydock.regression.comparison.ComparisonOrigin;
 import dev.drydock.regression.history.ResultFile;
 import dev.drydock.regression.history.ResultJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Prints and saves the result of each benchmark as soon as it is known. */
@@ -18,6 +23,7 @@ final class BenchResults implements Consumer<BenchmarkOutcome> {
     private final BenchText text;
     private final boolean json;
     private final Optional<ResultFile> file;
+    private final ComparisonOrigin origin;
     private boolean unsaved;
 
     /**
@@ -25,23 +31,36 @@ final class BenchResults implements Consumer<BenchmarkOutcome> {
      *     error
      * @param file where to save them
      */
-    BenchResults(PrintWriter out, PrintWriter err, BenchText text, boolean json, Optional<ResultFile> file) {
+    BenchResults(
+            PrintWriter out,
+            PrintWriter err,
+            BenchText text,
+            boolean json,
+            Optional<ResultFile> file,
+            ComparisonOrigin origin) {
         this.out = out;
         this.err = err;
         this.text = text;
         this.json = json;
         this.file = file;
+        this.origin = origin;
     }
 
     @Override
     public void accept(BenchmarkOutcome outcome) {
-        if (outcome instanceof Compared compared) {
-            save(compared.result());
-            if (json) {
-                out.println(ResultJson.write(compared.result()));
-                out.flush();
-                return;
+        Optional<ComparedBenchmark> result = switch (outcome) {
+            case Compared compared -> {
+                save(compared.result());
+                yield Optional.of(compared.result());
             }
+            case NotChecked unchecked ->
+                Optional.of(origin.untimed(unchecked.benchmark(), BuildVerdict.NOT_CHECKED, new TreeMap<>(), 0));
+            case Broken broken -> Optional.empty();
+        };
+        if (json && result.isPresent()) {
+            out.println(ResultJson.write(result.get()));
+            out.flush();
+            return;
         }
         PrintWriter to = textStream();
         to.print(text.of(outcome));

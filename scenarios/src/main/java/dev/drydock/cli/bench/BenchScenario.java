@@ -4,6 +4,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.regression.scenario.ScenarioRace;
+import dev.drydock.regression.turns.BenchmarkJava;
 import dev.drydock.turns.ScenarioPlan;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +45,7 @@ record BenchScenario(BenchFlags flags, List<MeasuredScenario> scenarios) impleme
                 BUDGET,
                 flags.time("to").orElse(LIMIT));
         ScenarioRace race = new ScenarioRace(builds, scenarios, plan, flags.jvmArguments(), log, new Random());
-        return new Started(race, race::round);
+        return new Started(race, race::round, BenchmarkJava.own());
     }
 
     @Override

@@ -8,9 +8,11 @@ import dev.drydock.regression.build.Baseline;
 import dev.drydock.regression.build.Builds;
 import dev.drydock.regression.comparison.BuildComparison;
 import dev.drydock.regression.comparison.ComparisonOrigin;
+import dev.drydock.regression.comparison.TimeBudget;
 import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.regression.history.ResultFile;
 import dev.drydock.regression.profile.Reasons;
+import dev.drydock.report.wording.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,7 @@ final class BenchSession {
      * @return the exit status, ignoring any signal
      */
     int compare(BenchSubject subject, Builds builds, String against, Interruption interruption) throws IOException {
+        TimeBudget budget = answers.startBudget();
         DecisionRule rule = rule();
         warn();
         Optional<ResultFile> file = answers.file();
@@ -74,10 +77,11 @@ final class BenchSession {
         try (BenchSubject.Started started = subject.start(sides, log)) {
             BuildComparison comparison = comparison(started, baseline, after, rule);
             forecast(comparison.benchmarks().size(), rule, subject.pairSeconds())
+                    .filter(any -> budget.limit().isEmpty())
                     .ifPresent(this::note);
             BenchComparison.Ended ended = new BenchComparison(
-                            rule.most(), this::again, answers.strict(), answers.json(), file)
-                    .run(comparison, command.getOut(), command.getErr(), interruption);
+                            rule.most(), this::again, answers.strict(), answers.json(), file, started.java())
+                    .run(comparison, budget, command.getOut(), command.getErr(), interruption);
             if (!interruption.isAsked()) {
                 subject.finish(started).forEach(this::note);
             }
@@ -94,10 +98,11 @@ final class BenchSession {
 
     private BuildComparison comparison(
             BenchSubject.Started started, Baseline baseline, Build after, DecisionRule rule) {
-        String machine = BenchMachine.name(flags.value("jvm"));
+        String machine = BenchMachine.name(started.java());
         if (baseline.build().isEmpty()) {
             return new BuildComparison(
                     started.race(),
+                    answers.shard(),
                     baseline.saved(),
                     new ComparisonOrigin(baseline.saved().getLast().newBuild(), after.name(), machine));
         }
@@ -105,6 +110,7 @@ final class BenchSession {
         Reasons reasons = new Reasons(before, after, started.profiled());
         return new BuildComparison(
                 started.race(),
+                answers.shard(),
                 rule,
                 new ComparisonOrigin(before.name(), after.name(), machine),
                 result -> answers.withProfile() ? reasons.of(result) : List.of());
@@ -146,7 +152,8 @@ final class BenchSession {
         if (rule.most() > DecisionRule.DEFAULT_MIN_PAIRS) {
             shorter.add("-f " + DecisionRule.DEFAULT_MIN_PAIRS);
         }
-        String hint = shorter.isEmpty() ? "" : "; " + String.join(" or ", shorter) + " reduces that";
+        shorter.add("--budget");
+        String hint = "; " + Words.listed(shorter, "or") + " reduces that";
         return Optional.of(
                 benchmarks + " benchmarks take about " + BenchWords.roughly(benchmarks * pairs * pairSeconds) + hint);
     }
@@ -155,7 +162,14 @@ final class BenchSession {
     private List<String> again(List<String> benchmarks, int mostPairs) {
         List<String> words = new ArrayList<>(List.of("drydock", "bench"));
         words.addAll(benchmarks);
-        words.addAll(options);
+        // A shard of fewer benchmarks would be another one.
+        for (int i = 0; i < options.size(); i++) {
+            if (options.get(i).equals("--shard")) {
+                i++;
+            } else if (!options.get(i).startsWith("--shard=")) {
+                words.add(options.get(i));
+            }
+        }
         words.addAll(flags.without("f"));
         words.addAll(List.of("-f", String.valueOf(mostPairs)));
         return words;

@@ -3,6 +3,7 @@ package dev.drydock.cli.bench;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.profile.ProfiledRounds;
+import dev.drydock.regression.turns.BenchmarkJava;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -14,7 +15,7 @@ interface BenchSubject {
      *
      * @param profiled measures with other JVM options, to find the cause of a slowdown
      */
-    record Started(Race race, ProfiledRounds profiled) implements AutoCloseable {
+    record Started(Race race, ProfiledRounds profiled, BenchmarkJava java) implements AutoCloseable {
         @Override
         public void close() {
             race.close();

@@ -1,14 +1,18 @@
 package dev.drydock.cli.bench;
 
 import dev.drydock.regression.Build;
+import dev.drydock.regression.turns.BenchmarkJava;
+import dev.drydock.regression.turns.JmhCommand;
 import dev.drydock.regression.turns.JmhRace;
 import dev.drydock.regression.turns.Side;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /** JMH benchmarks selected by the flags and patterns of the command line. */
-record BenchSuites(BenchFlags flags) implements BenchSubject {
+record BenchSuites(BenchFlags flags, Consumer<String> notes) implements BenchSubject {
     private static final int WARMUP_TURNS = 10;
     private static final double WARMUP_SECONDS = 0.1;
     private static final int TURNS = 100;
@@ -20,8 +24,10 @@ record BenchSuites(BenchFlags flags) implements BenchSubject {
     @Override
     public Started start(List<Build> builds, Path log) {
         BenchPatterns.check(flags.patterns(), builds);
-        JmhRace race = JmhRace.start(builds.stream().map(Side::of).toList(), flags.words(), log, new Random());
-        return new Started(race, race::round);
+        BenchmarkJava java = BenchMachine.java(flags, builds, OptionalInt.empty(), notes);
+        JmhRace race = JmhRace.start(
+                builds.stream().map(Side::of).toList(), new JmhCommand(java, flags.words()), log, new Random());
+        return new Started(race, race::round, java);
     }
 
     @Override

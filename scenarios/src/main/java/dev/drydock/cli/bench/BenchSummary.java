@@ -2,35 +2,51 @@ package dev.drydock.cli.bench;
 
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
-import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.comparison.BenchmarkOutcome;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.comparison.BenchmarkOutcome.NotChecked;
 import dev.drydock.regression.decision.DecisionRule;
+import dev.drydock.regression.turns.BenchmarkJava;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Summary of all answers of a comparison.
  *
+ * @param unmatched number of benchmarks that only one build has
  * @param strict whether unclear answers fail too
  */
-record BenchSummary(List<BenchmarkOutcome> outcomes, BenchLabels labels, boolean strict) {
+record BenchSummary(List<BenchmarkOutcome> outcomes, int unmatched, BenchLabels labels, boolean strict) {
     /** Above this number of pairs, measuring longer is not worth suggesting. */
-    private static final int MAX_SENSIBLE_PAIRS = 60;
+    private static final int MAX_SENSIBLE_PAIRS = 100;
 
     BenchSummary {
         outcomes = List.copyOf(outcomes);
     }
 
     int exitStatus() {
-        return faults().isEmpty() ? Exit.OK : Exit.FAILED;
+        if (!faults().isEmpty()) {
+            return Exit.FAILED;
+        }
+        return isNothingCompared() ? Exit.ENVIRONMENT : Exit.OK;
+    }
+
+    /** A shard without benchmarks leaves nothing out. */
+    private boolean isNothingCompared() {
+        return (!outcomes.isEmpty() || unmatched > 0)
+                && compared().stream()
+                        .map(Compared::result)
+                        .allMatch(result ->
+                                result.time().isEmpty() && result.counts().isEmpty());
     }
 
     boolean anyFailed() {
@@ -43,11 +59,14 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, BenchLabels labels, boolean
      * @param all number of benchmarks to compare
      * @param stopped true if the user stopped the comparison; the exit status then reflects only that
      */
-    List<String> lines(int all, double seconds, boolean stopped, Again again) {
+    List<String> lines(int all, double seconds, BenchmarkJava java, boolean stopped, Again again) {
         List<String> lines = new ArrayList<>();
-        if (all > 1) {
+        if (all + unmatched > 1) {
             lines.add("");
-            lines.add(sum(all) + "; " + BenchWords.time(seconds));
+            lines.add(sum(all) + "; " + BenchWords.time(seconds) + " on JDK " + java.version());
+        } else {
+            lines.add(
+                    all + unmatched == 0 ? "This shard has no benchmarks." : "Measured on JDK " + java.version() + ".");
         }
         if (stopped) {
             return lines;
@@ -55,6 +74,8 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, BenchLabels labels, boolean
         List<String> faults = faults();
         if (!faults.isEmpty()) {
             lines.add("Exit status 1: " + String.join("; ", faults));
+        } else if (isNothingCompared()) {
+            lines.add("Exit status 3: nothing was compared");
         }
         advice(again).ifPresent(lines::add);
         return lines;
@@ -64,13 +85,16 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, BenchLabels labels, boolean
     private String sum(int all) {
         List<String> parts = new ArrayList<>();
         long slower = verdicts(BuildVerdict.SLOWER);
-        parts.add((slower == 0 ? "none" : slower) + " of " + outcomes.size() + " slower");
+        long unchecked = verdicts(BuildVerdict.NOT_CHECKED) + unmeasured().size();
+        if (unchecked < outcomes.size()) {
+            parts.add((slower == 0 ? "none" : slower) + " of " + (outcomes.size() - unchecked) + " slower");
+        }
         add(parts, verdicts(BuildVerdict.OTHER_WORK), "with different work");
         add(parts, compared().stream().filter(BenchSummary::allocatesMore).count(), "with more allocation");
         add(parts, outcomes.stream().filter(Broken.class::isInstance).count(), "failed");
         add(parts, verdicts(BuildVerdict.UNCLEAR), "unclear");
         add(parts, verdicts(BuildVerdict.FASTER), "faster");
-        add(parts, all - outcomes.size(), "not measured");
+        add(parts, unchecked + unmatched + all - outcomes.size(), "not checked");
         return String.join(", ", parts);
     }
 
@@ -84,6 +108,13 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, BenchLabels labels, boolean
         return outcomes.stream()
                 .filter(Compared.class::isInstance)
                 .map(Compared.class::cast)
+                .toList();
+    }
+
+    private List<Benchmark> unmeasured() {
+        return outcomes.stream()
+                .filter(NotChecked.class::isInstance)
+                .map(BenchmarkOutcome::benchmark)
                 .toList();
     }
 
@@ -112,17 +143,14 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, BenchLabels labels, boolean
 
     private List<String> faults(BenchmarkOutcome outcome) {
         if (!(outcome instanceof Compared compared)) {
-            return List.of("failed");
+            return outcome instanceof Broken ? List.of("failed") : strictly("not checked");
         }
         List<String> faults = new ArrayList<>();
         switch (compared.result().verdict()) {
             case SLOWER -> faults.add("slower");
             case OTHER_WORK -> faults.add("different work");
-            case UNCLEAR -> {
-                if (strict) {
-                    faults.add("unclear, which --strict counts as a failure");
-                }
-            }
+            case UNCLEAR -> faults.addAll(strictly("unclear"));
+            case NOT_CHECKED -> faults.addAll(strictly("not checked"));
             case NO_DIFFERENCE, FASTER -> {
                 // Expected.
             }
@@ -133,24 +161,30 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, BenchLabels labels, boolean
         return faults;
     }
 
-    /** Advice on unclear answers; empty if there are none. */
+    private List<String> strictly(String answer) {
+        return strict ? List.of(answer + ", which --strict counts as a failure") : List.of();
+    }
+
+    /** Advice on answers that are unclear or missing; empty if there are none. */
     private Optional<String> advice(Again again) {
         List<ComparedBenchmark> unclear = compared().stream()
                 .map(Compared::result)
-                .filter(result -> result.verdict() == BuildVerdict.UNCLEAR
-                        && result.time().isPresent())
+                .filter(result -> result.verdict() == BuildVerdict.UNCLEAR)
                 .toList();
-        List<ComparedBenchmark> near = unclear.stream()
-                .filter(result -> isWorthMore(result.time().get()))
+        List<ComparedBenchmark> near =
+                unclear.stream().filter(BenchSummary::isWorthMore).toList();
+        List<String> names = Stream.concat(unmeasured().stream(), near.stream().map(ComparedBenchmark::benchmark))
+                .map(Benchmark::name)
+                .distinct()
                 .toList();
-        if (near.isEmpty()) {
+        if (names.isEmpty()) {
             return unclear.isEmpty()
                     ? Optional.empty()
                     : Optional.of("Unclear results need a quieter machine or a larger --margin; more pairs would"
                             + " hardly help.");
         }
         int most = near.stream()
-                .mapToInt(result -> pairs(result.time().get()))
+                .mapToInt(BenchSummary::pairs)
                 .filter(pairs -> pairs <= MAX_SENSIBLE_PAIRS)
                 .max()
                 .orElse(DecisionRule.DEFAULT_MAX_PAIRS);
@@ -158,23 +192,26 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, BenchLabels labels, boolean
         int allowed = most <= DecisionRule.DEFAULT_MAX_PAIRS
                 ? DecisionRule.DEFAULT_MAX_PAIRS
                 : 10 * (int) Math.ceil(1.25 * most / 10);
-        List<String> names = near.stream()
-                .map(result -> result.benchmark().name())
-                .distinct()
-                .toList();
-        return Optional.of("More pairs should resolve the unclear results:\n  "
+        return Optional.of((unmeasured().isEmpty()
+                        ? "More pairs should resolve the unclear results"
+                        : "This compares what is left")
+                + ":\n  "
                 + again.words(names, allowed).stream()
                         .map(CommandLineText::quoted)
                         .collect(Collectors.joining(" ")));
     }
 
     /** Returns true if more pairs are worth suggesting; an estimate from very few pairs is meaningless. */
-    private static boolean isWorthMore(Change time) {
-        return pairs(time) <= MAX_SENSIBLE_PAIRS || time.pairs().size() < DecisionRule.DEFAULT_MIN_PAIRS;
+    private static boolean isWorthMore(ComparedBenchmark result) {
+        return pairs(result) <= MAX_SENSIBLE_PAIRS
+                || result.time().orElseThrow().pairs().size() < DecisionRule.DEFAULT_MIN_PAIRS;
     }
 
-    private static int pairs(Change time) {
-        return time.pairs().size() + time.morePairs();
+    private static int pairs(ComparedBenchmark result) {
+        return result.changes()
+                .mapToInt(time -> time.pairs().size() + time.morePairs())
+                .max()
+                .orElseThrow();
     }
 
     /** Builds a command line that compares some of the benchmarks again. */

@@ -9,11 +9,13 @@ import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.comparison.BenchmarkOutcome;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.comparison.BenchmarkOutcome.NotChecked;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.text.Visible;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Answers of a comparison: one line for each benchmark, with details indented below it. */
@@ -64,6 +66,11 @@ final class BenchText {
                 remarks(compared).forEach(remark -> text.append(indented(remark)));
                 compared.reasons().forEach(reason -> text.append(indented(reason)));
             }
+            case NotChecked unchecked ->
+                text.append(style.of(Status.UNDECIDED, "not checked"))
+                        .append(": ")
+                        .append(unchecked.reason())
+                        .append('\n');
             case Broken broken -> {
                 text.append(style.of(Status.BROKEN, "failed")).append('\n');
                 relevantLines(broken.message()).forEach(line -> text.append(indented(line)));
@@ -104,9 +111,29 @@ final class BenchText {
             });
             return "different work: " + String.join("; ", counts);
         }
-        return result.time()
-                .map(time -> BenchWords.change(time, compared.pairSeconds()))
-                .orElse("identical counts");
+        if (result.time().isEmpty()) {
+            return "time not checked"
+                    + (result.counts().isEmpty() || !compared.changed().isEmpty() ? "" : "; identical counts");
+        }
+        return decidingPart(result)
+                .map(name -> part(compared, name))
+                .orElseGet(() -> BenchWords.change(result.time().get(), compared.pairSeconds()));
+    }
+
+    /** Returns the part that has the verdict of the whole, unless the score has it. */
+    private static Optional<String> decidingPart(ComparedBenchmark result) {
+        return result.parts().keySet().stream()
+                .filter(name -> result.parts().get(name).verdict() == result.verdict())
+                .filter(name -> result.time().orElseThrow().verdict() != result.verdict())
+                .findFirst();
+    }
+
+    private static String part(Compared compared, String name) {
+        Change change = compared.result().parts().get(name);
+        return Visible.of(name) + ": "
+                + (change.verdict() == BuildVerdict.NOT_CHECKED
+                        ? "not checked, too few operations; a larger -i gives more"
+                        : BenchWords.change(change, compared.pairSeconds()));
     }
 
     /** Colours the answer up to the numbers in brackets. */
@@ -117,7 +144,7 @@ final class BenchText {
         return switch (verdict) {
                     case NO_DIFFERENCE -> words;
                     case FASTER -> style.of(Status.HELD, words);
-                    case UNCLEAR -> style.of(Status.UNDECIDED, words);
+                    case UNCLEAR, NOT_CHECKED -> style.of(Status.UNDECIDED, words);
                     case SLOWER, OTHER_WORK -> style.of(Status.BROKEN, words);
                 }
                 + answer.substring(end);
@@ -131,6 +158,16 @@ final class BenchText {
                     .ifPresent(
                             time -> remarks.add("time per event: " + BenchWords.change(time, compared.pairSeconds())));
         }
+        Optional<String> deciding = decidingPart(result);
+        deciding.ifPresent(
+                any -> remarks.add("score: " + BenchWords.change(result.time().orElseThrow(), compared.pairSeconds())));
+        result.typical()
+                .filter(typical -> typical.verdict() != BuildVerdict.UNCLEAR)
+                .ifPresent(typical -> remarks.add("most turns: " + BenchWords.change(typical, 0)
+                        + "; the rest is waiting, or costs that come now and then"));
+        result.parts().keySet().stream()
+                .filter(name -> !deciding.equals(Optional.of(name)))
+                .forEach(name -> remarks.add(part(compared, name)));
         compared.refuted().ifPresent(first -> remarks.add(refuted(first)));
         // An unclear answer next to a clear one would only confuse.
         result.otherClock()

@@ -5,6 +5,7 @@ import dev.drydock.check.HistoryVerdict;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
+import dev.drydock.cli.terminal.DurationConverter;
 import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
@@ -89,7 +90,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            converter = CheckConverters.Length.class,
+            converter = DurationConverter.class,
             description = "Time limit of the check, such as 500ms, 60s or 5m. Default: 60s.")
     private Duration timeout = Duration.ofSeconds(60);
 

@@ -11,12 +11,16 @@ import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.comparison.BuildComparison;
 import dev.drydock.regression.comparison.ComparisonOrigin;
+import dev.drydock.regression.comparison.Shard;
+import dev.drydock.regression.comparison.TimeBudget;
 import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.regression.history.ResultFile;
+import dev.drydock.regression.turns.BenchmarkJava;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 class BenchComparisonTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
+
+    private TimeBudget budget = TimeBudget.NONE;
+    private boolean strict;
 
     @TempDir
     private Path folder;
@@ -71,12 +78,19 @@ class BenchComparisonTest {
     private int compare(Map<String, Double> ratios, boolean json, Optional<ResultFile> file) {
         BuildComparison comparison = new BuildComparison(
                 new GivenRace(new TreeMap<>(ratios)),
+                Shard.ALL,
                 DecisionRule.of(0.03, 20),
                 new ComparisonOrigin("old", "new", "a machine"),
                 result -> List.of("its reason"));
-        BenchComparison shown = new BenchComparison(20, (names, pairs) -> List.of("again"), false, json, file);
+        BenchComparison shown = new BenchComparison(
+                20,
+                (names, pairs) -> List.of("again"),
+                strict,
+                json,
+                file,
+                new BenchmarkJava(Path.of("jdk"), "17.0.9", 17));
         try (Interruption interruption = new Interruption(new PrintWriter(err), "")) {
-            return shown.run(comparison, new PrintWriter(out), new PrintWriter(err), interruption)
+            return shown.run(comparison, budget, new PrintWriter(out), new PrintWriter(err), interruption)
                     .exitStatus();
         }
     }
@@ -94,10 +108,30 @@ class BenchComparisonTest {
                     new: it fell over
                 D.d  faster by 10.00 % (10.00 to 10.00 %)        6 pairs, 1 s
 
-                1 of 4 slower, 1 failed, 1 faster; 1 s
+                1 of 4 slower, 1 failed, 1 faster; 1 s on JDK 17.0.9
                 Exit status 1: B.b slower; C.c failed
                 """);
         assertThat(err.toString()).isEqualToIgnoringNewLines("only in new: Other.other");
+    }
+
+    @Test
+    void whatWasNotMeasuredIsNotChecked() {
+        budget = TimeBudget.of(Duration.ofSeconds(-1));
+        Map<String, Double> same = Map.of("A.a", 1.0, "B.b", 1.0);
+
+        assertThat(compare(same, false, Optional.empty())).isEqualTo(Exit.ENVIRONMENT);
+        assertThat(out.toString().replaceAll("\\d+ s\\b", "1 s")).isEqualTo("""
+                A.a  not checked: the budget was used up
+                B.b  not checked: the budget was used up
+
+                2 not checked; 1 s on JDK 17.0.9
+                Exit status 3: nothing was compared
+                This compares what is left:
+                  again
+                """);
+        strict = true;
+        assertThat(compare(same, true, Optional.empty())).isEqualTo(Exit.FAILED);
+        assertThat(out.toString()).contains("\"verdict\":\"not checked\"");
     }
 
     @Test
@@ -118,6 +152,10 @@ class BenchComparisonTest {
     void aWrongCommandLineIsASentence() {
         Stream.of(
                         "--against x --margin 3 | did you mean 3%?",
+                        "--against x --shard 0/4 | counted from 1",
+                        "--against x --shard 5/4 | such as 2/4",
+                        "--against x --budget 20 | must be a duration",
+                        "--budget 20m | --budget only applies to comparisons",
                         "--against | --against needs a value",
                         "--strict | --strict only applies to comparisons",
                         "new.jar --against old.jar | drydock bench --jar new.jar --against old.jar",

@@ -24,6 +24,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchHistoryTest {
     @TempDir
@@ -110,7 +112,21 @@ class BenchHistoryTest {
         assertThat(out.toString())
                 .contains("1 result of 1 benchmark")
                 .contains("too few")
-                .contains("A step in time needs 5 results before it and 5 from it on.");
+                .contains("A step in time needs 5 results before it and 5 from it on");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 5, slower by 100 % since c5", "7, 7, slower by 100 % since c7", "20, 3, too few", "12, 0, no step"})
+    void aShortLevelIsAStepOrTooFew(int before, int after, String answer) throws Exception {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < before + after; i++) {
+            lines.add(line("MapStep.steps", i, (i < before ? 1 : 2) * (1 + 0.01 * (i % 5 - 2)) - 1, 216));
+        }
+        Files.write(file, lines);
+
+        print(List.of(), false);
+
+        assertThat(out.toString().replaceAll("by (9\\d|10\\d) %", "by 100 %")).contains(answer);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.drydock.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.cli.PrintedJson;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
@@ -10,6 +11,7 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.comparison.BenchmarkOutcome;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.history.ResultJson;
 import dev.drydock.report.text.TextStyle;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 /** What a comparison prints, on a terminal of 80 columns. */
@@ -97,6 +100,44 @@ class BenchTextTest {
                             the new build failed:
                             java.lang.Error: \\u001b[31mno
                         """);
+    }
+
+    @Test
+    void aPartOrARareCostIsNamed() {
+        Change same = change(BuildVerdict.NO_DIFFERENCE, 0.2, -1, 1.4, 6, 0);
+        Change slower = change(BuildVerdict.SLOWER, 85, 80, 90, 6, 0);
+        BiFunction<Change, Map<String, Change>, Compared> compared = (time, parts) -> new Compared(
+                new ComparedBenchmark(
+                        benchmark(parts.isEmpty() ? "A.a" : "B.b"),
+                        BuildVerdict.SLOWER,
+                        Optional.of(time),
+                        Optional.empty(),
+                        NONE,
+                        "old",
+                        "new",
+                        57,
+                        "",
+                        "",
+                        Optional.of(same).filter(any -> parts.isEmpty()),
+                        new TreeMap<>(parts)),
+                NONE,
+                12,
+                Optional.empty(),
+                List.of());
+        Compared group = compared.apply(same, Map.of("read", same, "write", slower));
+
+        assertThat(text(compared.apply(slower, Map.of()), group)).isEqualTo("""
+                A.a  slower by 85 % (80 to 90 %)                 12 pairs, 57 s
+                    most turns: no difference (within 3 %); the rest is waiting, or costs that
+                    come now and then
+                B.b  write: slower by 85 % (80 to 90 %)          12 pairs, 57 s
+                    score: no difference (within 3 %)
+                    read: no difference (within 3 %)
+                """);
+        ComparedBenchmark read = ResultJson.read(ResultJson.write(group.result()));
+        assertThat(read.parts()).containsEntry("write", slower);
+        assertThat(read.time().orElseThrow().verdict()).isEqualTo(BuildVerdict.NO_DIFFERENCE);
+        PrintedJson.assertMatchesSchema("bench", ResultJson.write(group.result()));
     }
 
     @Test

@@ -37,6 +37,12 @@ final class BenchmarkJars {
                 }
             }
         }
+        if (lackTheirList(folder)) {
+            throw new InputException(
+                    "The build of " + shown + " did not run JMH's annotation processor, which since JDK 23"
+                            + " must be asked for: list jmh-generator-annprocess under annotationProcessorPaths of Maven's"
+                            + " compiler plugin, or as an annotationProcessor in Gradle, and build from clean.");
+        }
         if (all.isEmpty()) {
             throw new InputException("The build of " + shown + " did not create a jar with JMH benchmarks"
                     + " (META-INF/BenchmarkList). If another command creates it, use --build for the command and --jar"
@@ -56,6 +62,12 @@ final class BenchmarkJars {
                     + " created several jars with benchmarks; choose one with --jar: " + names(folder, candidates));
         }
         return candidates.get(0);
+    }
+
+    /** Returns true if a folder has a jar with JMH, but none with the list of benchmarks that its processor writes. */
+    static boolean lackTheirList(Path folder) {
+        List<Path> jars = jars(folder);
+        return !ClassPath.contains(jars, ClassPath.BENCHMARKS) && ClassPath.contains(jars, ClassPath.JMH);
     }
 
     /** Jars of a folder, each with a text that changes when the jar is written again. */

@@ -47,6 +47,10 @@ record BuildRun(String name, Path log, Map<String, String> environment, Consumer
      * @throws EnvironmentException if it fails, with the end of its output
      */
     void run(String command, Path folder, Path pid) {
+        if (File.separatorChar == '\\') {
+            throw new EnvironmentException("Cannot build " + name + ": that needs a POSIX shell, which Windows lacks."
+                    + " Build both versions yourself and name their jars with --jar and --against, or use WSL.");
+        }
         endLeftover(pid);
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", REMEMBERED, pid.toString(), command)
                 .directory(folder.toFile())

@@ -188,7 +188,7 @@ public final class Builds {
         if (!ClassPath.contains(classPath, ClassPath.BENCHMARKS)) {
             throw new InputException(
                     built.name() + " must contain JMH benchmarks, but has no META-INF/BenchmarkList, which"
-                            + " JMH's annotation processor creates.");
+                            + " JMH's annotation processor creates; since JDK 23, javac needs -proc:full to run it.");
         }
         if (!ClassPath.contains(classPath, ClassPath.JMH)) {
             throw new InputException(built.name() + " contains benchmarks, but not JMH itself: name a jar that contains"

@@ -129,7 +129,16 @@ final class ProjectBuilds {
         Path log = kept.log(key + ".log");
         options.notes().accept("Building " + name + " ...");
         Instant start = Instant.now();
-        new BuildRun(name, log, machine.environment(folder), options.notes()).run(recipe.command(), folder, pid);
+        BuildRun build = new BuildRun(name, log, machine.environment(folder), options.notes());
+        build.run(recipe.command(), folder, pid);
+        Optional<Recipe> again = recipe.withProcessors()
+                .filter(any ->
+                        options.command().isEmpty() && !options.scenarios() && BenchmarkJars.lackTheirList(folder));
+        if (again.isPresent()) {
+            options.notes()
+                    .accept("Building " + name + " again with JMH's annotation processor, which did not run ...");
+            build.run(again.get().command(), folder, pid);
+        }
         Files.deleteIfExists(pid);
         Files.deleteIfExists(log);
         Duration time = Duration.between(start, Instant.now());

@@ -16,6 +16,8 @@ record Recipe(String command, Optional<Path> jar) {
     private static final List<String> GRADLE =
             List.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
 
+    private static final String MAVEN_GOAL = " -B -q -DskipTests package";
+
     /** Builds the jar without checks, with the same switches as the launcher. Older commits ignore unknown switches. */
     private static final Recipe DRYDOCK = new Recipe(
             "./mvnw -B -q -T1C -Dmaven.test.skip=true -Dspotless.check.skip=true -Dforbiddenapis.skip=true"
@@ -29,13 +31,26 @@ record Recipe(String command, Optional<Path> jar) {
         }
         if (Files.exists(folder.resolve("pom.xml"))) {
             String maven = Files.isExecutable(folder.resolve("mvnw")) ? "./mvnw" : "mvn";
-            return Optional.of(new Recipe(maven + " -B -q -DskipTests package", Optional.empty()));
+            return Optional.of(new Recipe(maven + MAVEN_GOAL, Optional.empty()));
         }
         if (GRADLE.stream().anyMatch(name -> Files.exists(folder.resolve(name)))) {
             String gradle = Files.isExecutable(folder.resolve("gradlew")) ? "./gradlew" : "gradle";
             return Optional.of(new Recipe(gradle + " -q jmhJar", Optional.empty()));
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns this build with annotation processors turned on, if it is that of Maven. Since JDK 23 they only run on request,
+     * and the archetype of JMH 1.37 makes none. Its old compiler plugin can only be told through the environment of a
+     * {@code javac} of its own, and compiles again only if the sources seem newer than their classes.
+     */
+    Optional<Recipe> withProcessors() {
+        return Optional.of(new Recipe(
+                        "JDK_JAVAC_OPTIONS=\"-proc:full $JDK_JAVAC_OPTIONS\" " + command
+                                + " -Dmaven.compiler.fork=true -DlastModGranularityMs=" + Integer.MIN_VALUE,
+                        jar))
+                .filter(any -> command.endsWith(MAVEN_GOAL));
     }
 
     /** Returns true if a folder is a checkout of Drydock itself. */

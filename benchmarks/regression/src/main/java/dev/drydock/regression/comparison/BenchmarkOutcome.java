@@ -59,4 +59,11 @@ public sealed interface BenchmarkOutcome {
      * @param message for the user
      */
     record Broken(Benchmark benchmark, String message) implements BenchmarkOutcome {}
+
+    /**
+     * A benchmark that was not measured.
+     *
+     * @param reason for the user, such as {@code the budget was used up}
+     */
+    record NotChecked(Benchmark benchmark, String reason) implements BenchmarkOutcome {}
 }

@@ -7,15 +7,19 @@ import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.comparison.BenchmarkOutcome.NotChecked;
 import dev.drydock.regression.decision.DecisionRule;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Compares two builds, benchmark by benchmark. Each benchmark is measured in pairs of processes until the decision rule
@@ -29,8 +33,12 @@ public final class BuildComparison {
      */
     private static final long STOP_MILLIS = 300;
 
+    /** The search for the reason of a slowdown takes about as long as this many pairs. */
+    private static final int PROFILED_PAIRS = 6;
+
     private final Race race;
     private final List<Benchmark> benchmarks;
+    private final List<Benchmark> unmatched;
     private final Measuring measuring;
     private final ComparisonOrigin origin;
     private final Function<ComparedBenchmark, List<String>> reasons;
@@ -39,7 +47,7 @@ public final class BuildComparison {
     /** Creates the measurement of a benchmark. */
     @FunctionalInterface
     private interface Measuring {
-        Measurement of(Benchmark benchmark, int number, ComparisonProgress progress);
+        Measurement of(Benchmark benchmark, int number, ComparisonProgress progress, LongSupplier clock);
     }
 
     /**
@@ -47,11 +55,16 @@ public final class BuildComparison {
      * @param reasons explains why the new build is slower or allocates more, in lines for the user
      */
     public BuildComparison(
-            Race race, DecisionRule rule, ComparisonOrigin origin, Function<ComparedBenchmark, List<String>> reasons) {
+            Race race,
+            Shard shard,
+            DecisionRule rule,
+            ComparisonOrigin origin,
+            Function<ComparedBenchmark, List<String>> reasons) {
         this.race = race;
-        this.benchmarks = race.benchmarks();
-        this.measuring = (benchmark, number, progress) ->
-                new PairMeasurement(race, benchmark, number, rule, progress, this::isStopped);
+        this.benchmarks = shard.of(race.benchmarks());
+        this.unmatched = shard.of(race.unmatched());
+        this.measuring = (benchmark, number, progress, clock) ->
+                new PairMeasurement(race, benchmark, number, rule, progress, clock);
         this.origin = origin;
         this.reasons = reasons;
     }
@@ -60,9 +73,9 @@ public final class BuildComparison {
      * Creates a comparison of exact counts only, for an old build that cannot run again.
      *
      * @param race of the new build only
-     * @param saved results whose newer side is the old build; benchmarks without one are skipped
+     * @param saved results whose newer side is the old build; benchmarks without one are not checked
      */
-    public BuildComparison(Race race, List<ComparedBenchmark> saved, ComparisonOrigin origin) {
+    public BuildComparison(Race race, Shard shard, List<ComparedBenchmark> saved, ComparisonOrigin origin) {
         Map<Benchmark, Map<String, Double>> before = new HashMap<>();
         for (ComparedBenchmark result : saved) {
             Map<String, Double> counts = new HashMap<>();
@@ -70,11 +83,20 @@ public final class BuildComparison {
             before.put(result.benchmark(), counts);
         }
         this.race = race;
-        this.benchmarks = race.benchmarks().stream().filter(before::containsKey).toList();
-        this.measuring = (benchmark, number, progress) ->
+        this.benchmarks =
+                shard.of(race.benchmarks().stream().filter(before::containsKey).toList());
+        this.unmatched = shard.of(race.benchmarks().stream()
+                .filter(each -> !before.containsKey(each))
+                .toList());
+        this.measuring = (benchmark, number, progress, clock) ->
                 new CountMeasurement(race, benchmark, number, before.get(benchmark), progress);
         this.origin = origin;
         this.reasons = any -> List.of();
+    }
+
+    /** The builds and the machine. */
+    public ComparisonOrigin origin() {
+        return origin;
     }
 
     /** Benchmarks to compare, in order. */
@@ -82,20 +104,44 @@ public final class BuildComparison {
         return benchmarks;
     }
 
+    /** Benchmarks that cannot be compared, because only one build has them. */
+    public List<Benchmark> unmatched() {
+        return unmatched;
+    }
+
     /** Notes for the user, such as benchmarks that only one build has; the list can grow during the measurement. */
     public List<String> notes() {
         return race.notes();
     }
 
-    /** Compares all benchmarks; continues after one that fails. */
-    public List<BenchmarkOutcome> run(ComparisonProgress progress) {
+    /** Compares all benchmarks, as far as the budget allows; continues after one that fails. */
+    public List<BenchmarkOutcome> run(ComparisonProgress progress, TimeBudget budget) {
+        Map<Measurement, Benchmark> open = new LinkedHashMap<>();
+        benchmarks.forEach(each -> open.put(measuring.of(each, open.size() + 1, progress, budget::nanoTime), each));
         List<BenchmarkOutcome> outcomes = new ArrayList<>();
-        for (int i = 0; i < benchmarks.size() && !isStopped(); i++) {
-            compare(benchmarks.get(i), i + 1, progress).ifPresent(outcome -> {
-                outcomes.add(outcome);
-                progress.done(outcome);
+        Consumer<BenchmarkOutcome> done = outcome -> {
+            outcomes.add(outcome);
+            progress.done(outcome);
+        };
+        long began = budget.nanoTime();
+        for (int rounds = 0; !isStopped(); rounds++) {
+            double usualSeconds = rounds == 0 ? 0 : (double) (budget.nanoTime() - began) / 1e9 / rounds;
+            Optional<Measurement> next = budget.next(open.keySet(), usualSeconds);
+            if (next.isEmpty()) {
+                break;
+            }
+            advance(next.get(), open.get(next.get()), progress, budget).ifPresent(outcome -> {
+                open.remove(next.get());
+                done.accept(outcome);
             });
         }
+        open.forEach((measurement, benchmark) -> measurement
+                .outcome(origin)
+                .map(BenchmarkOutcome.class::cast)
+                .or(() -> isStopped()
+                        ? Optional.empty()
+                        : Optional.of(new NotChecked(benchmark, "the budget was used up")))
+                .ifPresent(done));
         return outcomes;
     }
 
@@ -109,16 +155,21 @@ public final class BuildComparison {
         return stop.getCount() == 0;
     }
 
-    private Optional<BenchmarkOutcome> compare(Benchmark benchmark, int number, ComparisonProgress progress) {
-        Measurement measurement = measuring.of(benchmark, number, progress);
+    /** Measures one round, and returns the outcome if that was the last. */
+    private Optional<BenchmarkOutcome> advance(
+            Measurement measurement, Benchmark benchmark, ComparisonProgress progress, TimeBudget budget) {
         try {
-            measurement.run();
+            measurement.measure();
         } catch (BrokenBenchmark e) {
-            if (!isStoppedSoon()) {
-                return Optional.of(new Broken(benchmark, e.getMessage()));
-            }
+            return isStoppedSoon() ? Optional.empty() : Optional.of(new Broken(benchmark, e.getMessage()));
         }
-        return measurement.outcome(origin).map(compared -> explained(compared, progress));
+        return measurement.isOpen()
+                ? Optional.empty()
+                : measurement
+                        .outcome(origin)
+                        .map(compared -> budget.allows(PROFILED_PAIRS * compared.pairSeconds())
+                                ? explained(compared, progress)
+                                : compared);
     }
 
     private boolean isStoppedSoon() {

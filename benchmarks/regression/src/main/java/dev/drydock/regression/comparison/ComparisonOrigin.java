@@ -1,5 +1,14 @@
 package dev.drydock.regression.comparison;
 
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.BuildVerdict;
+import dev.drydock.regression.ComparedBenchmark;
+import dev.drydock.regression.ComparedBenchmark.Count;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.SortedMap;
+
 /**
  * Builds and machine of a comparison.
  *
@@ -7,4 +16,25 @@ package dev.drydock.regression.comparison;
  * @param newBuild its name in results
  * @param machine the processor and Java version
  */
-public record ComparisonOrigin(String oldBuild, String newBuild, String machine) {}
+public record ComparisonOrigin(String oldBuild, String newBuild, String machine) {
+    /** Returns a result of this comparison that has no times. */
+    public ComparedBenchmark untimed(
+            Benchmark benchmark, BuildVerdict verdict, SortedMap<String, Count> counts, double seconds) {
+        return new ComparedBenchmark(
+                benchmark,
+                verdict,
+                Optional.empty(),
+                Optional.empty(),
+                counts,
+                oldBuild,
+                newBuild,
+                seconds,
+                now(),
+                machine);
+    }
+
+    /** Returns the time as results have it. */
+    static String now() {
+        return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

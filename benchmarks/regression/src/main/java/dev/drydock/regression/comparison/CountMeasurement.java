@@ -2,12 +2,9 @@ package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
-import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +20,7 @@ final class CountMeasurement implements Measurement {
     private final int number;
     private final ComparisonProgress progress;
     private final ExactCounts counts;
-    private final long began = System.nanoTime();
+    private long nanos;
     private int rounds;
 
     /**
@@ -41,12 +38,37 @@ final class CountMeasurement implements Measurement {
     }
 
     @Override
-    public void run() {
-        do {
-            progress.pair(benchmark, number, rounds + 1, Optional.empty());
-            counts.add(race.round(benchmark), 1);
-            rounds++;
-        } while (rounds < PROCESSES && !counts.changed().isEmpty());
+    public boolean isOpen() {
+        return rounds == 0 || (rounds < PROCESSES && isSuspect());
+    }
+
+    @Override
+    public void measure() {
+        progress.pair(benchmark, number, rounds + 1, Optional.empty());
+        long began = System.nanoTime();
+        counts.add(race.round(benchmark), 1);
+        nanos += System.nanoTime() - began;
+        rounds++;
+    }
+
+    @Override
+    public int rounds() {
+        return rounds;
+    }
+
+    @Override
+    public double seconds() {
+        return (double) nanos / 1e9;
+    }
+
+    @Override
+    public int roundsLeft() {
+        return PROCESSES - rounds;
+    }
+
+    @Override
+    public boolean isSuspect() {
+        return !counts.changed().isEmpty();
     }
 
     @Override
@@ -55,19 +77,13 @@ final class CountMeasurement implements Measurement {
         return rounds == 0
                 ? Optional.empty()
                 : Optional.of(new Compared(
-                        new ComparedBenchmark(
+                        origin.untimed(
                                 benchmark,
                                 ExactCounts.isDifferentWork(changed)
                                         ? BuildVerdict.OTHER_WORK
-                                        : BuildVerdict.NO_DIFFERENCE,
-                                Optional.empty(),
-                                Optional.empty(),
+                                        : BuildVerdict.NOT_CHECKED,
                                 counts.all(),
-                                origin.oldBuild(),
-                                origin.newBuild(),
-                                (System.nanoTime() - began) / 1e9,
-                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                                origin.machine()),
+                                seconds()),
                         changed,
                         rounds,
                         Optional.empty(),

@@ -13,12 +13,15 @@ import java.util.TreeMap;
  * Counts of one benchmark that need no statistics: simulated events, allocated bytes, and the benchmark's own counters.
  *
  * <p>Code that is not fully compiled allocates more. Therefore only the turn with the fewest bytes in each round
- * counts, and bytes have changed only if the rounds of the two builds are clearly separated. All other counts must be
+ * counts, and bytes have changed only if the rounds of the two builds are clearly separated. If other turns allocate
+ * much more, the {@link TotalBytes} are compared too. All other counts must be
  * the same in every turn of a build; those that are not are ignored.
  */
 public final class ExactCounts {
     private final double bytesMargin;
     private final List<SortedMap<String, Range>> sides = List.of(new TreeMap<>(), new TreeMap<>());
+
+    private final TotalBytes totals = new TotalBytes();
 
     ExactCounts(Benchmark benchmark) {
         bytesMargin = AllocatedBytes.margin(benchmark);
@@ -41,6 +44,9 @@ public final class ExactCounts {
      * @param first the side that is side 0 of the round
      */
     void add(List<ProcessTurn> round, int first) {
+        if (first == 0) {
+            totals.add(round);
+        }
         for (int side = first; side < sides.size(); side++) {
             int here = side;
             List<ProcessTurn> measured = round.stream()
@@ -69,6 +75,8 @@ public final class ExactCounts {
                 all.put(name, new Count(before.low(), after.low()));
             }
         });
+        all.computeIfPresent(
+                AllocatedBytes.NAME, (name, lowest) -> totals.above(lowest).orElse(lowest));
         return all;
     }
 
@@ -86,7 +94,12 @@ public final class ExactCounts {
         Range before = sides.get(0).get(name);
         Range after = sides.get(1).get(name);
         double apart = Math.max(after.low() - before.high(), before.low() - after.high());
-        return apart >= AllocatedBytes.LEAST && apart > bytesMargin * Math.min(before.high(), after.high());
+        boolean inLowest = apart >= AllocatedBytes.LEAST && apart > bytesMargin * Math.min(before.high(), after.high());
+        if (totals.above(new Count(before.low(), after.low())).isEmpty()) {
+            return inLowest;
+        }
+        // Allocations may only have moved between all turns and a few.
+        return totals.differ() || (inLowest && (count.after() - count.before()) / (after.low() - before.low()) > 0.5);
     }
 
     /** Returns true if an operation does different work, so that its time cannot be compared. */

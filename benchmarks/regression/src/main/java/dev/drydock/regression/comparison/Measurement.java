@@ -3,10 +3,25 @@ package dev.drydock.regression.comparison;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
 import java.util.Optional;
 
-/** Measurement of one benchmark. */
+/** Measurement of one benchmark, round by round. */
 interface Measurement {
-    /** Measures until there is an answer or the comparison is stopped. */
-    void run();
+    /** Returns true if another round is needed for an answer. */
+    boolean isOpen();
+
+    /** Measures one round. */
+    void measure();
+
+    /** Returns the number of rounds so far. */
+    int rounds();
+
+    /** Returns the duration of the rounds so far. */
+    double seconds();
+
+    /** Estimates how many more rounds are needed. */
+    int roundsLeft();
+
+    /** Returns true if a few more rounds will probably show that the new build is worse. */
+    boolean isSuspect();
 
     /** Result so far; empty if nothing was measured. */
     Optional<Compared> outcome(ComparisonOrigin origin);

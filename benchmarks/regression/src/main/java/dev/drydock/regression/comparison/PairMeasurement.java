@@ -9,92 +9,88 @@ import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
 import dev.drydock.regression.decision.DecisionRule;
-import dev.drydock.regression.decision.Pairs;
-import dev.drydock.regression.decision.Pairs.Answer;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import dev.drydock.regression.decision.Series;
+import dev.drydock.regression.decision.Series.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
-/** Measures one benchmark in two builds: times and exact counts. */
+/** Measures one benchmark in two builds: times and exact counts. Fresh pairs must confirm a slowdown. */
 final class PairMeasurement implements Measurement {
     private static final double NANOS = 1e9;
+
+    /** A single pair makes a benchmark suspect if it is slower by this many margins. */
+    private static final int ALARMING = 3;
 
     private final Race race;
     private final Benchmark benchmark;
     private final int number;
     private final DecisionRule rule;
     private final ComparisonProgress progress;
-    private final BooleanSupplier stopped;
+    private final LongSupplier clock;
     private final ExactCounts counts;
-    private final long began = System.nanoTime();
+
+    /** The rounds that the answer is based on: the first ones, or the fresh ones. */
+    private final List<List<ProcessTurn>> measured = new ArrayList<>();
+
+    private Series series;
+    private long nanos;
     private int rounds;
     private boolean perEvent;
-    private Optional<Change> suspectedSlowdown = Optional.empty();
+    private Optional<Answer> suspected = Optional.empty();
     private Optional<Answer> answer = Optional.empty();
 
+    /** @param clock in nanoseconds */
     PairMeasurement(
             Race race,
             Benchmark benchmark,
             int number,
             DecisionRule rule,
             ComparisonProgress progress,
-            BooleanSupplier stopped) {
+            LongSupplier clock) {
         this.race = race;
         this.benchmark = benchmark;
         this.number = number;
         this.rule = rule;
         this.progress = progress;
-        this.stopped = stopped;
+        this.clock = clock;
         this.counts = new ExactCounts(benchmark);
+        this.series = noRounds();
+    }
+
+    private Series noRounds() {
+        return new Series(rule, !benchmark.isScenario());
     }
 
     @Override
-    public void run() {
-        measure();
-        if (!stopped.getAsBoolean() && isSlower()) {
-            Optional<Answer> first = answer;
-            suspectedSlowdown = first.map(Answer::time);
-            progress.again(benchmark, suspectedSlowdown.get());
-            try {
-                measure();
-            } finally {
-                // If it was interrupted, the few fresh pairs are less reliable than the first ones.
-                if (stopped.getAsBoolean()) {
-                    answer = first;
-                }
-            }
-        }
+    public boolean isOpen() {
+        return answer.map(now -> now.needsMore(rule) && (isComparable() || rounds < 2))
+                .orElse(true);
     }
 
-    private void measure() {
-        List<List<ProcessTurn>> series = new ArrayList<>();
-        Pairs pairs = noPairs();
-        Optional<Change> soFar = Optional.empty();
-        boolean more = true;
-        while (more && !stopped.getAsBoolean()) {
-            progress.pair(benchmark, number, series.size() + 1, soFar);
-            List<ProcessTurn> round = race.round(benchmark);
-            rounds++;
-            if (count(round)) {
-                pairs = noPairs();
-                for (List<ProcessTurn> earlier : series) {
-                    pairs.add(comparable(earlier));
-                }
-            }
-            series.add(round);
-            Answer now = pairs.add(comparable(round));
-            answer = Optional.of(now);
-            soFar = Optional.of(now.time());
-            more = now.needsMore() && (isComparable() || rounds < 2);
+    @Override
+    public void measure() {
+        progress.pair(benchmark, number, measured.size() + 1, answer.map(Answer::deciding));
+        long began = clock.getAsLong();
+        List<ProcessTurn> round = race.round(benchmark);
+        nanos += clock.getAsLong() - began;
+        rounds++;
+        if (count(round)) {
+            series = noRounds();
+            measured.forEach(earlier -> series.add(comparable(earlier)));
         }
-    }
-
-    private Pairs noPairs() {
-        return new Pairs(rule, 0, 1, !benchmark.isScenario());
+        measured.add(round);
+        answer = Optional.of(series.add(comparable(round)));
+        if (suspected.isEmpty() && isSlower(answer.get())) {
+            suspected = answer;
+            answer = Optional.empty();
+            measured.clear();
+            series = noRounds();
+            progress.again(benchmark, suspected.get().deciding());
+        }
     }
 
     /** Adds the exact counts of a round. Returns true if times must be compared in another way from now on. */
@@ -131,34 +127,61 @@ final class PairMeasurement implements Measurement {
         return perEvent || !ExactCounts.isDifferentWork(counts.changed());
     }
 
-    private boolean isSlower() {
-        return isComparable()
-                && answer.filter(found -> found.time().verdict() == BuildVerdict.SLOWER)
-                        .isPresent();
+    private boolean isSlower(Answer found) {
+        return isComparable() && found.deciding().verdict() == BuildVerdict.SLOWER;
     }
 
-    private double seconds() {
-        return (System.nanoTime() - began) / NANOS;
+    @Override
+    public int rounds() {
+        return rounds;
+    }
+
+    @Override
+    public double seconds() {
+        return (double) nanos / NANOS;
+    }
+
+    @Override
+    public int roundsLeft() {
+        return answer.map(now -> now.changes().mapToInt(Change::morePairs).max().orElseThrow())
+                .orElse(rule.fewest());
+    }
+
+    @Override
+    public boolean isSuspect() {
+        int margins = rounds == 1 ? ALARMING : 1;
+        return suspected.isPresent()
+                || answer.stream()
+                        .flatMap(Answer::changes)
+                        .anyMatch(change -> change.value() > margins * change.margin()
+                                && (rounds < rule.fewest() || change.morePairs() <= rule.fewest()));
     }
 
     @Override
     public Optional<Compared> outcome(ComparisonOrigin origin) {
+        // If the fresh pairs were cut short, they are less reliable than the first ones.
+        boolean unconfirmed = suspected.isPresent() && isOpen();
         boolean otherWork = ExactCounts.isDifferentWork(counts.changed());
-        return answer.map(found -> new Compared(
-                new ComparedBenchmark(
-                        benchmark,
-                        otherWork ? BuildVerdict.OTHER_WORK : found.time().verdict(),
-                        Optional.of(found.time()).filter(any -> isComparable()),
-                        found.otherClock().filter(any -> isComparable()),
-                        counts.all(),
-                        origin.oldBuild(),
-                        origin.newBuild(),
-                        seconds(),
-                        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                        origin.machine()),
-                counts.changed(),
-                rounds,
-                suspectedSlowdown.filter(any -> !isSlower()),
-                List.of()));
+        return (unconfirmed ? suspected : answer)
+                .map(found -> new Compared(
+                        new ComparedBenchmark(
+                                benchmark,
+                                otherWork
+                                        ? BuildVerdict.OTHER_WORK
+                                        : found.deciding().verdict(),
+                                Optional.of(found.score().time()).filter(any -> isComparable()),
+                                found.score().otherClock().filter(any -> isComparable()),
+                                counts.all(),
+                                origin.oldBuild(),
+                                origin.newBuild(),
+                                seconds(),
+                                ComparisonOrigin.now(),
+                                origin.machine(),
+                                found.score().typical().filter(any -> isComparable()),
+                                otherWork ? new TreeMap<>() : found.parts()),
+                        counts.changed(),
+                        rounds,
+                        suspected.filter(any -> !isSlower(found)).map(Answer::deciding),
+                        unconfirmed ? List.of("there was no time for fresh pairs to confirm it") : List.of()));
     }
 }

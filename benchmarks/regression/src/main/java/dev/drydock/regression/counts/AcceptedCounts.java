@@ -7,6 +7,7 @@ import dev.drydock.regression.counts.CountFinding.Broken;
 import dev.drydock.regression.counts.CountFinding.Changed;
 import dev.drydock.regression.counts.CountFinding.Gone;
 import dev.drydock.regression.counts.CountFinding.New;
+import dev.drydock.regression.counts.CountFinding.NotChecked;
 import dev.drydock.regression.counts.CountFinding.Same;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.core.JacksonException;
@@ -28,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <pre>{@code
  * {"jdk": 25, "counts": [
- * {"benchmark":"org.example.MapStep.steps","params":{"size":"1000"},"counts":{"bytes":216}},
+ * {"benchmark":"org.example.MapStep.steps","params":{"size":"1000"},"counts":{"bytes":216},"meanBytes":216},
  * {"scenario":"leader-partition","counts":{"bytes":111385552,"events":169766}}
  * ]}
  * }</pre>
@@ -83,7 +85,12 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                         line.required(scenario ? "scenario" : "benchmark").asString(),
                         scenario ? Benchmark.SCENARIO : "",
                         new TreeMap<>(params)),
-                new Counts(exact, varying));
+                new Counts(
+                        exact,
+                        varying,
+                        line.has(Counts.MEAN_BYTES)
+                                ? OptionalDouble.of(line.get(Counts.MEAN_BYTES).asDouble())
+                                : OptionalDouble.empty()));
     }
 
     /** Writes the file atomically. */
@@ -110,6 +117,7 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
         if (!counted.counts().varying().isEmpty()) {
             line.put("varying", counted.counts().varying());
         }
+        counted.counts().meanBytes().ifPresent(bytes -> line.put(Counts.MEAN_BYTES, shortest(bytes)));
         return MAPPER.writeValueAsString(line);
     }
 
@@ -145,7 +153,8 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                 case Changed changed -> counts.put(benchmark, changed.now());
                 case New fresh -> counts.put(benchmark, fresh.now());
                 case Gone gone -> counts.remove(benchmark);
-                case Same same -> {}
+                case Same same -> counts.put(benchmark, same.before());
+                case NotChecked unchecked -> {}
                 case Broken broken -> {}
             }
         }

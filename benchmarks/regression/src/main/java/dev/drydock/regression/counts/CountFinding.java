@@ -17,6 +17,9 @@ public sealed interface CountFinding {
      */
     record Changed(Benchmark benchmark, Counts before, Counts now, SortedSet<String> names) implements CountFinding {}
 
+    /** None of the accepted counts can be compared: they vary, or are for another version of Java. */
+    record NotChecked(Benchmark benchmark) implements CountFinding {}
+
     /** There are no accepted counts for this benchmark. */
     record New(Benchmark benchmark, Counts now) implements CountFinding {}
 

@@ -3,22 +3,40 @@ package dev.drydock.regression.counts;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ProcessTurn;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.DoubleStream;
 
 /**
  * Counts of one operation: allocated bytes and the benchmark's own counters.
  *
  * @param exact by name
  * @param varying names of counts that differ between operations or processes and are therefore ignored
+ * @param meanBytes what an operation allocates on average, with its share of what is allocated now and then, such as a table
+ *     that grows; approximate, and empty if it was not measured
  */
-public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying) {
+public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying, OptionalDouble meanBytes) {
+    /** Name of {@link #meanBytes} among the counts that have changed. */
+    public static final String MEAN_BYTES = "meanBytes";
+
+    /** The mean has changed if what it has besides the exact bytes has doubled, and grown by this many and this share. */
+    private static final double MIN_BYTES = 8;
+
+    private static final double MIN_SHARE = 0.15;
+
     public Counts {
         exact = Collections.unmodifiableSortedMap(new TreeMap<>(exact));
         varying = Collections.unmodifiableSortedSet(new TreeSet<>(varying));
+    }
+
+    /** Creates counts without a mean. */
+    public Counts(SortedMap<String, Double> exact, SortedSet<String> varying) {
+        this(exact, varying, OptionalDouble.empty());
     }
 
     /** Combines the turns of one process. The first execution of code allocates more, so the fewest bytes are used. */
@@ -28,14 +46,29 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying)
         for (ProcessTurn turn : turns) {
             if (!turn.warmup()) {
                 all = all.and(new Counts(new TreeMap<>(turn.counts()), new TreeSet<>()), 0);
-                bytes = turn.bytes() < 0 ? bytes : Math.min(bytes, turn.bytes());
+                bytes = turn.bytes() >= 0 ? Math.min(bytes, turn.bytes()) : bytes;
             }
         }
         SortedMap<String, Double> exact = new TreeMap<>(all.exact);
         if (Double.isFinite(bytes)) {
             exact.put(AllocatedBytes.NAME, (double) Math.round(bytes));
         }
-        return new Counts(exact, all.varying);
+        return new Counts(exact, all.varying, mean(turns));
+    }
+
+    /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */
+    private static OptionalDouble mean(List<ProcessTurn> turns) {
+        List<ProcessTurn> used = turns.stream()
+                .filter(ProcessTurn::warmup)
+                .skip(1)
+                .sorted(Comparator.comparingDouble(ProcessTurn::bytes).reversed())
+                .skip(1)
+                .toList();
+        double mean = used.stream()
+                        .mapToDouble(turn -> turn.bytes() * (double) turn.operations())
+                        .sum()
+                / used.stream().mapToDouble(turn -> (double) turn.operations()).sum();
+        return Double.isFinite(mean) ? OptionalDouble.of(Math.rint(mean)) : OptionalDouble.empty();
     }
 
     /**
@@ -54,7 +87,11 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying)
             }
         });
         both.keySet().removeAll(vary);
-        return new Counts(both, vary);
+        return new Counts(
+                both,
+                vary,
+                DoubleStream.concat(meanBytes.stream(), other.meanBytes.stream())
+                        .max());
     }
 
     /**
@@ -71,7 +108,23 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying)
             Double now = exact.get(name);
             return old != null && now != null && !differs(name, old, now, margin);
         });
+        if (!names.contains(AllocatedBytes.NAME)
+                && before.meanBytes.isPresent()
+                && meanBytes.orElse(0) > before.highestMean()) {
+            names.add(MEAN_BYTES);
+        }
         return names;
+    }
+
+    private double highestMean() {
+        double steady = exact.getOrDefault(AllocatedBytes.NAME, 0.0);
+        double mean = meanBytes.orElseThrow();
+        return mean + Math.max(0, mean - steady) + Math.max(MIN_BYTES, MIN_SHARE * steady);
+    }
+
+    /** Returns true if there is nothing that other counts could be compared with. */
+    boolean isEmpty() {
+        return exact.isEmpty() && meanBytes.isEmpty();
     }
 
     /** Returns these counts with the allocated bytes marked as unknown. */

@@ -7,6 +7,7 @@ import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.counts.CountFinding.Broken;
 import dev.drydock.regression.counts.CountFinding.Changed;
 import dev.drydock.regression.counts.CountFinding.New;
+import dev.drydock.regression.counts.CountFinding.NotChecked;
 import dev.drydock.regression.counts.CountFinding.Same;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +38,13 @@ public final class CountsCheck {
     /** Measures a benchmark. */
     public CountFinding check(Benchmark benchmark, Fork fork) {
         Optional<Counts> before = accepted.of(benchmark);
+        if (!accepting && before.filter(Counts::isEmpty).isPresent()) {
+            return new NotChecked(benchmark);
+        }
         try {
             Counts now = Counts.of(fork.run(benchmark));
-            if (before.isPresent()) {
-                return compared(fork, benchmark, before.get(), now);
+            if (before.isPresent() && !before.get().isEmpty()) {
+                return compared(fork, benchmark, completed(before.get(), now), now);
             }
             return new New(
                     benchmark,
@@ -50,7 +54,14 @@ public final class CountsCheck {
         }
     }
 
-    private static CountFinding compared(Fork fork, Benchmark benchmark, Counts before, Counts first) {
+    /** Files of version 0.3.0 have no mean. */
+    private Counts completed(Counts before, Counts now) {
+        return accepting && before.meanBytes().isEmpty()
+                ? new Counts(before.exact(), before.varying(), now.meanBytes())
+                : before;
+    }
+
+    private CountFinding compared(Fork fork, Benchmark benchmark, Counts before, Counts first) {
         Counts now = first;
         SortedSet<String> names = first.changesSince(before, AllocatedBytes.margin(benchmark));
         for (int i = 1; i < PROCESSES && !names.isEmpty(); i++) {
@@ -58,6 +69,10 @@ public final class CountsCheck {
             names.retainAll(again.changesSince(before, AllocatedBytes.margin(benchmark)));
             now = now.and(again, AllocatedBytes.margin(benchmark));
         }
-        return names.isEmpty() ? new Same(benchmark, before) : new Changed(benchmark, before, now, names);
+        if (!names.isEmpty()) {
+            return new Changed(benchmark, before, now, names);
+        }
+        // A mean that has not doubled is no match.
+        return before.exact().isEmpty() && !accepting ? new NotChecked(benchmark) : new Same(benchmark, before);
     }
 }

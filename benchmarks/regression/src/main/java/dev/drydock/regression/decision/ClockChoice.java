@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * Chooses the clock that decides about a benchmark. Processor time is least disturbed by other programs on the machine.
@@ -18,7 +20,7 @@ import java.util.function.ToDoubleFunction;
  *
  * <p>If the time spent waiting for a processor is unknown, a busy machine lowers the ratio, but not in every turn. In
  * this case a high quantile ({@value #QUANTILE}) of each round is used, and the maximum over all rounds. If processor
- * times are missing, wall time decides.
+ * times are missing, or include fixtures, wall time decides.
  */
 final class ClockChoice {
     private static final double QUANTILE = 0.9;
@@ -41,18 +43,59 @@ final class ClockChoice {
         rounds.add(round);
     }
 
+    /** Returns the clock for a typical turn. */
     Clock clock() {
-        boolean queuesAreKnown =
-                rounds.stream().flatMap(List::stream).allMatch(turn -> Double.isFinite(turn.queuedNanos()));
-        for (int side : sides) {
-            double share = queuesAreKnown
-                    ? quantile(ofRounds(side, 0.5, ClockChoice::share), 0.5)
-                    : quantile(ofRounds(side, QUANTILE, turn -> turn.cpuNanos() / turn.wallNanos()), 1);
-            if ((canWait && share < WAITS) || share > SEVERAL_THREADS) {
-                return Clock.WALL;
-            }
+        boolean waits = canWait && shares().anyMatch(share -> share < WAITS);
+        return waits || hasSeveralThreads() || hasFixtures() ? Clock.WALL : Clock.CPU;
+    }
+
+    /** Returns true if processor time includes fixtures in either build, and so says nothing about the score. */
+    boolean hasFixtures() {
+        return turns().anyMatch(ProcessTurn::withFixtures);
+    }
+
+    /**
+     * Returns the time of an operation for the totals of a round: what it computed or waited, which is JMH's time without
+     * that in which other programs had the processor. The threads of a benchmark may also take it from each other, so with
+     * several of them nothing is subtracted.
+     */
+    ToDoubleFunction<ProcessTurn> totalNanos() {
+        if (hasSeveralThreads() || !queuesAreKnown()) {
+            return canWait || hasSeveralThreads() ? ProcessTurn::wallNanos : ProcessTurn::cpuNanos;
         }
-        return Clock.CPU;
+        return hasFixtures() ? ClockChoice::withoutShareOfQueue : ClockChoice::withoutQueue;
+    }
+
+    /** The queue also has the wait before the turn began, so subtracting it may leave too little. */
+    private static double withoutQueue(ProcessTurn turn) {
+        return Math.min(turn.wallNanos(), Math.max(turn.cpuNanos(), turn.wallNanos() - turn.queuedNanos()));
+    }
+
+    /** Assumes that fixtures waited for the processor as often as the benchmark. */
+    private static double withoutShareOfQueue(ProcessTurn turn) {
+        double timed = Math.min(1, turn.wallNanos() / (turn.cpuNanos() + turn.queuedNanos()));
+        return turn.wallNanos() - timed * turn.queuedNanos();
+    }
+
+    private boolean hasSeveralThreads() {
+        return shares().anyMatch(share -> share > SEVERAL_THREADS);
+    }
+
+    private Stream<ProcessTurn> turns() {
+        return rounds.stream().flatMap(List::stream);
+    }
+
+    private boolean queuesAreKnown() {
+        return turns().allMatch(turn -> Double.isFinite(turn.queuedNanos()));
+    }
+
+    /** Ratio of processor time to wall time for each side. */
+    private DoubleStream shares() {
+        boolean queuesAreKnown = queuesAreKnown();
+        return Arrays.stream(sides)
+                .mapToDouble(side -> queuesAreKnown
+                        ? quantile(ofRounds(side, 0.5, ClockChoice::share), 0.5)
+                        : quantile(ofRounds(side, QUANTILE, turn -> turn.cpuNanos() / turn.wallNanos()), 1));
     }
 
     /** Quantile of each round. */

@@ -23,7 +23,7 @@ import org.apache.commons.math3.util.FastMath;
  */
 public record DecisionRule(double margin, int fewest, int most) {
     public static final double DEFAULT_MARGIN = 0.03;
-    public static final int DEFAULT_MAX_PAIRS = 20;
+    public static final int DEFAULT_MAX_PAIRS = 40;
 
     public static final int DEFAULT_MIN_PAIRS = 6;
     private static final double DIFFERENT = 0.99;

@@ -9,16 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
 
 /**
- * Rounds of one benchmark, and the comparison of two of its sides. Add rounds until {@link Answer#needsMore()} is
- * false. Rounds with more than two sides can be added to several instances.
+ * Rounds of one benchmark, and the comparison of two of its sides. Rounds with more than two sides can be added to several instances.
  */
 public final class Pairs {
     private final DecisionRule rule;
     private final int oldSide;
     private final int newSide;
     private final ClockChoice choice;
+    private final List<List<ProcessTurn>> rounds = new ArrayList<>();
     private final Map<Clock, List<Double>> ratios = new EnumMap<>(Clock.class);
 
     public Pairs(DecisionRule rule, int oldSide, int newSide) {
@@ -41,9 +42,9 @@ public final class Pairs {
      *
      * @param time by the clock that decides
      * @param otherClock by the other clock, if its verdict differs
-     * @param needsMore whether another round should be measured
+     * @param typical of a typical turn, if the totals show another change and are the {@code time}
      */
-    public record Answer(Change time, Optional<Change> otherClock, boolean needsMore) {}
+    public record Answer(Change time, Optional<Change> otherClock, Optional<Change> typical) {}
 
     /**
      * Adds a round and evaluates all rounds so far.
@@ -59,6 +60,7 @@ public final class Pairs {
                             + " longer turns with -r");
         }
         choice.add(round);
+        rounds.add(round);
         ratios.get(Clock.WALL).add(wall.getAsDouble());
         TurnRatios.median(round, oldSide, newSide, Clock.CPU)
                 .ifPresent(cpu -> ratios.get(Clock.CPU).add(cpu));
@@ -66,14 +68,25 @@ public final class Pairs {
     }
 
     private Answer answer() {
-        boolean allHaveCpu =
-                ratios.get(Clock.CPU).size() == ratios.get(Clock.WALL).size();
-        Clock clock = allHaveCpu ? choice.clock() : Clock.WALL;
-        Change time = rule.judge(clock, ratios.get(clock));
-        Optional<Change> other = allHaveCpu
+        boolean hasCpu = ratios.get(Clock.CPU).size() == rounds.size() && !choice.hasFixtures();
+        Clock clock = hasCpu ? choice.clock() : Clock.WALL;
+        Change typical = rule.judge(clock, ratios.get(clock));
+        ToDoubleFunction<ProcessTurn> nanos = choice.totalNanos();
+        List<Double> totals = rounds.stream()
+                .flatMapToDouble(round -> TurnRatios.total(round, oldSide, newSide, nanos).stream())
+                .boxed()
+                .toList();
+        // A quantile has no totals.
+        if (totals.size() == rounds.size()) {
+            Change total = rule.judge(Clock.WALL, totals);
+            if (Totals.overrule(typical, total)) {
+                return new Answer(total, Optional.empty(), Optional.of(typical));
+            }
+        }
+        Optional<Change> other = hasCpu
                 ? Optional.of(rule.judge(clock.other(), ratios.get(clock.other())))
-                        .filter(change -> change.verdict() != time.verdict())
+                        .filter(change -> change.verdict() != typical.verdict())
                 : Optional.empty();
-        return new Answer(time, other, rule.needsMore(time));
+        return new Answer(typical, other, Optional.empty());
     }
 }

@@ -3,6 +3,7 @@ package dev.drydock.regression.decision;
 import dev.drydock.regression.ProcessTurn;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.apache.commons.math3.util.FastMath;
@@ -36,5 +37,32 @@ public final class TurnRatios {
         // A turn without a time, for example because no operation finished, gives no finite ratio.
         double[] finite = ratios.build().filter(Double::isFinite).toArray();
         return finite.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(new Median().evaluate(finite));
+    }
+
+    /**
+     * Returns {@code ln(new time / old time)} of all time over all operations, as in JMH's score. Unlike the median, this
+     * includes costs that fall into few turns. Only turns with a neighbour of the other side count.
+     *
+     * @param nanos time of an operation in a turn
+     */
+    static OptionalDouble total(
+            List<ProcessTurn> turns, int oldSide, int newSide, ToDoubleFunction<ProcessTurn> nanos) {
+        List<ProcessTurn> measured = turns.stream()
+                .filter(turn -> !turn.warmup() && (turn.side() == oldSide || turn.side() == newSide))
+                .filter(turn -> turn.operations() > 0 && Double.isFinite(nanos.applyAsDouble(turn)))
+                .toList();
+        double[] time = new double[2];
+        double[] operations = new double[2];
+        for (int i = 0; i < measured.size(); i++) {
+            ProcessTurn turn = measured.get(i);
+            if (measured.get(Math.max(0, i - 1)).side() != turn.side()
+                    || measured.get(Math.min(measured.size() - 1, i + 1)).side() != turn.side()) {
+                int side = turn.side() == oldSide ? 0 : 1;
+                time[side] += nanos.applyAsDouble(turn) * (double) turn.operations();
+                operations[side] += (double) turn.operations();
+            }
+        }
+        double ratio = FastMath.log((time[1] / operations[1]) / (time[0] / operations[0]));
+        return Double.isFinite(ratio) ? OptionalDouble.of(ratio) : OptionalDouble.empty();
     }
 }

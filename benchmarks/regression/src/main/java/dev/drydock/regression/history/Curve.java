@@ -7,13 +7,21 @@ import java.util.List;
 /**
  * History of one quantity of a benchmark from build to build.
  *
- * @param quantity {@link #TIME}, or the name of a count such as {@code bytes}
+ * @param quantity {@link #TIME}, {@link #TIME_OF} and the name of a part, or the name of a count such as {@code bytes}
  * @param reference the oldest build, to which all levels are relative
  * @param points in the order of the file; those of a count begin with the reference
  * @param steps lasting changes of the level; each {@code at} is an index of a point
+ * @param unsettled true if the level seems to change where there are too few results for a step
  */
-public record Curve(Benchmark benchmark, String quantity, String reference, List<Point> points, List<Step> steps) {
+public record Curve(
+        Benchmark benchmark,
+        String quantity,
+        String reference,
+        List<Point> points,
+        List<Step> steps,
+        boolean unsettled) {
     public static final String TIME = "time";
+    public static final String TIME_OF = "time of ";
 
     public Curve {
         points = List.copyOf(points);
@@ -30,7 +38,11 @@ public record Curve(Benchmark benchmark, String quantity, String reference, List
     public record Point(String build, String at, double value) {}
 
     public boolean isTime() {
-        return quantity.equals(TIME);
+        return isTime(quantity);
+    }
+
+    static boolean isTime(String quantity) {
+        return quantity.equals(TIME) || quantity.startsWith(TIME_OF);
     }
 
     /** First measurement at a step's new level. */

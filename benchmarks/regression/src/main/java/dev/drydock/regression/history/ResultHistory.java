@@ -4,11 +4,13 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
+import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -45,16 +47,26 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
         Collector collector = new Collector(wanted);
         Optional<String> warning = ResultFile.read(file, collector::add);
         List<Curve> curves = collector.lines().parallelStream()
-                .map(line -> new Curve(line.benchmark, line.quantity, line.reference, line.points, steps(line, margin)))
+                .map(line -> curve(line, margin))
                 .toList();
         return new ResultHistory(curves, collector.results, warning);
     }
 
-    private static List<Step> steps(Line line, double margin) {
+    private static Curve curve(Line line, double margin) {
         double[] values = line.points.stream().mapToDouble(Point::value).toArray();
-        return line.quantity.equals(Curve.TIME)
+        boolean isTime = Curve.isTime(line.quantity);
+        List<Step> steps = isTime
                 ? Steps.of(values, margin)
                 : CountSteps.of(values, CountSteps.tolerance(line.benchmark, line.quantity));
+        double[] last =
+                Arrays.copyOfRange(values, steps.isEmpty() ? 0 : steps.getLast().at(), values.length);
+        return new Curve(
+                line.benchmark,
+                line.quantity,
+                line.reference,
+                line.points,
+                steps,
+                isTime && Steps.mayHide(last, margin));
     }
 
     /** A curve without its steps. */
@@ -84,17 +96,21 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                             .thenComparing(Comparator.naturalOrder())));
             String oldBuild = names.computeIfAbsent(result.oldBuild(), name -> name);
             String newBuild = names.computeIfAbsent(result.newBuild(), name -> name);
-            result.time()
-                    .filter(time -> time.value() > -1 && Double.isFinite(time.value()))
-                    .ifPresent(time -> quantities
-                            .computeIfAbsent(Curve.TIME, name -> new Levels(false))
-                            .add(
-                                    oldBuild,
-                                    newBuild,
-                                    result.at(),
-                                    1,
-                                    1 + time.value(),
-                                    time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER));
+            Map<String, Change> times = new TreeMap<>();
+            result.time().ifPresent(time -> times.put(Curve.TIME, time));
+            result.parts().forEach((name, time) -> times.put(Curve.TIME_OF + name, time));
+            times.values()
+                    .removeIf(time -> !(time.value() > -1 && Double.isFinite(time.value()))
+                            || time.verdict() == BuildVerdict.NOT_CHECKED);
+            times.forEach((quantity, time) -> quantities
+                    .computeIfAbsent(quantity, name -> new Levels(false))
+                    .add(
+                            oldBuild,
+                            newBuild,
+                            result.at(),
+                            1,
+                            1 + time.value(),
+                            time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER));
             result.counts()
                     .forEach((name, count) -> quantities
                             .computeIfAbsent(name, any -> new Levels(true))

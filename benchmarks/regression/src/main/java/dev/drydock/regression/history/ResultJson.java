@@ -52,6 +52,9 @@ public final class ResultJson {
             List<Double> pairValues,
             Integer morePairs,
             Other otherClock,
+            Other typical,
+            String scoreVerdict,
+            SortedMap<String, Other> parts,
             Double seconds,
             Sides bytes,
             SortedMap<String, Sides> counts,
@@ -60,7 +63,8 @@ public final class ResultJson {
             String at,
             String machine) {}
 
-    /** Result by the other clock, with the same pairs, level and margin. */
+    /** Another result of the same pairs. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     private record Other(
             String clock,
             String verdict,
@@ -68,7 +72,8 @@ public final class ResultJson {
             List<Double> interval,
             double level,
             List<Double> pairValues,
-            int morePairs) {}
+            int morePairs,
+            Double margin) {}
 
     private record Sides(double old, @JsonProperty("new") double newer) {}
 
@@ -78,6 +83,8 @@ public final class ResultJson {
         SortedMap<String, Sides> counts = new TreeMap<>();
         result.counts().forEach((name, count) -> counts.put(name, new Sides(count.before(), count.after())));
         Sides bytes = counts.remove(AllocatedBytes.NAME);
+        SortedMap<String, Other> parts = new TreeMap<>();
+        result.parts().forEach((name, change) -> parts.put(name, other(change, change.margin())));
         return MAPPER.writeValueAsString(new Line(
                 result.benchmark().name(),
                 result.benchmark().mode(),
@@ -92,6 +99,11 @@ public final class ResultJson {
                 time.map(ResultJson::pairs).orElse(null),
                 time.map(Change::morePairs).orElse(null),
                 result.otherClock().map(ResultJson::other).orElse(null),
+                result.typical().map(ResultJson::other).orElse(null),
+                time.filter(any -> !parts.isEmpty())
+                        .map(change -> word(change.verdict()))
+                        .orElse(null),
+                parts.isEmpty() ? null : parts,
                 Math.rint(result.seconds() * 10) / 10,
                 bytes,
                 counts.isEmpty() ? null : counts,
@@ -102,6 +114,11 @@ public final class ResultJson {
     }
 
     private static Other other(Change change) {
+        return other(change, null);
+    }
+
+    /** @param margin null for that of the score */
+    private static Other other(Change change, Double margin) {
         return new Other(
                 change.clock(),
                 word(change.verdict()),
@@ -109,7 +126,8 @@ public final class ResultJson {
                 interval(change),
                 change.level(),
                 pairs(change),
-                change.morePairs());
+                change.morePairs(),
+                margin);
     }
 
     private static List<Double> interval(Change change) {
@@ -143,7 +161,7 @@ public final class ResultJson {
         BuildVerdict verdict = verdict(line.verdict);
         Optional<Change> time = Optional.ofNullable(line.change)
                 .map(change -> change(
-                        verdict,
+                        line.scoreVerdict == null ? verdict : verdict(line.scoreVerdict),
                         line.clock,
                         change,
                         line.interval,
@@ -151,16 +169,9 @@ public final class ResultJson {
                         orZero(line.margin),
                         line.pairValues,
                         line.morePairs == null ? 0 : line.morePairs));
-        Optional<Change> other = Optional.ofNullable(line.otherClock)
-                .map(clock -> change(
-                        verdict(clock.verdict),
-                        clock.clock,
-                        clock.change,
-                        clock.interval,
-                        clock.level,
-                        orZero(line.margin),
-                        clock.pairValues,
-                        clock.morePairs));
+        Optional<Change> other = Optional.ofNullable(line.otherClock).map(each -> change(each, line));
+        SortedMap<String, Change> parts = new TreeMap<>();
+        orNone(line.parts).forEach((name, each) -> parts.put(name, change(each, line)));
         return new ComparedBenchmark(
                 new Benchmark(line.benchmark, orEmpty(line.mode), orNone(line.params)),
                 verdict,
@@ -171,7 +182,21 @@ public final class ResultJson {
                 line.newer,
                 orZero(line.seconds),
                 orEmpty(line.at),
-                orEmpty(line.machine));
+                orEmpty(line.machine),
+                Optional.ofNullable(line.typical).map(each -> change(each, line)),
+                parts);
+    }
+
+    private static Change change(Other other, Line line) {
+        return change(
+                verdict(other.verdict),
+                other.clock,
+                other.change,
+                other.interval,
+                other.level,
+                orZero(other.margin == null ? line.margin : other.margin),
+                other.pairValues,
+                other.morePairs);
     }
 
     private static Change change(

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -56,11 +55,6 @@ final class ChildProcess {
         RUNNING.removeIf(other -> !other.isAlive());
         RUNNING.add(process);
         return process;
-    }
-
-    /** Path of the Java that runs this program. */
-    static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     private void read() {

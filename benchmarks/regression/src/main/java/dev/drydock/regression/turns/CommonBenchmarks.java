@@ -11,15 +11,16 @@ import java.util.stream.Collectors;
 /**
  * Benchmarks that all sides have.
  *
+ * @param unmatched those that only some sides have
  * @param notes sentences for the user about benchmarks that only some sides have
  */
-record CommonBenchmarks(List<Benchmark> benchmarks, List<String> notes) {
+record CommonBenchmarks(List<Benchmark> benchmarks, List<Benchmark> unmatched, List<String> notes) {
     private static final int EXAMPLES = 5;
 
     static CommonBenchmarks of(List<FoundBenchmarks> sides) {
-        Set<Benchmark> common = new LinkedHashSet<>(sides.get(0).indexes().keySet());
-        sides.forEach(side -> common.retainAll(side.indexes().keySet()));
-        if (sides.stream().allMatch(side -> side.indexes().isEmpty())) {
+        Set<Benchmark> common = new LinkedHashSet<>(sides.get(0).entries().keySet());
+        sides.forEach(side -> common.retainAll(side.entries().keySet()));
+        if (sides.stream().allMatch(side -> side.entries().isEmpty())) {
             String patterns = sides.get(0).patterns();
             throw new InputException(
                     patterns.isEmpty()
@@ -28,7 +29,7 @@ record CommonBenchmarks(List<Benchmark> benchmarks, List<String> notes) {
         }
         List<String> notes = new ArrayList<>();
         for (FoundBenchmarks side : sides) {
-            List<String> own = side.indexes().keySet().stream()
+            List<String> own = side.entries().keySet().stream()
                     .filter(benchmark -> !common.contains(benchmark))
                     .map(CommonBenchmarks::label)
                     .toList();
@@ -39,7 +40,12 @@ record CommonBenchmarks(List<Benchmark> benchmarks, List<String> notes) {
         if (common.isEmpty()) {
             throw new InputException("the builds have no benchmark in common; " + String.join("; ", notes));
         }
-        return new CommonBenchmarks(List.copyOf(common), notes);
+        List<Benchmark> unmatched = sides.stream()
+                .flatMap(side -> side.entries().keySet().stream())
+                .filter(benchmark -> !common.contains(benchmark))
+                .distinct()
+                .toList();
+        return new CommonBenchmarks(List.copyOf(common), unmatched, notes);
     }
 
     private static String some(List<String> all) {

@@ -14,27 +14,30 @@ import java.util.TreeMap;
 /**
  * Benchmarks that JMH found in one build, and its interpretation of the command line.
  *
- * @param indexes JMH's number for each benchmark. A parameter that is fixed for this side is not part of the benchmark
+ * @param entries by benchmark. A parameter that is fixed for this side is not part of the benchmark
  * @param output the file given by {@code -o}, or empty
  * @param results the file for JMH's own results, or empty if none were requested
  * @param fixedWarmup whether the user set the length of the warm-up
  * @param patterns names requested by the user
  */
 record FoundBenchmarks(
-        Side side,
-        Map<Benchmark, Integer> indexes,
-        String output,
-        String results,
-        boolean fixedWarmup,
-        String patterns) {
+        Side side, Map<Benchmark, Entry> entries, String output, String results, boolean fixedWarmup, String patterns) {
+
+    /**
+     * @param index JMH's number for a benchmark
+     * @param generated name of the class that JMH generated for it
+     */
+    record Entry(int index, String generated) {}
 
     /** Asks JMH for the benchmarks. */
-    static FoundBenchmarks in(JmhProcess process, List<String> words) {
+    static FoundBenchmarks in(JmhProcess process, JmhCommand command) {
         Side side = process.side();
-        List<String> request =
-                new ArrayList<>(List.of("find", Integer.toString(side.params().size())));
-        side.params().forEach((name, value) -> request.addAll(List.of(name, value)));
-        request.addAll(words);
+        List<String> fixed = new ArrayList<>();
+        side.params().forEach((name, value) -> fixed.addAll(List.of(name, value)));
+        command.params().forEach((name, values) -> values.forEach(value -> fixed.addAll(List.of(name, value))));
+        List<String> request = new ArrayList<>(List.of("find", Integer.toString(fixed.size() / 2)));
+        request.addAll(fixed);
+        request.addAll(command.words());
         try {
             List<List<String>> answer = process.ask(request);
             List<String> options = answer.get(0);
@@ -54,19 +57,22 @@ record FoundBenchmarks(
         }
     }
 
-    private static Map<Benchmark, Integer> benchmarks(Side side, List<List<String>> messages) {
-        Map<Benchmark, Integer> indexes = new LinkedHashMap<>();
+    private static Map<Benchmark, Entry> benchmarks(Side side, List<List<String>> messages) {
+        Map<Benchmark, Entry> entries = new LinkedHashMap<>();
         for (int i = 0; i < messages.size(); i++) {
             List<String> message = messages.get(i);
             SortedMap<String, String> params = new TreeMap<>();
-            for (int j = 3; j < message.size(); j += 2) {
+            for (int j = 4; j < message.size(); j += 2) {
                 params.put(message.get(j), message.get(j + 1));
             }
             if (params.keySet().containsAll(side.params().keySet())) {
                 params.keySet().removeAll(side.params().keySet());
-                indexes.put(new Benchmark(message.get(1), message.get(2), params), i);
+                String method = message.get(3);
+                entries.put(
+                        new Benchmark(message.get(1), message.get(2), params),
+                        new Entry(i, method.substring(0, method.lastIndexOf('.'))));
             }
         }
-        return indexes;
+        return entries;
     }
 }

@@ -31,7 +31,7 @@ public final class JavaProcess implements Participant {
             Map<String, String> environment,
             ProcessOutput transcript) {
         this.build = build;
-        this.command = new ArrayList<>(List.of(ChildProcess.java()));
+        this.command = new ArrayList<>(List.of(BenchmarkJava.own().program()));
         command.addAll(jvmArguments);
         command.addAll(List.of("-cp", TurnsClasses.classPath(classes, build)));
         command.addAll(words);

@@ -4,6 +4,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.turns.Connection;
 import dev.drydock.turns.JmhHost;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,12 +24,17 @@ final class JmhProcess implements AutoCloseable {
     private static final long KILL_NANOS = 100_000_000;
 
     private final Side side;
+
+    /** Folder for generated classes whose fixtures are marked. */
+    private final Path marked;
+
     private final ChildProcess child;
     private final CompletableFuture<Connection> connection;
     private final CompletableFuture<Integer> end;
 
-    private JmhProcess(Side side, ChildProcess child, CompletableFuture<Connection> connection) {
+    private JmhProcess(Side side, Path marked, ChildProcess child, CompletableFuture<Connection> connection) {
         this.side = side;
+        this.marked = marked;
         this.child = child;
         this.connection = connection;
         this.end = child.end().whenComplete((status, broken) -> disconnect(status));
@@ -48,21 +54,28 @@ final class JmhProcess implements AutoCloseable {
      * @param temporary folder for its files, including JMH's lock, which would otherwise block other builds
      */
     static JmhProcess start(
-            Side side, int index, TurnTaking conductor, Path classes, Path temporary, ProcessOutput transcript) {
+            Side side,
+            BenchmarkJava java,
+            int index,
+            TurnTaking conductor,
+            Path classes,
+            Path temporary,
+            ProcessOutput transcript) {
+        Path marked = temporary.resolve("marked").toAbsolutePath();
         List<String> command = List.of(
-                ChildProcess.java(),
+                java.program(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Dfile.encoding=UTF-8",
                 "-Dstdout.encoding=UTF-8",
                 "-Djava.io.tmpdir=" + temporary,
                 "-cp",
-                TurnsClasses.classPath(classes, side.build()),
+                marked + File.pathSeparator + TurnsClasses.classPath(classes, side.build()),
                 JmhHost.class.getName());
         try {
-            Files.createDirectories(temporary);
+            Files.createDirectories(marked);
             ChildProcess child = ChildProcess.start(side.name(), command, conductor.environment(index), transcript);
-            return new JmhProcess(side, child, conductor.host(index));
+            return new JmhProcess(side, marked, child, conductor.host(index));
         } catch (IOException e) {
             throw new BrokenBenchmark("cannot start Java for " + side.name() + ": " + e.getMessage());
         }
@@ -125,8 +138,17 @@ final class JmhProcess implements AutoCloseable {
         }
     }
 
-    /** Creates a fork, which takes part in one round. */
-    Participant fork(List<String> request) {
+    /**
+     * Creates a fork, which takes part in one round.
+     *
+     * @param generated name of the class that JMH generated for the benchmark
+     */
+    Participant fork(String generated, List<String> request) {
+        try {
+            FixtureMarks.write(side.build(), generated, marked);
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new BrokenBenchmark(side.name() + ": cannot separate the fixtures from the benchmark: " + e);
+        }
         return new Fork(request);
     }
 

@@ -40,14 +40,12 @@ public final class JmhRace implements Race {
      * Starts JMH for each side and finds its benchmarks.
      *
      * @param sides what to compare: the old build, then the new one; or any number of sides
-     * @param words JMH's command line as typed: patterns and flags such as {@code -t 4}. {@code -f}, the number of
-     *     pairs, has no effect here
-     * @param log file for JMH's output, unless the words name one with {@code -o}
+     * @param log file for JMH's output, unless the command names one with {@code -o}
      * @param random chooses the side that starts first in each round
-     * @throws InputException if the words are invalid, or a build has no benchmarks or no JMH on its class path
+     * @throws InputException if the command is invalid, or a build has no benchmarks or no JMH on its class path
      * @throws BrokenBenchmark if a process cannot be started
      */
-    public static JmhRace start(List<Side> sides, List<String> words, Path log, RandomGenerator random) {
+    public static JmhRace start(List<Side> sides, JmhCommand command, Path log, RandomGenerator random) {
         JmhRace race;
         try {
             race = new JmhRace(sides.size(), log, random);
@@ -55,7 +53,7 @@ public final class JmhRace implements Race {
             throw new BrokenBenchmark("cannot prepare to measure: " + e.getMessage());
         }
         try {
-            race.start(sides, words);
+            race.start(sides, command);
             return race;
         } catch (RuntimeException e) {
             race.close();
@@ -63,7 +61,7 @@ public final class JmhRace implements Race {
         }
     }
 
-    private void start(List<Side> sides, List<String> words) {
+    private void start(List<Side> sides, JmhCommand command) {
         Path classes = temporary.path().resolve("classes");
         try {
             TurnsClasses.copyTo(classes);
@@ -73,10 +71,16 @@ public final class JmhRace implements Race {
         for (Side side : sides) {
             int i = processes.size();
             processes.add(JmhProcess.start(
-                    side, i, conductor, classes, temporary.path().resolve("side" + i), transcript));
+                    side,
+                    command.java(),
+                    i,
+                    conductor,
+                    classes,
+                    temporary.path().resolve("side" + i),
+                    transcript));
         }
         for (JmhProcess process : processes) {
-            found.add(FoundBenchmarks.in(process, words));
+            found.add(FoundBenchmarks.in(process, command));
         }
         common = CommonBenchmarks.of(found);
         warmup = new Warmup(found.get(0).fixedWarmup());
@@ -97,6 +101,11 @@ public final class JmhRace implements Race {
     @Override
     public List<Benchmark> benchmarks() {
         return common.benchmarks();
+    }
+
+    @Override
+    public List<Benchmark> unmatched() {
+        return common.unmatched();
     }
 
     @Override
@@ -128,14 +137,14 @@ public final class JmhRace implements Race {
     private List<ProcessTurn> round(Benchmark benchmark, boolean kept, List<List<String>> jvmArguments) {
         List<Participant> forks = new ArrayList<>();
         for (int i = 0; i < processes.size(); i++) {
-            int index = found.get(i).indexes().get(benchmark);
+            FoundBenchmarks.Entry entry = found.get(i).entries().get(benchmark);
             List<String> request = new ArrayList<>(List.of(
                     "run",
-                    Integer.toString(index),
+                    Integer.toString(entry.index()),
                     Integer.toString(warmup.iterations(benchmark)),
                     Boolean.toString(kept)));
             request.addAll(jvmArguments.get(i));
-            forks.add(processes.get(i).fork(request));
+            forks.add(processes.get(i).fork(entry.generated(), request));
         }
         List<ProcessTurn> turns = conductor.round(forks, random);
         warmup.update(benchmark, turns);
@@ -144,16 +153,16 @@ public final class JmhRace implements Race {
 
     /**
      * Appends JMH's table of results to the log, and writes the results to one file for each side if requested with
-     * {@code -rf} or {@code -rff}.
+     * {@code -rf} or {@code -rff}. Those of the last side are also written to the file that was requested.
      *
-     * @return the files, in the order of the sides; empty if none were requested
+     * @return the files, in the order of the sides, and that one; empty if none were requested
      * @throws BrokenBenchmark if a file cannot be written
      */
     public List<Path> writeResults() {
-        for (int i = 0; i < processes.size(); i++) {
+        for (int i = 0; i < Math.max(processes.size(), resultFiles.size()); i++) {
             String file = resultFiles.isEmpty() ? "" : resultFiles.get(i).toString();
             try {
-                processes.get(i).ask(List.of("write", file));
+                processes.get(Math.min(i, processes.size() - 1)).ask(List.of("write", file));
             } catch (JmhProcess.Refusal | InputException | IOException e) {
                 throw new BrokenBenchmark("cannot write JMH's results " + file + ": " + e.getMessage());
             }

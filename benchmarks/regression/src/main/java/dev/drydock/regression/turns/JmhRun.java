@@ -19,11 +19,11 @@ public final class JmhRun {
      *     error
      * @throws BrokenBenchmark if Java cannot be started
      */
-    public static int run(Build build, List<String> words) {
+    public static int run(Build build, BenchmarkJava java, List<String> words) {
         try (TemporaryFolder folder = new TemporaryFolder()) {
             TurnsClasses.copyTo(folder.path());
             List<String> command = new ArrayList<>(List.of(
-                    ChildProcess.java(),
+                    java.program(),
                     "-cp",
                     TurnsClasses.classPath(folder.path(), build),
                     dev.drydock.turns.PlainJmh.class.getName()));

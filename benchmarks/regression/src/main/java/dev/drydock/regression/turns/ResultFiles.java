@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Names of the files for JMH's own results: the one given by the user, with the name of each side before the extension.
+ * Names of the files for JMH's own results: the one given by the user, with the name of each side before the extension,
+ * and finally that name itself, for tools that need a fixed path.
  */
 final class ResultFiles {
     private ResultFiles() {}
@@ -26,6 +27,10 @@ final class ResultFiles {
             for (int i = 2; files.contains(file); i++) {
                 file = asked.resolveSibling(name.substring(0, dot) + "-" + part + "-" + i + name.substring(dot));
             }
+            files.add(file);
+        }
+        files.add(asked);
+        for (Path file : files) {
             try {
                 Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                         .close();
@@ -33,7 +38,6 @@ final class ResultFiles {
                 FullDisk.check(file, e);
                 throw new InputException("JMH's results cannot be written to " + file + ": " + e.getMessage());
             }
-            files.add(file);
         }
         return files;
     }

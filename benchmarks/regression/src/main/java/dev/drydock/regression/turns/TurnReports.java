@@ -8,14 +8,21 @@ import java.util.TreeMap;
 
 /** Parses the messages of {@link dev.drydock.turns.Turns#report}. */
 final class TurnReports {
-    private static final int FIRST_COUNT = 7;
+    private static final int FIRST_PART = 9;
 
     private TurnReports() {}
 
     /** @throws RuntimeException if the message is not a report */
     static ProcessTurn turn(int side, List<String> words) {
+        Map<String, ProcessTurn.Part> parts = new TreeMap<>();
+        int firstCount = FIRST_PART + 3 * Integer.parseInt(words.get(FIRST_PART - 1));
+        for (int i = FIRST_PART; i < firstCount; i += 3) {
+            parts.put(
+                    words.get(i),
+                    new ProcessTurn.Part(Double.parseDouble(words.get(i + 1)), Long.parseLong(words.get(i + 2))));
+        }
         Map<String, Double> counts = new TreeMap<>();
-        for (int i = FIRST_COUNT; i < words.size(); i += 2) {
+        for (int i = firstCount; i < words.size(); i += 2) {
             counts.put(words.get(i), Double.valueOf(words.get(i + 1)));
         }
         return new ProcessTurn(
@@ -26,6 +33,8 @@ final class TurnReports {
                 Double.parseDouble(words.get(4)),
                 Double.parseDouble(words.get(5)),
                 Double.parseDouble(words.get(6)),
-                Collections.unmodifiableMap(counts));
+                Collections.unmodifiableMap(counts),
+                Boolean.parseBoolean(words.get(7)),
+                Collections.unmodifiableMap(parts));
     }
 }

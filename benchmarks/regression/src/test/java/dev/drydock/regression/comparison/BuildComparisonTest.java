@@ -10,15 +10,18 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Broken;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
 import dev.drydock.regression.comparison.GivenRace.Given;
 import dev.drydock.regression.decision.DecisionRule;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The loop over benchmarks, with the turns of the pairs given. */
@@ -54,14 +57,28 @@ class BuildComparisonTest {
     };
 
     private BuildComparison comparison;
+    private Shard shard = Shard.ALL;
+    private TimeBudget budget = TimeBudget.NONE;
+
+    /** A budget for this many pairs, of ten seconds each. */
+    private void allow(int pairs) {
+        budget = new TimeBudget(
+                Optional.of(Duration.ofSeconds(10L * pairs)), () -> race.measured.size() * 10_000_000_000L);
+    }
+
+    private static String verdict(BenchmarkOutcome outcome) {
+        return outcome.benchmark().name() + " "
+                + (outcome instanceof Compared compared ? compared.result().verdict() : "left");
+    }
 
     private List<BenchmarkOutcome> run() {
         comparison = new BuildComparison(
                 race,
+                shard,
                 DecisionRule.of(0.03, 20),
                 new ComparisonOrigin("old", "new", "a machine"),
                 result -> List.of("because of " + result.benchmark().name()));
-        return comparison.run(progress);
+        return comparison.run(progress, budget);
     }
 
     private Compared only() {
@@ -196,20 +213,72 @@ class BuildComparisonTest {
 
         assertThat(compared.result().verdict()).isEqualTo(BuildVerdict.SLOWER);
         assertThat(compared.result().time().orElseThrow().pairs()).hasSize(6);
-        assertThat(compared.reasons()).isEmpty();
+        assertThat(compared.reasons()).containsExactly("there was no time for fresh pairs to confirm it");
+    }
+
+    @Test
+    void aBudgetGoesFirstToWhatSeemsSlower() {
+        race.with("a", SAME).with("b", SLOWER).with("c", SAME).with("d", SAME);
+        allow(14);
+
+        assertThat(run().stream().map(BuildComparisonTest::verdict))
+                .containsExactly("b SLOWER", "a UNCLEAR", "c UNCLEAR", "d left");
+        assertThat(race.measured).hasSize(14);
+    }
+
+    @Test
+    void aBudgetFinishesAnswersInsteadOfSpreadingThin() {
+        race.with("a", SAME).with("b", SAME).with("c", SAME);
+        allow(13);
+
+        assertThat(run().stream().map(BuildComparisonTest::verdict))
+                .containsExactly("a NO_DIFFERENCE", "b NO_DIFFERENCE", "c UNCLEAR");
+    }
+
+    @Test
+    void shardsShareTheSuite() {
+        race.with("a", SAME).with("b", SAME).with("c", SAME);
+        List<String> compared = new ArrayList<>();
+        for (int number = 1; number <= 2; number++) {
+            shard = new Shard(number, 2);
+            run().forEach(outcome -> compared.add(outcome.benchmark().name()));
+        }
+
+        assertThat(compared).containsExactly("a", "c", "b");
+    }
+
+    @Test
+    void allocationsInAFewTurnsCount() {
+        race.with("a", rarely(0, 1000)).with("b", rarely(1000, 1000), rarely(900, 1100), rarely(1100, 900));
+
+        List<Compared> outcomes = run().stream().map(Compared.class::cast).toList();
+
+        assertThat(outcomes.getFirst().changed()).isEqualTo(Map.of("bytes", new Count(0, 100)));
+        assertThat(outcomes.getFirst().hasWorseCounts()).isTrue();
+        assertThat(outcomes.getLast().changed()).isEmpty();
+        assertThat(outcomes.getLast().result().counts().get("bytes").before()).isGreaterThan(90);
+    }
+
+    /** Ten turns of each build, of which one allocates. */
+    private static Given rarely(double oldBytes, double newBytes) {
+        return () -> IntStream.range(0, 20)
+                .mapToObj(i ->
+                        new ProcessTurn(i % 2, false, 1000, 1, 1, i == 8 ? oldBytes : i == 9 ? newBytes : 0, Map.of()))
+                .toList();
     }
 
     @Test
     void savedCountsAreComparedWithThoseOfTheNewBuildAlone() {
         race.with("a", SAME).with("b", SAME).with("c", SAME);
         BuildComparison counts = new BuildComparison(
-                race, List.of(saved("a", 100, 7), saved("b", 100, 6)), new ComparisonOrigin("old", "new", ""));
+                race, shard, List.of(saved("a", 100, 7), saved("b", 100, 6)), new ComparisonOrigin("old", "new", ""));
 
-        List<BenchmarkOutcome> outcomes = counts.run(progress);
+        List<BenchmarkOutcome> outcomes = counts.run(progress, budget);
 
         assertThat(outcomes)
                 .extracting(outcome -> ((Compared) outcome).result().verdict())
-                .containsExactly(BuildVerdict.NO_DIFFERENCE, BuildVerdict.OTHER_WORK);
+                .containsExactly(BuildVerdict.NOT_CHECKED, BuildVerdict.OTHER_WORK);
+        assertThat(counts.unmatched()).extracting(Benchmark::name).containsExactly("c");
         assertThat(((Compared) outcomes.getLast()).changed()).isEqualTo(Map.of("events", new Count(6, 7)));
         assertThat(race.measured).containsExactly("a", "b", "b", "b");
     }

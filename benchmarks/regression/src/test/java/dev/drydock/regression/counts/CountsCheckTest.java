@@ -10,11 +10,15 @@ import dev.drydock.regression.counts.CountFinding.Changed;
 import dev.drydock.regression.counts.CountFinding.New;
 import dev.drydock.regression.counts.CountFinding.Same;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CountsCheckTest {
@@ -63,6 +67,36 @@ class CountsCheckTest {
             assertThat(changed.names()).containsExactly("bytes", "events");
             assertThat(changed.now().exact()).containsEntry("bytes", 262.0).containsEntry("events", 8.0);
         });
+    }
+
+    @Test
+    void bytesThatComeNowAndThenAreComparedButNotThoseThatComeOnce() {
+        Counts steady =
+                new Counts(new TreeMap<>(Map.of("bytes", 0.0, "events", 7.0)), new TreeSet<>(), OptionalDouble.of(0));
+        AcceptedCounts accepted = new AcceptedCounts(25, List.of(new Counted(STEP, steady)));
+        forks.add(warmingUp(500, 500, 0, 0));
+        assertThat(check(accepted, false)).isInstanceOf(Same.class);
+
+        forks.addAll(Collections.nCopies(3, warmingUp(500, 90, 0, 110)));
+        assertThat(check(accepted, false))
+                .isInstanceOfSatisfying(
+                        Changed.class, changed -> assertThat(changed.names()).containsExactly("meanBytes"));
+
+        forks.add(warmingUp(500, 90, 0, 110));
+        assertThat(check(accepted(0, 7), false)).as("files of 0.3.0").isInstanceOf(Same.class);
+    }
+
+    private static List<ProcessTurn> warmingUp(double... bytes) {
+        return Stream.concat(DoubleStream.of(bytes).mapToObj(each -> turn(true, each, 7)), Stream.of(turn(false, 0, 7)))
+                .toList();
+    }
+
+    @Test
+    void bytesOfAnotherJavaAreNotChecked() {
+        Counts bytes = new Counts(new TreeMap<>(Map.of("bytes", 0.0)), new TreeSet<>(), OptionalDouble.of(0));
+
+        assertThat(check(new AcceptedCounts(21, List.of(new Counted(STEP, bytes))).comparableOn(25), false))
+                .isInstanceOf(CountFinding.NotChecked.class);
     }
 
     @Test

@@ -84,7 +84,7 @@ class DecisionRuleTest {
 
     @Test
     void endsUnclearAfterTheMostPairs() {
-        double[] pairs = new double[20];
+        double[] pairs = new double[DecisionRule.DEFAULT_MAX_PAIRS];
         Arrays.setAll(pairs, i -> i % 2 == 0 ? 20 : -12);
 
         Change answer = judge(pairs);

@@ -46,7 +46,10 @@ class PairsTest {
         Pairs pairs = new Pairs(USUAL, 0, 1);
         Pairs.Answer answer = null;
         for (int i = 0; i < 6; i++) {
-            answer = pairs.add(round(1, 1, 1, 1.1));
+            answer = pairs.add(round(1, 1, 1, 1.1).stream()
+                    .map(turn -> new ProcessTurn(
+                            turn.side(), false, 1_000, 1, turn.wallNanos(), turn.wallNanos() - 1, 0, Map.of()))
+                    .toList());
         }
 
         assertThat(answer.time().clock()).isEqualTo("cpu");
@@ -55,7 +58,7 @@ class PairsTest {
             assertThat(other.clock()).isEqualTo("wall");
             assertThat(other.verdict()).isEqualTo(BuildVerdict.SLOWER);
         });
-        assertThat(answer.needsMore()).isFalse();
+        assertThat(USUAL.needsMore(answer.time())).isFalse();
     }
 
     @Test

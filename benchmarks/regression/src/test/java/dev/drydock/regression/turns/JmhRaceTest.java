@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,20 @@ class JmhRaceTest {
             @Benchmark @Fork(jvmArgs = "-Dset=yes") public void options() {
                 if (!"yes".equals(System.getProperty("set"))) throw new IllegalStateException("no option");
             }
+            @State(Scope.Thread) public static class Inherited { public Object kept; @TearDown(Level.Iteration) public final void late() { kept = new byte[900_000]; } }
+            @State(Scope.Thread) public static class Prepared extends Inherited {
+                @Setup(Level.Iteration) public void early() { kept = new byte[900_000]; }
+                @Setup(Level.Invocation) public void each() { kept = new byte[5_000]; }
+                @TearDown public void last() { kept = new byte[900_000]; }
+            }
+            @Benchmark public void prepared(Prepared state) {}
+            @Benchmark public void callingItsFixture(Prepared state) { state.each(); }
+            volatile Object result;
+            @Benchmark public void inAThread() throws InterruptedException {
+                Thread worker = new Thread(() -> result = new byte[100 * ALLOCATED]);
+                worker.start();
+                worker.join();
+            }
             @Benchmark public void throwing() { throw new IllegalStateException("the data is missing"); }
             @Benchmark public void exiting() { System.exit(4); }
             @Benchmark public void halting() { Runtime.getRuntime().halt(9); }
@@ -66,7 +82,7 @@ class JmhRaceTest {
     private JmhRace start(List<Side> sides, String... words) {
         List<String> all = new ArrayList<>(List.of(words).contains("-wi") ? TINY.subList(2, TINY.size()) : TINY);
         all.addAll(List.of(words));
-        return JmhRace.start(sides, all, folder.resolve("log"), new Random(1));
+        return JmhRace.start(sides, new JmhCommand(BenchmarkJava.own(), all), folder.resolve("log"), new Random(1));
     }
 
     private static List<Side> both() {
@@ -90,11 +106,29 @@ class JmhRaceTest {
                     assertThat(turn.wallNanos()).isPositive();
                 });
                 assertThat(turns).filteredOn(ProcessTurn::warmup).hasSize(2);
+                assertThat(turns.getLast().parts().containsKey("p99"))
+                        .isEqualTo(benchmark.mode().equals("sample"));
                 if (List.of("thrpt", "avgt").contains(benchmark.mode())) {
                     assertThat(turns)
                             .allSatisfy(turn -> assertThat(turn.counts()).containsEntry("hits", 3.0));
                 }
             }
+        }
+    }
+
+    @Test
+    void bytesAreThoseOfTheScoreInAllThreadsWithoutFixtures() {
+        JmhCommand command = new JmhCommand(
+                BenchmarkJava.own(), TINY.subList(0, 8), new TreeMap<>(Map.of("size", new TreeSet<>(List.of("a,b")))));
+        try (JmhRace race = JmhRace.start(List.of(Side.of(before)), command, folder.resolve("log"), new Random(1))) {
+            Function<String, List<ProcessTurn>> measured = name -> race.round(
+                            new Benchmark("sample.Sample." + name, "thrpt", new TreeMap<>(Map.of("size", "a,b"))))
+                    .subList(2, 4);
+
+            assertThat(measured.apply("prepared")).allMatch(turn -> turn.bytes() < 2_000 && turn.withFixtures());
+            assertThat(measured.apply("callingItsFixture"))
+                    .allMatch(turn -> turn.bytes() > 5_000 && turn.bytes() < 9_000);
+            assertThat(measured.apply("inAThread")).allMatch(turn -> turn.bytes() > 100_000 && !turn.withFixtures());
         }
     }
 
@@ -115,7 +149,8 @@ class JmhRaceTest {
             List<ProcessTurn> group = race.round(benchmark("both", "thrpt"));
             assertThat(group)
                     .hasSize(8)
-                    .allSatisfy(turn -> assertThat(turn.counts()).isEmpty());
+                    .allSatisfy(turn -> assertThat(turn.counts()).isEmpty())
+                    .allSatisfy(turn -> assertThat(turn.parts()).containsOnlyKeys("adds", "reads"));
         }
         assertThat(folder.resolve("log")).content().contains("before | # Benchmark: sample.Sample.options");
     }
@@ -131,7 +166,7 @@ class JmhRaceTest {
             race.round(benchmark, List.of(List.of("-Dmore=1"), List.of()));
             race.round(benchmark);
             assertThat(race.writeResults())
-                    .containsExactly(folder.resolve("result-before.json"), folder.resolve("result-after.json"))
+                    .containsExactly(folder.resolve("result-before.json"), folder.resolve("result-after.json"), asked)
                     .allSatisfy(file -> assertThat(file)
                             .content()
                             .containsOnlyOnce("\"benchmark\" : \"sample.Sample.options\"")

@@ -1,0 +1,77 @@
+package dev.drydock.regression.comparison;
+
+import dev.drydock.regression.AllocatedBytes;
+import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.ProcessTurn;
+import dev.drydock.stats.TrimmedMean;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * All bytes over all operations of each process, as in JMH's {@code gc.alloc.rate.norm}. This includes allocations that fall
+ * into few turns, but also those of code that is not fully compiled yet, so it needs statistics.
+ */
+final class TotalBytes {
+    /** Totals vary by about a tenth between processes of the same build. */
+    private static final double MARGIN = 0.1;
+
+    private static final double LEVEL = 0.99;
+
+    /** JMH itself allocates up to this much in a turn, however many operations it has. */
+    private static final double JMH_BYTES = 600;
+
+    private final List<Pair> pairs = new ArrayList<>();
+
+    /** @param noise bytes of an operation that may be JMH's */
+    private record Pair(double before, double after, double noise) {}
+
+    /** Adds a round of both builds. */
+    void add(List<ProcessTurn> round) {
+        ToDoubleFunction<ProcessTurn> ofJmh = turn -> JMH_BYTES / (double) turn.operations();
+        Pair pair = new Pair(
+                mean(round, 0, ProcessTurn::bytes),
+                mean(round, 1, ProcessTurn::bytes),
+                Math.abs(mean(round, 1, ofJmh) - mean(round, 0, ofJmh)));
+        if (Double.isFinite(pair.before + pair.after + pair.noise)) {
+            pairs.add(pair);
+        }
+    }
+
+    private static double mean(List<ProcessTurn> round, int side, ToDoubleFunction<ProcessTurn> bytes) {
+        double sum = 0;
+        double operations = 0;
+        for (ProcessTurn turn : round) {
+            if (!turn.warmup() && turn.side() == side) {
+                sum += bytes.applyAsDouble(turn) * (double) turn.operations();
+                operations += (double) turn.operations();
+            }
+        }
+        return sum / operations;
+    }
+
+    private TrimmedMean of(ToDoubleFunction<Pair> value) {
+        return TrimmedMean.of(pairs.stream().mapToDouble(value).toArray());
+    }
+
+    /** Returns the totals if, in either build, they are clearly above the bytes of the lowest turn. */
+    Optional<Count> above(Count lowest) {
+        return Optional.of(pairs)
+                .filter(all -> !all.isEmpty())
+                .map(all -> new Count(of(Pair::before).value(), of(Pair::after).value()))
+                .filter(totals -> isAbove(totals.before(), lowest.before()) || isAbove(totals.after(), lowest.after()));
+    }
+
+    private static boolean isAbove(double more, double less) {
+        return more - less >= Math.max(AllocatedBytes.LEAST, MARGIN * less);
+    }
+
+    /** Returns true if the builds differ by more than chance. */
+    boolean differ() {
+        TrimmedMean apart = of(pair -> pair.after - pair.before);
+        double size = Math.abs(apart.value()) - of(Pair::noise).value();
+        double less = Math.min(of(Pair::before).value(), of(Pair::after).value());
+        return apart.halfWidth(LEVEL) < size && isAbove(less + size, less);
+    }
+}
