@@ -57,6 +57,13 @@
     <dependency>
       <groupId>com.github.docker-java</groupId>
       <artifactId>docker-java-core</artifactId>
+      <exclusions>
+        <!-- 10 MB that only TLS to a remote engine needs, which EngineSettings refuses. -->
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.github.docker-java</groupId>
@@ -96,7 +103,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <!-- The client of Docker and what it brings. A name that is missing here only makes images larger. -->
-              <excludeGroupIds>com.github.docker-java,com.google,org.bouncycastle,org.slf4j,org.jspecify,net.java.dev.jna,commons-io,commons-codec</excludeGroupIds>
+              <excludeGroupIds>com.github.docker-java,com.google,org.slf4j,org.jspecify,net.java.dev.jna,commons-io,commons-codec</excludeGroupIds>
               <excludeArtifactIds>commons-compress,commons-lang3</excludeArtifactIds>
               <sort>true</sort>
               <outputFile>${project.build.outputDirectory}/dev/drydock/live/fleet/image/libraries.txt</outputFile>

@@ -56,7 +56,6 @@ public final class DockerEngine implements AutoCloseable {
         requireSocket(config.getDockerHost());
         DockerHttpClient http = new LateErrors(new TimedHttpClient(new ZerodepDockerHttpClient.Builder()
                 .dockerHost(config.getDockerHost())
-                .sslConfig(config.getSSLConfig())
                 .maxConnections(CONNECTIONS)
                 .connectionTimeout(CONNECT)
                 .build()));

@@ -53,8 +53,7 @@ record EngineSettings(Path folder, Optional<String> context, Path usual, Optiona
     /** Reads the settings into a builder, which may already have a host. */
     DefaultDockerClientConfig read(DefaultDockerClientConfig.Builder builder) {
         try {
-            DefaultDockerClientConfig config =
-                    builder.withDockerConfig(folder.toString()).build();
+            DefaultDockerClientConfig config = withoutTls(builder.withDockerConfig(folder.toString()));
             // A host from a context has been copied to the builder at this point.
             if (builder.isDockerHostSetExplicitly()) {
                 return config;
@@ -74,6 +73,32 @@ record EngineSettings(Path folder, Optional<String> context, Path usual, Optiona
                             + "): correct or remove the file, or set DOCKER_CONFIG to another folder",
                     e);
         }
+    }
+
+    /**
+     * Builds settings without TLS, for which docker-java needs Bouncy Castle: 10 MB that are left out, because live runs
+     * need an engine on this machine. A socket in the file system never uses TLS.
+     *
+     * @throws FleetException when TLS is configured for an engine on the network
+     */
+    private static DefaultDockerClientConfig withoutTls(DefaultDockerClientConfig.Builder builder) {
+        try {
+            DefaultDockerClientConfig config = builder.build();
+            if (config.getSSLConfig() == null) {
+                return config;
+            }
+        } catch (NoClassDefFoundError | DockerClientException e) {
+            // The builder shows in no other way that it was asked for TLS. Errors with other causes come again below.
+        }
+        DefaultDockerClientConfig config =
+                builder.withCustomSslConfig(() -> null).build();
+        if ("tcp".equals(config.getDockerHost().getScheme())) {
+            throw new FleetException("the Docker engine must be on this machine and reachable without TLS, but "
+                    + config.getDockerHost() + " is configured with TLS: unset DOCKER_HOST and DOCKER_TLS_VERIFY, and"
+                    + " select a local engine with 'docker context use default'; or run Drydock on that engine's"
+                    + " machine, or use --fleet local");
+        }
+        return config;
     }
 
     private void refuse(String name) {

@@ -43,13 +43,14 @@ class EngineSettingsTest {
     }
 
     /** Creates a context like {@code docker context create}: its folder is the SHA-256 of the name. */
-    private void context(String name, String host) throws IOException, NoSuchAlgorithmException {
+    private Path context(String name, String host) throws IOException, NoSuchAlgorithmException {
         String hash = HexFormat.of()
                 .formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8)));
         Path meta = Files.createDirectories(folder.resolve("contexts/meta").resolve(hash));
         Files.writeString(
                 meta.resolve("meta.json"),
                 "{ \"Name\": \"%s\", \"Endpoints\": { \"docker\": { \"Host\": \"%s\" } } }".formatted(name, host));
+        return meta;
     }
 
     private void config(String text) throws IOException {
@@ -72,6 +73,37 @@ class EngineSettingsTest {
         config("{ \"currentContext\": \"lab\" }");
         assertThat(host(null)).isEqualTo("unix:///lab.sock");
         assertThat(host("desk")).isEqualTo("tcp://127.0.0.1:2375");
+    }
+
+    private String hostWithTls(String host, Path certificates) {
+        DefaultDockerClientConfig.Builder builder = new DefaultDockerClientConfig.Builder()
+                .withDockerHost(host)
+                .withDockerTlsVerify(true)
+                .withDockerCertPath(certificates.toString());
+        return new EngineSettings(folder, Optional.empty(), usual, Optional.empty())
+                .read(builder)
+                .getDockerHost()
+                .toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".", "missing"})
+    void tlsIsRefusedUnlessTheEngineHasASocket(String certificates) {
+        assertThatThrownBy(() -> hostWithTls("tcp://127.0.0.1:2376", folder.resolve(certificates)))
+                .isInstanceOf(FleetException.class)
+                .hasMessageContainingAll(
+                        "must be on this machine", "tcp://127.0.0.1:2376 is configured with TLS", "unset DOCKER_HOST");
+        assertThat(hostWithTls("unix:///lab.sock", folder.resolve(certificates)))
+                .isEqualTo("unix:///lab.sock");
+    }
+
+    @Test
+    void aContextWithTlsIsRefused() throws Exception {
+        Path hash = context("far", "tcp://127.0.0.1:2376").getFileName();
+        Files.createDirectories(folder.resolve("contexts/tls").resolve(hash).resolve("docker"));
+        assertThatThrownBy(() -> host("far"))
+                .isInstanceOf(FleetException.class)
+                .hasMessageContaining("tcp://127.0.0.1:2376 is configured with TLS");
     }
 
     @Test

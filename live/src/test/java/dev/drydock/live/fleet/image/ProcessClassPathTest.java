@@ -28,7 +28,7 @@ class ProcessClassPathTest {
             Pattern.compile("dev\\.drydock\\.live\\.(fleet|orchestration|conduct|outcome|comparison|calibration)\\..*");
 
     /** What Netty uses only if it is there. */
-    private static final Pattern OPTIONAL = Pattern.compile("org\\.(slf4j|bouncycastle|jspecify)\\..*");
+    private static final Pattern OPTIONAL = Pattern.compile("org\\.(slf4j|jspecify)\\..*");
 
     private static final Pattern MISSING = Pattern.compile("(\\S+\\.\\S+)\\s+-> (\\S+)\\s+not found");
 
@@ -41,7 +41,12 @@ class ProcessClassPathTest {
 
     @Test
     void theClientOfDockerStaysOutside() {
-        assertThat(PLACES).noneMatch(place -> place.toString().matches(".*/(docker-java|guava|bcprov)[^/]*"));
+        assertThat(PLACES).noneMatch(place -> place.toString().matches(".*/(docker-java|guava)[^/]*"));
+    }
+
+    @Test
+    void bouncyCastleIsLeftOut() {
+        assertThat(isHere("org.bouncycastle.jce.provider.BouncyCastleProvider")).isFalse();
     }
 
     @Test
