@@ -14,7 +14,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Writes tests as JUnit XML, with only those elements and attributes that Surefire and Jenkins define.
+ * Writes tests as JUnit XML: a {@code testsuite} as Surefire defines it, inside the {@code testsuites} of Ant and Jenkins.
+ * The only addition is GitLab's attribute {@code file}.
  *
  * <p>Checks of one command have no times of their own. The first test has the time of the whole command, so that sums
  * over the tests are right.
@@ -88,6 +89,9 @@ final class JunitXml {
         }
         attribute("name", name);
         attribute("classname", group);
+        if (!test.file().isEmpty()) {
+            attribute("file", test.file());
+        }
         attribute("time", seconds(time));
         if (!passed) {
             start(
@@ -98,6 +102,9 @@ final class JunitXml {
                         case SKIPPED, PASSED -> "skipped";
                     });
             attribute("message", test.message());
+            if (test.outcome() != TestCase.Outcome.SKIPPED) {
+                attribute("type", group);
+            }
             xml.writeCharacters(allowed(test.text()));
             xml.writeEndElement();
             end(2);

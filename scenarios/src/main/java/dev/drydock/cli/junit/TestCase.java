@@ -5,8 +5,17 @@ package dev.drydock.cli.junit;
  *
  * @param message one line; empty for a test that passed
  * @param text all that is known, for readers who see nothing else; may have several lines
+ * @param file that the result is about, to which a CI system can link; empty for none
  */
-public record TestCase(String name, Outcome outcome, String message, String text) {
+public record TestCase(String name, Outcome outcome, String message, String text, String file) {
+    public TestCase(String name, Outcome outcome, String message, String text) {
+        this(name, outcome, message, text, "");
+    }
+
+    /** Returns the same result about a file. */
+    public TestCase in(String other) {
+        return new TestCase(name, outcome, message, text, other);
+    }
 
     /** What became of a test. */
     public enum Outcome {

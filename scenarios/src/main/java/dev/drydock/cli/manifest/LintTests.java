@@ -24,7 +24,7 @@ final class LintTests {
         List<LintProblem> problems = linted.problems();
         List<TestCase> tests = new ArrayList<>();
         linted.warnings().forEach(warning -> tests.add(TestCase.skipped(warning, "not checked")));
-        problems.forEach(problem -> tests.add(test(problem)));
+        problems.forEach(problem -> tests.add(test(problem).in(problem.file())));
         for (Path file : files) {
             if (problems.stream().noneMatch(problem -> problem.file().equals(file.toString()))) {
                 tests.add(
@@ -43,9 +43,10 @@ final class LintTests {
                 GROUP,
                 errors.stream()
                         .map(error -> TestCase.error(
-                                error.file() + (error.path().isEmpty() ? "" : " " + error.path()),
-                                error.text(),
-                                error.headline()))
+                                        error.file() + (error.path().isEmpty() ? "" : " " + error.path()),
+                                        error.text(),
+                                        error.headline())
+                                .in(error.file()))
                         .toList());
     }
 

@@ -78,6 +78,14 @@ final class JunitFile {
         return all(element).stream().map(each -> each.getAttribute("message")).toList();
     }
 
+    /** The files that tests link to. */
+    List<String> files() {
+        return all("testcase").stream()
+                .filter(test -> test.hasAttribute("file"))
+                .map(test -> test.getAttribute("file"))
+                .toList();
+    }
+
     private List<Element> all(String element) {
         NodeList found = suite.getElementsByTagName(element);
         return IntStream.range(0, found.getLength())

@@ -109,6 +109,7 @@ class JunitOptionTest {
 
         JunitFile read = JunitFile.read(xml);
         assertThat(read.tests()).contains("failure " + compose + " web does-not-fit", "passed " + good);
+        assertThat(read.files()).containsOnly(compose.toString());
         assertThat(read.texts("failure"))
                 .anySatisfy(text -> assertThat(text)
                         .startsWith(compose + ":4:")
@@ -163,6 +164,7 @@ class JunitOptionTest {
         Path refused = file("compose.yaml", "services: { web: { imgae: nginx } }\n");
         assertThat(drydock("lint", refused, "--junit=" + xml).status()).isEqualTo(2);
         assertThat(JunitFile.read(xml).tests()).containsExactly("error " + refused + " services.web.imgae");
+        assertThat(JunitFile.read(xml).files()).containsExactly(refused.toString());
     }
 
     @Test
