@@ -55,6 +55,17 @@ drydock_jdk_problem() {
   fi
 }
 
+# Prints the folder of the Java that the program $1 starts. A script of a version manager is outside that folder, and must be asked.
+drydock_home_of() {
+  drydock_found=$(readlink -f "$1" 2>/dev/null) || drydock_found=$1
+  drydock_found=${drydock_found%/bin/java}
+  if [ -r "$drydock_found/release" ]; then
+    printf '%s' "$drydock_found"
+  else
+    "$1" -XshowSettings:properties -version 2>&1 </dev/null | sed -n 's/^ *java\.home = //p'
+  fi
+}
+
 # Status 1: there is no suitable JDK. Status 2: DRYDOCK_JAVA_HOME is wrong, which has been reported on standard error.
 drydock_find_jdk() {
   if [ -n "${DRYDOCK_JAVA_HOME-}" ]; then
@@ -65,8 +76,7 @@ drydock_find_jdk() {
   drydock_take_jdk "${JAVA_HOME-}" && return 0
   drydock_java=$(command -v java 2>/dev/null) || drydock_java=
   if [ -n "$drydock_java" ]; then
-    drydock_java=$(readlink -f "$drydock_java" 2>/dev/null || printf '%s' "$drydock_java")
-    drydock_take_jdk "${drydock_java%/bin/java}" && return 0
+    drydock_take_jdk "$(drydock_home_of "$drydock_java")" && return 0
   fi
   for drydock_jdk in /usr/lib/jvm/* /usr/java/* /opt/java/* /opt/jdk* "${HOME-}"/.sdkman/candidates/java/* \
     "${HOME-}"/.jdks/* /Library/Java/JavaVirtualMachines/*/Contents/Home; do

@@ -13,7 +13,7 @@
 
 # shellcheck disable=SC2154 # They are set by the script that sources this.
 
-# "bench" builds the user's own projects with the user's own JDK.
+# "bench" builds and measures the user's own projects with the user's own JDK.
 drydock_user_jdk=${JAVA_HOME-}
 
 if [ -f "$drydock_home/.mvn/jdk.sh" ]; then
@@ -113,9 +113,14 @@ case ${1-} in
   *) drydock_kind='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
 esac
 
+# Programs that Drydock starts get the user's JAVA_HOME.
+drydock_java=$JAVA_HOME/bin/java
+JAVA_HOME=$drydock_user_jdk
+[ -n "$JAVA_HOME" ] || unset JAVA_HOME
+
 # Words of these are options.
 # shellcheck disable=SC2086
-exec "$JAVA_HOME/bin/java" ${drydock_sharing:+"$drydock_sharing"} -Xshare:auto -Xlog:disable -Xmx512m \
+exec "$drydock_java" ${drydock_sharing:+"$drydock_sharing"} -Xshare:auto -Xlog:disable -Xmx512m \
   $drydock_kind -Djava.awt.headless=true -Ddrydock.home="$drydock_home" -Ddrydock.app="$drydock_app" \
   -Ddrydock.user.java.home="$drydock_user_jdk" -Ddrydock.terminal="$drydock_terminal" -Ddrydock.columns="${drydock_columns:-100}" ${DRYDOCK_OPTS-} \
   -cp "$drydock_classpath" dev.drydock.cli.Drydock "$@"

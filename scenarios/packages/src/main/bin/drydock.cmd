@@ -11,14 +11,24 @@ if defined DRYDOCK_JAVA_HOME (
 ) else (
   call :take "%drydock_home%\runtime"
   call :take "%JAVA_HOME%"
-  for %%I in (java.exe) do call :take "%%~dp$PATH:I.."
+  for %%I in (java.exe java.cmd java.bat) do call :ask "%%~$PATH:I"
 )
 if not defined drydock_java (
   echo drydock: needs Java 21 or newer: install it, or set DRYDOCK_JAVA_HOME to its folder 1>&2
   exit /b 3
 )
-"%drydock_java%" -Xshare:auto -Xmx512m -Djava.awt.headless=true -Djdk.console=java.base -Ddrydock.terminal=auto "-Ddrydock.home=%drydock_home%" "-Ddrydock.app=%drydock_home%\lib" %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" dev.drydock.cli.Drydock %*
+rem The user's own Java, for benchmarks. A backslash at its end would escape the quote after it.
+set "drydock_user_jdk=%JAVA_HOME%"
+if defined JAVA_HOME for %%I in ("%JAVA_HOME%\.") do set "drydock_user_jdk=%%~fI"
+"%drydock_java%" -Xshare:auto -Xmx512m -Djava.awt.headless=true -Djdk.console=java.base -Ddrydock.terminal=auto "-Ddrydock.home=%drydock_home%" "-Ddrydock.app=%drydock_home%\lib" "-Ddrydock.user.java.home=%drydock_user_jdk%" %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" dev.drydock.cli.Drydock %*
 exit /b %errorlevel%
+
+rem Asks a program for the folder of its Java: installers and version managers put programs on the PATH that are outside that folder.
+:ask
+if defined drydock_java exit /b
+if "%~1"=="" exit /b
+for /f "tokens=1,2,*" %%A in ('call "%~1" -XshowSettings:properties -version 2^>^&1') do if "%%A"=="java.home" call :take "%%C"
+exit /b
 
 rem Takes the Java in a folder if it is new enough and none was found before.
 :take
