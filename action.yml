@@ -11,7 +11,7 @@ inputs:
     description: Folder to work in.
     default: .
   junit:
-    description: JUnit file to write, relative to that folder, if the command has --junit. Empty for none.
+    description: JUnit file to write, relative to that folder, if the command has --junit and the arguments do not. Empty for none.
     default: drydock-junit.xml
 outputs:
   status:
@@ -30,12 +30,16 @@ runs:
     - name: Install Java
       if: steps.java.outputs.home == ''
       id: install
-      uses: actions/setup-java@v4
+      uses: actions/setup-java@v5
       with:
         distribution: temurin
         java-version: 21
+        # This Java is for Drydock alone: the job keeps its JAVA_HOME, its PATH, and Maven's settings and toolchains.
+        set-default: false
+        overwrite-settings: false
+        settings-path: ${{ runner.temp }}/drydock-java
     - name: Keep the libraries that the build downloads
-      uses: actions/cache@v4
+      uses: actions/cache@v5
       with:
         path: |
           ~/.m2/repository

@@ -25,34 +25,81 @@ find_java() {
   } >>"$GITHUB_OUTPUT"
 }
 
-# Splits the arguments as a shell does, but runs nothing that they contain.
+# Sets "words" to the arguments, split as a shell does; nothing that they contain is run. The current word is kept twice: as text, and
+# as a pattern in which only the wildcards outside quotes are special.
 read_words() {
-  local split word file
-  split=$(xargs -n 1 printf '%s\n' <<<"$DRYDOCK_ARGUMENTS") || {
-    echo "drydock: the action's 'arguments' must be words as for a shell, not: $DRYDOCK_ARGUMENTS" >&2
-    return 2
-  }
+  local LC_ALL=C rest=$DRYDOCK_ARGUMENTS$'\n' letter quote='' begun='' wild='' text='' pattern=''
   words=()
-  while IFS= read -r word; do
-    case $word in
-      *[*?[]*)
-        while IFS= read -r file; do
-          words+=("$file")
-        done < <({ compgen -G "$word" || printf '%s\n' "$word"; } | LC_ALL=C sort)
-        ;;
-      *) words+=("$word") ;;
+  while [ -n "$rest" ]; do
+    letter=${rest:0:1}
+    rest=${rest:1}
+    case $quote$letter in
+      \' | \") quote=$letter begun=1 ;;
+      \'\' | \"\") quote= ;;
+      \\ | \"\\) add_escaped ;;
+      [[:space:]]) end_word ;;
+      '*' | '?' | '[' | ']') text+=$letter pattern+=$letter begun=1 wild=1 ;;
+      *) add_letter "$letter" ;;
     esac
-  done <<<"$split"
+  done
+  if [ -n "$quote" ]; then
+    echo "drydock: each quote in the action's 'arguments' must be closed, but a $quote is open in: $DRYDOCK_ARGUMENTS" >&2
+    return 2
+  fi
+  end_word
+}
+
+add_letter() {
+  case $1 in
+    '*' | '?' | '[' | ']' | \\) pattern+=\\ ;;
+  esac
+  text+=$1 pattern+=$1 begun=1
+}
+
+# Reads what follows a backslash.
+add_escaped() {
+  case $quote${rest:0:1} in
+    $'\n' | \"$'\n') ;;
+    \"[!\"\\\$\`]) add_letter \\ && return ;;
+    *) add_letter "${rest:0:1}" ;;
+  esac
+  rest=${rest:1}
+}
+
+# Adds the files that the word matches, or else the word.
+end_word() {
+  local file matched=''
+  if [ -n "$wild" ]; then
+    while IFS= read -r file; do
+      words+=("$file") matched=1
+    done < <(compgen -G "$pattern" | LC_ALL=C sort)
+  fi
+  [ -z "$begun" ] || [ -n "$matched" ] || words+=("$text")
+  begun='' wild='' text='' pattern=''
+}
+
+# Sets "file" to the JUnit file: the one that the arguments name, or else that of the input, for commands that write one.
+choose_junit() {
+  local i
+  for ((i = 0; i < ${#words[@]}; i++)); do
+    case ${words[i]} in
+      --) break ;;
+      --junit) file=${words[i + 1]-} && return ;;
+      --junit=*) file=${words[i]#*=} && return ;;
+    esac
+  done
+  case "${words[0]-} ${words[1]-}" in
+    'live clean') ;;
+    run\ * | compare\ * | live\ * | lint\ * | check\ *) file=$DRYDOCK_JUNIT ;;
+  esac
+  [ -z "$file" ] || words=("${words[@]:0:i}" --junit "$file" "${words[@]:i}")
 }
 
 run() {
   cd -- "$DRYDOCK_FOLDER"
-  read_words
   local file=''
-  case ${words[0]-} in
-    run | compare | live | lint | check) file=$DRYDOCK_JUNIT ;;
-  esac
-  [ -z "$file" ] || words+=(--junit "$file")
+  read_words
+  choose_junit
 
   local output status=0
   output=$(mktemp)
