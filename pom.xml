@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.drydock</groupId>
@@ -10,6 +11,7 @@
   <packaging>pom</packaging>
   <name>Drydock</name>
   <description>A consensus and load-balancing simulation and benchmark lab.</description>
+  <url>${drydock.address}</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>
@@ -22,6 +24,10 @@
       <name>The Drydock authors</name>
     </developer>
   </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${drydock.address}.git</connection>
+    <url>${drydock.address}</url>
+  </scm>
 
   <!-- In reading order, which is also dependency order: docs/architecture.md. -->
   <modules>
@@ -54,6 +60,9 @@
 
   <!-- The one place for versions. -->
   <properties>
+    <!-- The project's repository; a placeholder until it has a public one. After a change, run .ci/address.sh. -->
+    <drydock.address>https://example.org/OWNER/drydock</drydock.address>
+
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -703,6 +712,26 @@
               <execution>
                 <goals>
                   <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A signature beside each file, for a Maven repository. -->
+      <id>sign</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
                 </goals>
               </execution>
             </executions>

@@ -1,4 +1,4 @@
-# Copy this to .github/workflows/drydock.yml, and replace OWNER/drydock by the repository that you cloned Drydock from.
+# Copy this to .github/workflows/drydock.yml.
 name: Drydock
 on: pull_request
 permissions:
@@ -7,7 +7,7 @@ jobs:
   check:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - name: Can it be deployed?
         uses: OWNER/drydock@main
         with:
@@ -21,7 +21,7 @@ jobs:
           junit: run.xml
       - name: Keep the reports
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: drydock
           path: |
@@ -32,10 +32,10 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           fetch-depth: 2
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/drydock
           key: drydock-builds-${{ github.event.pull_request.base.sha }}

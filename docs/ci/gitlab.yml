@@ -1,17 +1,18 @@
-# Copy these jobs to .gitlab-ci.yml, and replace OWNER/drydock by the repository that you cloned Drydock from.
+# Copy these jobs to .gitlab-ci.yml.
 .drydock:
   image: maven:3-eclipse-temurin-21
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:
-    DRYDOCK: https://gitlab.com/OWNER/drydock.git
+    DRYDOCK: https://example.org/OWNER/drydock.git
+    DRYDOCK_TAG: v0.3.0 # part of the folder's name, so that runners with an older clone get the new version too
     XDG_CACHE_HOME: $CI_PROJECT_DIR/.cache
     MAVEN_OPTS: -Dmaven.repo.local=$CI_PROJECT_DIR/.cache/maven
   cache:
-    key: drydock
+    key: drydock-$DRYDOCK_TAG
     paths: [.cache/]
   before_script:
-    - test -d .cache/clone || git clone --depth 1 "$DRYDOCK" .cache/clone
+    - test -d .cache/$DRYDOCK_TAG || git clone --depth 1 --branch $DRYDOCK_TAG "$DRYDOCK" .cache/$DRYDOCK_TAG
   artifacts:
     when: always
     paths: [runs/]
@@ -21,12 +22,12 @@
 lint:
   extends: .drydock
   script:
-    - .cache/clone/drydock lint compose.yaml --machines 3,4,8GiB --junit drydock.xml
+    - .cache/$DRYDOCK_TAG/drydock lint compose.yaml --machines 3,4,8GiB --junit drydock.xml
 
 faults:
   extends: .drydock
   script:
-    - .cache/clone/drydock run scenarios/my.yaml --junit drydock.xml
+    - .cache/$DRYDOCK_TAG/drydock run scenarios/my.yaml --junit drydock.xml
 
 slowdowns:
   extends: .drydock
@@ -34,4 +35,4 @@ slowdowns:
   variables:
     GIT_DEPTH: 0 # the whole history, so that the commit to compare with is there
   script:
-    - .cache/clone/drydock bench --against "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
+    - .cache/$DRYDOCK_TAG/drydock bench --against "$CI_MERGE_REQUEST_DIFF_BASE_SHA"

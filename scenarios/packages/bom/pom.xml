@@ -11,6 +11,7 @@
   <packaging>pom</packaging>
   <name>Drydock: versions</name>
   <description>Import it into dependencyManagement, and Drydock's artifacts need no version.</description>
+  <url>https://example.org/OWNER/drydock</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>
@@ -23,6 +24,10 @@
       <name>The Drydock authors</name>
     </developer>
   </developers>
+  <scm>
+    <connection>scm:git:https://example.org/OWNER/drydock.git</connection>
+    <url>https://example.org/OWNER/drydock</url>
+  </scm>
 
   <dependencyManagement>
     <dependencies>
@@ -86,4 +91,27 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- A signature beside each file, for a Maven repository. -->
+      <id>sign</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
