@@ -33,6 +33,11 @@
       <artifactId>drydock-scenarios</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-build</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-tooling</artifactId>
       <version>${teavm.version}</version>
@@ -92,6 +97,7 @@
               <arguments>
                 <argument>-Xmx3g</argument>
                 <argument>-XX:+UseParallelGC</argument>
+                <argument>-Decharts.version=${echarts.version}</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.drydock.lab.build.LabBuild</argument>

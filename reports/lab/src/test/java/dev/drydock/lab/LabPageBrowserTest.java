@@ -79,6 +79,17 @@ class LabPageBrowserTest {
     }
 
     @Test
+    void aLinkLeadsToTheLicences() throws Exception {
+        await("document.getElementById('licences').href.startsWith('blob:')");
+
+        assertThat(browser.evaluate("fetch(document.getElementById('licences').href).then(answer => answer.text())")
+                        .asString())
+                .contains("commons-math3", "HdrHistogram", "snakeyaml-engine", "j2html", "teavm-classlib", "teavm-core")
+                .contains("codemirror__view", "Apache ECharts")
+                .doesNotContain("netty");
+    }
+
+    @Test
     void textsOfTheScenarioStayTexts() throws Exception {
         browser.evaluate("document.querySelector('.cm-content').focus();"
                 + " document.execCommand('selectAll');document.execCommand('insertText', false, 'scenario: <img"

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
@@ -23,6 +24,12 @@ import org.objectweb.asm.Opcodes;
  * short command.
  */
 public final class ModernJar {
+    /** The entry of a rewritten jar that says what was changed, as the Apache License demands. */
+    public static final String REMARK = "META-INF/CHANGED.txt";
+
+    private static final String CHANGE =
+            "Changed by Drydock: its class files were converted to the format of Java 8; their code is the same.\n";
+
     private ModernJar() {}
 
     /**
@@ -49,6 +56,11 @@ public final class ModernJar {
                     byte[] content = in.readAllBytes();
                     write(out, entry, isOldClass(entry, content) ? modern(content, classes) : content);
                 }
+            }
+            if (old.getEntry(REMARK) == null) {
+                ZipEntry remark = new ZipEntry(REMARK);
+                remark.setTime(old.entries().nextElement().getTime());
+                write(out, remark, CHANGE.getBytes(StandardCharsets.UTF_8));
             }
         }
         Files.write(jar, rewritten.toByteArray());

@@ -29,11 +29,16 @@ public final class LabBuild {
         List<Path> own = classPath.stream().filter(LabBuild::isOwn).toList();
         RecordList.write(own, target.resolve("classes"));
         ResourceList.write(own, target.resolve("classes"));
-        Path module = new WebAssembly(classPath, target.resolve("wasm")).compile();
+        WebAssembly compiler = new WebAssembly(classPath, target.resolve("wasm"));
+        Path module = compiler.compile();
+        List<Path> libraries = classPath.stream()
+                .filter(entry -> Files.isRegularFile(entry) && !own.contains(entry))
+                .toList();
         Page page = new Page(
                 List.of(checkout.resolve("reports/lab/src/main/page"), checkout.resolve("reports/lab/target/page")),
                 checkout.resolve("scenarios/library"),
-                module);
+                module,
+                PageLicences.of(checkout, libraries, compiler.classes()));
         Path dist = checkout.resolve("dist");
         page.writeFile(dist.resolve("lab.html"));
         page.writeFolder(dist.resolve("lab"));

@@ -1,5 +1,6 @@
 package dev.drydock.lab.build;
 
+import dev.drydock.build.licence.ThirdPartyList;
 import dev.drydock.player.own.Stories;
 import dev.drydock.report.HtmlReport;
 import dev.drydock.report.page.ChartLibrary;
@@ -46,8 +47,9 @@ final class Page {
      * @param sources folders in which the files that the page names are looked up
      * @param library folder of the ready-made scenarios
      * @param module the lab as WebAssembly
+     * @param licences the list of third-party software in the page
      */
-    Page(List<Path> sources, Path library, Path module) throws IOException {
+    Page(List<Path> sources, Path library, Path module, String licences) throws IOException {
         this.sources = sources;
         ChartLibrary charts = ChartLibrary.installed();
         parts.put("editor.js", bytes(text("editor.js")));
@@ -57,6 +59,7 @@ final class Page {
         try (InputStream runtime = Page.class.getClassLoader().getResourceAsStream(RUNTIME)) {
             parts.put("runtime.js", runtime.readAllBytes());
         }
+        parts.put(ThirdPartyList.FILE, bytes(licences));
         parts.put(MODULE, Files.readAllBytes(module));
         parts.put(
                 "charts.json", bytes(JsonText.inScript(JsonMap.of("base64", charts.base64(), "hash", charts.hash()))));

@@ -21,6 +21,7 @@ import org.teavm.vm.TeaVMOptimizationLevel;
 /** Compiles {@link Lab} and all that it uses with TeaVM, unless nothing has changed since the last time. */
 record WebAssembly(List<Path> classPath, Path folder) {
     private static final String FILE = "lab.wasm";
+    private static final String CLASSES = "classes.txt";
 
     /** Returns the module. */
     Path compile() throws Exception {
@@ -35,6 +36,11 @@ record WebAssembly(List<Path> classPath, Path folder) {
             Files.writeString(inputs, digest);
         }
         return module;
+    }
+
+    /** Returns the names of the classes in the module, once it is compiled. */
+    List<String> classes() throws IOException {
+        return Files.readAllLines(folder.resolve(CLASSES));
     }
 
     private void generate() throws Exception {
@@ -66,6 +72,7 @@ record WebAssembly(List<Path> classPath, Path folder) {
             throw new IllegalStateException("TeaVM cannot compile the lab; what its library lacks needs a stand-in in"
                     + " dev.drydock.lab.jdk:\n" + String.join("\n", errors));
         }
+        Files.write(folder.resolve(CLASSES), tool.getClasses());
     }
 
     private static String text(Problem problem) {

@@ -1,0 +1,1 @@
+declare function partText(name: string): Promise<string>;  // defined by parts.js
