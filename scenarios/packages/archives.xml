@@ -81,6 +81,7 @@
                 <!-- Times in a zip file are local. -->
                 <argument>-Duser.timezone=UTC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-Decharts.version=${echarts.version}</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.drydock.packages.Packages</argument>
@@ -89,6 +90,7 @@
                 <argument>${project.build.directory}/packages</argument>
                 <argument>${project.version}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
+                <argument>${drydock.address}</argument>
               </arguments>
             </configuration>
           </execution>

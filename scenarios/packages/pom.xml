@@ -26,6 +26,11 @@
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-scenarios</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-build</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>
@@ -65,7 +70,7 @@
                   <groupId>net.sf.jasperreports</groupId>
                   <artifactId>jasperreports-fonts</artifactId>
                   <version>${jasperreports-fonts.version}</version>
-                  <includes>**/DejaVuSans.ttf,**/DejaVuSans-Bold.ttf,**/LICENSE</includes>
+                  <includes>**/DejaVuSans.ttf,**/DejaVuSans-Bold.ttf,**/dejavu/LICENSE</includes>
                   <outputDirectory>${project.build.directory}/fonts</outputDirectory>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>

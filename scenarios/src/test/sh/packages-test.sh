@@ -63,6 +63,23 @@ one() {
   printf '%s' "$1"
 }
 
+# has_all FOLDER NAME...: an installation has the lab page, and its list of licences has every library and these names.
+has_all() {
+  local folder=$1 list=$1/THIRD-PARTY.txt jar name
+  shift
+  for name in lab.wasm THIRD-PARTY.txt; do
+    grep -q "id=\"part:$name\"" "$folder/lab.html" || fail "$folder has the lab page, with $name"
+  done
+  for jar in "$folder"/lib/*.jar; do
+    name=${jar##*/}
+    [[ $name == drydock-* ]] || grep -qE ":${name%%-[0-9]*} [0-9]" "$list" || fail "$list names $name"
+    [[ $name != @(bcprov|asm|drydock-build)-* ]] || fail "$name is left out"
+  done
+  for name in 'Changed by Drydock' 'The Netty Project' 'Apache ECharts' teavm-classlib codemirror "$@"; do
+    grep -q "$name" "$list" || fail "$list has '$name'"
+  done
+}
+
 echo "the archive for an installed Java"
 archive=$(one "$dist"/drydock-*.zip)
 version=${archive##*/drydock-}
@@ -70,7 +87,7 @@ version=${version%.zip}
 mkdir "$work/größer als gedacht"
 tar xzf "$dist/drydock-$version.tar.gz" -C "$work/größer als gedacht"
 drydock=$(one "$work/größer als gedacht"/drydock-*/bin/drydock)
-grep -q 'id="part:lab.wasm"' "$work/größer als gedacht"/drydock-*/lab.html || fail "the archive has the lab page"
+has_all "${drydock%/bin/*}"
 chmod -R a-w "$work/größer als gedacht"
 main_job "$drydock" 'mit Java'
 if command -v unzip >/dev/null; then
@@ -83,6 +100,7 @@ echo "the archive with its own Java"
 mkdir "$work/own"
 archive=$(one "$dist"/drydock-"$version"-linux-*.tar.gz)
 tar xzf "$archive" -C "$work/own"
+has_all "$work/own/drydock-$version" ^OpenJDK 'Bitstream, Inc'
 ln -s "$work/own/drydock-$version/bin/drydock" "$work/drydock"
 as_user JAVA_HOME=/nowhere "$work/drydock" --version >"$work/out" 2>"$work/err" || fail "its own Java: $(cat "$work/err")"
 grep -q "^drydock $version" "$work/out" || fail "--version: $(cat "$work/out")"
@@ -95,12 +113,23 @@ if command -v dpkg-deb >/dev/null; then
     ! dpkg --status drydock >/dev/null 2>&1 || fail "a package drydock is installed already: remove it first"
     installed=yes
     dpkg --install "$package" >"$work/out" 2>&1 || fail "dpkg --install: $(cat "$work/out")"
+    [ -s "$(dpkg-query --control-path drydock md5sums)" ] || fail "the package has checksums"
+    # Some systems install no documentation.
+    ! dpkg --verify drydock | grep -v '^missing .*/usr/share/' || fail "the installed files have their checksums"
     drydock=/usr/bin/drydock
     share=/usr/share
   else
     dpkg-deb --extract "$package" "$work/deb"
     drydock=$work/deb/usr/bin/drydock
     share=$work/deb/usr/share
+  fi
+  has_all "$share/../lib/drydock" ^OpenJDK
+  # What lintian asks for; it takes 25 s itself.
+  dpkg-deb --field "$package" Maintainer | grep -q ' <.*@.*>$' || fail "the maintainer has an address"
+  ! dpkg-deb --field "$package" Description | grep '.\{80\}' || fail "the description has short lines"
+  grep -q '^Copyright 20' "$share/doc/drydock/copyright" || fail "the package has a copyright notice"
+  if [ -f "$share/doc/drydock/README.md" ]; then
+    zgrep -qF "drydock ($version)" "$share/doc/drydock/changelog.gz" || fail "the package has a changelog"
   fi
   main_job "$drydock" debian
   as_user "$drydock" check debian/history.edn >"$work/out" 2>&1 || fail "drydock check: $(cat "$work/out")"
@@ -142,6 +171,13 @@ if docker version >/dev/null 2>&1; then
   in_container() {
     (cd "$place" && docker run --rm --pull never --network none --user 65534:65534 -v "$PWD:/work" drydock "$@")
   }
+  container=$(docker create drydock)
+  mkdir "$work/image"
+  for name in lab.html lib THIRD-PARTY.txt; do
+    docker cp "$container:/drydock/$name" "$work/image/" >/dev/null || :
+  done
+  docker rm "$container" >/dev/null
+  has_all "$work/image" ^OpenJDK ^glibc
   in_container lint compose.yaml >"$work/out" 2>"$work/err" || fail "lint in a container: $(cat "$work/err")"
   grep -q '^compose.yaml:3:5 latest-tag' "$work/out" || fail "lint in a container finds something: $(cat "$work/out")"
   in_container run leader-crash-five-regions --trials 3 --out container >"$work/out" 2>"$work/err" ||

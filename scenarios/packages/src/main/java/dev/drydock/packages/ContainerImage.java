@@ -1,6 +1,6 @@
 package dev.drydock.packages;
 
-import dev.drydock.live.fleet.image.NativeLibraries;
+import dev.drydock.build.licence.ThirdPartyList;
 import dev.drydock.live.fleet.image.SavedImage;
 import dev.drydock.live.fleet.image.Tarball;
 import java.io.BufferedOutputStream;
@@ -20,9 +20,11 @@ import java.util.stream.Collectors;
  *
  * @param installation with its own Java
  * @param classes the archive of loaded classes
+ * @param libraries of the system
+ * @param thirdParty what the image contains, with those libraries
  * @param work folder for temporary files
  */
-record ContainerImage(Installation installation, Path classes, Path work) {
+record ContainerImage(Installation installation, Path classes, List<Path> libraries, ThirdParty thirdParty, Path work) {
     private static final String HOME = "/drydock";
 
     /** Folder where users mount their files. */
@@ -51,12 +53,17 @@ record ContainerImage(Installation installation, Path classes, Path work) {
         tar.folder("tmp", 01777, 0);
         tar.folder(FILES.substring(1), 01777, 0);
         Path folder = installation.folder();
-        for (Path library : NativeLibraries.of(folder.resolve("runtime"))) {
+        for (Path library : libraries) {
             tar.copy(library.toString().substring(1), library);
         }
-        for (String part : List.of("LICENSE", "lib", "runtime", "scenarios")) {
+        for (String part : List.of("LICENSE", "lab.html", "lib", "runtime", "scenarios")) {
             tar.tree(HOME.substring(1) + "/" + part, folder.resolve(part));
         }
+        tar.file(
+                HOME.substring(1) + "/" + ThirdPartyList.FILE,
+                thirdParty.text().getBytes(StandardCharsets.UTF_8),
+                0644,
+                0);
     }
 
     private List<String> command() throws IOException {

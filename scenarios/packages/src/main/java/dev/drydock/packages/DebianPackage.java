@@ -1,28 +1,37 @@
 package dev.drydock.packages;
 
-import dev.drydock.live.fleet.image.NativeLibraries;
+import dev.drydock.build.licence.ThirdPartyList;
 import dev.drydock.live.fleet.image.Tarball;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
 /**
  * A package for Debian and its descendants, written without their tools. Sources: deb(5), deb-control(5) and the Debian
  * Policy Manual.
  *
  * @param installation with its own Java
+ * @param system the packages with the libraries that this Java needs
+ * @param address the project's repository
  * @param work folder for temporary files
  */
-record DebianPackage(Installation installation, Path work) {
+record DebianPackage(Installation installation, List<SystemPackage> system, URI address, Path work) {
     private static final String HOME = "./usr/lib/drydock";
     private static final String SHARE = "./usr/share";
 
@@ -42,7 +51,7 @@ record DebianPackage(Installation installation, Path work) {
         }
         Path control = work.resolve("control.tar.gz");
         try (Tarball tar = new Tarball(Archives.gzip(control), installation.date())) {
-            tar.file("./control", control().getBytes(StandardCharsets.UTF_8), 0644, 0);
+            writeControl(tar, data);
         }
         Path version = Files.writeString(work.resolve("debian-binary"), "2.0\n");
         try (OutputStream out = Files.newOutputStream(file);
@@ -72,64 +81,70 @@ record DebianPackage(Installation installation, Path work) {
         for (String document : List.of("README.md", "CHANGELOG.md", "docs")) {
             tar.tree(SHARE + "/doc/drydock/" + document, folder.resolve(document));
         }
-        tar.copy(SHARE + "/doc/drydock/copyright", folder.resolve("LICENSE"));
+        tar.file(
+                SHARE + "/doc/drydock/changelog.gz",
+                compressed(bytes(documents().changelog())),
+                0644,
+                0);
+        tar.file(SHARE + "/doc/drydock/copyright", bytes(documents().copyright()), 0644, 0);
+        // Only links are among the documents, which small systems do not install.
+        for (String file : List.of("lab.html", ThirdPartyList.FILE)) {
+            tar.copy(HOME + "/" + file, folder.resolve(file));
+            tar.link(SHARE + "/doc/drydock/" + file, "../../../lib/drydock/" + file);
+        }
         tar.tree(SHARE + "/fish", share.resolve("fish"));
         try (Stream<Path> pages = Files.list(share.resolve("man/man1"))) {
             for (Path page : pages.sorted().toList()) {
-                tar.file(SHARE + "/man/man1/" + page.getFileName() + ".gz", compressed(page), 0644, 0);
+                tar.file(
+                        SHARE + "/man/man1/" + page.getFileName() + ".gz",
+                        compressed(Files.readAllBytes(page)),
+                        0644,
+                        0);
             }
         }
         tar.tree(SHARE + "/zsh/vendor-completions", share.resolve("zsh/site-functions"));
     }
 
-    private static byte[] compressed(Path file) throws IOException {
+    /** Compresses as {@code gzip -9n} does, which the policy demands. */
+    private static byte[] compressed(byte[] content) throws IOException {
+        GzipParameters best = new GzipParameters();
+        best.setCompressionLevel(Deflater.BEST_COMPRESSION);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream gzip = new GZIPOutputStream(bytes)) {
-            Files.copy(file, gzip);
+        try (OutputStream gzip = new GzipCompressorOutputStream(bytes, best)) {
+            gzip.write(content);
         }
         return bytes.toByteArray();
     }
 
-    private String control() throws IOException {
-        return """
-                Package: drydock
-                Version: %s
-                Architecture: %s
-                Maintainer: The Drydock authors
-                Installed-Size: %d
-                Depends: %s
-                Section: science
-                Priority: optional
-                Description: simulation lab for consensus and load balancing
-                 You describe a cluster, its load and its faults in one scenario file. Drydock runs
-                 it many times in a deterministic simulator with real Raft, Paxos and balancing
-                 policies, and reports what happened, with confidence intervals.
-                """.formatted(installation.version(), architecture(), kibibytes(), String.join(", ", dependencies()));
-    }
-
-    private long kibibytes() throws IOException {
-        try (Stream<Path> files = Files.walk(installation.folder())) {
-            return files.filter(Files::isRegularFile)
-                    .mapToLong(file -> (file.toFile().length() + 1023) / 1024)
-                    .sum();
+    /** Writes the package's description, and the checksums of its files for {@code dpkg --verify}. */
+    private void writeControl(Tarball tar, Path data) throws IOException {
+        StringBuilder sums = new StringBuilder();
+        long kibibytes = 0;
+        try (TarArchiveInputStream files = new TarArchiveInputStream(
+                new GZIPInputStream(Files.newInputStream(data), 1 << 16), StandardCharsets.UTF_8.name())) {
+            for (TarArchiveEntry file = files.getNextEntry(); file != null; file = files.getNextEntry()) {
+                if (!file.isDirectory() && !file.isSymbolicLink()) {
+                    sums.append(
+                            DigestUtils.md5Hex(files) + "  " + file.getName().substring("./".length()) + "\n");
+                    kibibytes += (file.getSize() + 1023) / 1024;
+                }
+            }
         }
+        TreeSet<String> dependencies = new TreeSet<>(List.of("libc6"));
+        system.forEach(each -> dependencies.add(each.name()));
+        tar.file(
+                "./control",
+                bytes(documents().control(architecture(), kibibytes, String.join(", ", dependencies))),
+                0644,
+                0);
+        tar.file("./md5sums", bytes(sums.toString()), 0644, 0);
     }
 
-    /** Returns the packages with the libraries that Java needs here; other systems than Debian do not know them. */
-    private TreeSet<String> dependencies() throws IOException {
-        TreeSet<String> packages = new TreeSet<>(List.of("libc6"));
-        for (Path library : NativeLibraries.of(installation.folder().resolve("runtime"))) {
-            packages.addAll(owners(library));
-        }
-        return packages;
+    private DebianDocuments documents() {
+        return new DebianDocuments(installation, address);
     }
 
-    private static List<String> owners(Path library) throws IOException {
-        // The same file is in /lib or in /usr/lib.
-        return Program.output(Path.of("/"), "dpkg-query", "--search", "*" + library)
-                .lines()
-                .filter(line -> line.endsWith(library.toString()))
-                .map(line -> line.substring(0, line.indexOf(':')))
-                .toList();
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

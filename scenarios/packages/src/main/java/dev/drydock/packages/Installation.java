@@ -47,7 +47,7 @@ record Installation(Path folder, String version, Instant date) {
         }
     }
 
-    /** Writes all files but the lab page. The jars are those of the class path, as the build of {@code scenarios} prepared them. */
+    /** Writes all files but the lab page and the list of licences. The jars are those of the class path, as the build of {@code scenarios} prepared them. */
     void write(Path checkout) throws IOException {
         Path sources = checkout.resolve("scenarios");
         copyTree(sources.resolve("packages/src/main/bin"), folder.resolve("bin"));
@@ -64,18 +64,16 @@ record Installation(Path folder, String version, Instant date) {
         }
         copy(sources.resolve("src/main/sh/start.sh"), library().resolve("start.sh"));
         copy(checkout.resolve(".mvn/jdk.sh"), library().resolve("jdk.sh"));
-        List<String> classPath = List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
-        Path application = classPath.stream()
-                .map(Path::of)
+        Path scenarios = classPath().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("drydock-scenarios-"))
                 .findFirst()
-                .orElseThrow()
-                .resolveSibling("application");
-        for (String jar : classPath) {
-            if (jar.endsWith(".jar")) {
-                Path name = Path.of(jar).getFileName();
-                Path prepared = application.resolve(name);
-                copy(Files.exists(prepared) ? prepared : Path.of(jar), library().resolve(name));
+                .orElseThrow();
+        copy(scenarios, library().resolve(scenarios.getFileName()));
+        for (Path jar : classPath()) {
+            Path prepared = scenarios.resolveSibling("application").resolve(jar.getFileName());
+            // Other jars are tools of this build.
+            if (!jar.equals(scenarios) && Files.isRegularFile(prepared)) {
+                copy(prepared, library().resolve(jar.getFileName()));
             }
         }
         write("lib/built", build() + "\n");
@@ -83,6 +81,20 @@ record Installation(Path folder, String version, Instant date) {
         new Documentation(checkout, folder).write();
         writeHelp();
         setDates();
+    }
+
+    private static List<Path> classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(Path::of)
+                .toList();
+    }
+
+    /** Returns the jar in Maven's repository of which a jar of an installation is a copy. */
+    static Path published(Path jar) {
+        return classPath().stream()
+                .filter(each -> each.endsWith(jar.getFileName()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the name of this build, so that an archive of loaded classes is never used with other jars. */

@@ -19,12 +19,17 @@ import java.util.stream.Collectors;
  */
 record LoadedClasses(Path java, Installation installation) {
 
+    /** Returns the path at which {@code start.sh} looks for the archive. */
+    Path file() throws IOException {
+        return installation.library().resolve("classes-%s-%s.jsa".formatted(installation.build(), release()));
+    }
+
     /**
-     * Writes the archive where {@code start.sh} looks for it, and returns its path.
+     * Writes the archive.
      *
      * @param work folder for temporary files
      */
-    Path write(Path work) throws IOException {
+    void write(Path work) throws IOException {
         // Relative, because the archive remembers the paths, and the folder must not matter.
         String classPath = installation.jars().stream()
                 .map(jar -> installation.folder().relativize(jar).toString())
@@ -41,15 +46,13 @@ record LoadedClasses(Path java, Installation installation) {
                 "dev.drydock.cli.ClassArchive",
                 work.resolve("run").toString());
         Files.write(list, ordered(Files.readAllLines(list)));
-        Path archive = installation.library().resolve("classes-%s-%s.jsa".formatted(installation.build(), release()));
         run(
                 log,
                 "-Xshare:dump",
                 "-XX:SharedClassListFile=" + list,
-                "-XX:SharedArchiveFile=" + archive,
+                "-XX:SharedArchiveFile=" + file(),
                 "-cp",
                 classPath);
-        return archive;
     }
 
     /**

@@ -1,6 +1,9 @@
 package dev.drydock.packages;
 
+import dev.drydock.build.licence.ThirdPartyList;
+import dev.drydock.live.fleet.image.NativeLibraries;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -41,8 +44,8 @@ public final class Packages {
      * Makes one of two steps. The first needs no lab page, so that the build makes it while the page is compiled.
      *
      * @param arguments {@code prepare} or {@code pack}, the checkout, a folder for temporary files, the version, the
-     *     date of the files if neither {@code SOURCE_DATE_EPOCH} nor Git knows one, and for the first step a folder with
-     *     fonts
+     *     date of the files if neither {@code SOURCE_DATE_EPOCH} nor Git knows one, and then a folder with fonts for
+     *     the first step or the project's address for the second
      */
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         Path checkout = Path.of(arguments[1]).toAbsolutePath().normalize();
@@ -51,11 +54,11 @@ public final class Packages {
         if (arguments[0].equals("prepare")) {
             packages.prepare(Path.of(arguments[5]));
         } else {
-            packages.pack();
+            packages.pack(URI.create(arguments[5]));
         }
     }
 
-    /** Writes both installations, and the container image, which has no page. */
+    /** Writes both installations. */
     private void prepare(Path fonts) throws IOException {
         for (Path earlier : packages(Files.createDirectories(dist))) {
             Files.delete(earlier);
@@ -66,31 +69,50 @@ public final class Packages {
         Path linked = work.resolve("runtime");
         PackagedJava.write(linked, fonts);
         Path java = Files.move(linked, withJava.folder().resolve("runtime"));
-        Path classes = new LoadedClasses(java, withJava).write(work);
-        if (platform().startsWith("linux")) {
-            new ContainerImage(withJava, classes, work).write(dist.resolve(name + "-docker.tar.gz"));
-        }
+        new LoadedClasses(java, withJava).write(work);
     }
 
-    /** Adds the page, and writes the other packages. */
-    private void pack() throws IOException, InterruptedException, ExecutionException {
+    /** Adds the page and the lists of licences, and writes the packages. */
+    private void pack(URI address) throws IOException, InterruptedException, ExecutionException {
         for (Installation each : List.of(plain, withJava)) {
             Files.copy(
                     dist.resolve("lab.html"), each.folder().resolve("lab.html"), StandardCopyOption.REPLACE_EXISTING);
         }
+        ThirdParty libraries = ThirdParty.of(plain, checkout);
+        ThirdParty andJava = libraries.withJava(withJava.folder().resolve("runtime"));
+        Files.writeString(plain.folder().resolve(ThirdPartyList.FILE), libraries.text());
+        Files.writeString(withJava.folder().resolve(ThirdPartyList.FILE), andJava.text());
         List<Step> steps = new ArrayList<>();
         steps.add(() -> Archives.tarGz(plain.folder(), plain.date(), dist.resolve(name + ".tar.gz")));
         steps.add(() -> Archives.zip(plain.folder(), plain.date(), dist.resolve(name + ".zip")));
         steps.add(() ->
                 Archives.tarGz(withJava.folder(), withJava.date(), dist.resolve(name + "-" + platform() + ".tar.gz")));
         if (platform().startsWith("linux")) {
-            DebianPackage debian = new DebianPackage(withJava, work);
-            steps.add(() -> debian.write(dist.resolve(debian.fileName())));
+            steps.addAll(forLinux(andJava, address));
         }
         inParallel(steps);
         for (Path file : packages(dist)) {
             System.out.printf(Locale.ROOT, "%6.1f MB  dist/%s%n", Files.size(file) / 1e6, file.getFileName());
         }
+    }
+
+    /** Returns the steps that write the Debian package and the container image. */
+    private List<Step> forLinux(ThirdParty thirdParty, URI address) throws IOException {
+        Path java = withJava.folder().resolve("runtime");
+        List<Path> libraries = NativeLibraries.of(java);
+        List<SystemPackage> system = SystemPackage.owning(libraries);
+        DebianPackage debian = new DebianPackage(withJava, system, address, work);
+        Step deb = () -> debian.write(dist.resolve(debian.fileName()));
+        List<Path> unknown = new ArrayList<>(libraries);
+        system.forEach(each -> unknown.removeAll(each.libraries()));
+        if (!unknown.isEmpty()) {
+            System.err.println("The container image is left out: it must list the licences of the system's libraries,"
+                    + " but dpkg does not know " + unknown + ". Build it on Debian or Ubuntu.");
+            return List.of(deb);
+        }
+        ContainerImage image = new ContainerImage(
+                withJava, new LoadedClasses(java, withJava).file(), libraries, thirdParty.withSystem(system), work);
+        return List.of(deb, () -> image.write(dist.resolve(name + "-docker.tar.gz")));
     }
 
     /** Writes files that no other step reads or writes meanwhile. */
