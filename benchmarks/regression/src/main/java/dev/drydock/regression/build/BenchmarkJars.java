@@ -37,7 +37,7 @@ final class BenchmarkJars {
                 }
             }
         }
-        if (lackTheirList(folder)) {
+        if (all.isEmpty() && ClassPath.contains(jars(folder), ClassPath.JMH)) {
             throw new InputException(
                     "The build of " + shown + " did not run JMH's annotation processor, which since JDK 23"
                             + " must be asked for: list jmh-generator-annprocess under annotationProcessorPaths of Maven's"
@@ -62,12 +62,6 @@ final class BenchmarkJars {
                     + " created several jars with benchmarks; choose one with --jar: " + names(folder, candidates));
         }
         return candidates.get(0);
-    }
-
-    /** Returns true if a folder has a jar with JMH, but none with the list of benchmarks that its processor writes. */
-    static boolean lackTheirList(Path folder) {
-        List<Path> jars = jars(folder);
-        return !ClassPath.contains(jars, ClassPath.BENCHMARKS) && ClassPath.contains(jars, ClassPath.JMH);
     }
 
     /** Jars of a folder, each with a text that changes when the jar is written again. */

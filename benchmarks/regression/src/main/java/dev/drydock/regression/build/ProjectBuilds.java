@@ -4,6 +4,7 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.Locks.Held;
+import dev.drydock.regression.turns.BenchmarkJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,16 +130,7 @@ final class ProjectBuilds {
         Path log = kept.log(key + ".log");
         options.notes().accept("Building " + name + " ...");
         Instant start = Instant.now();
-        BuildRun build = new BuildRun(name, log, machine.environment(folder), options.notes());
-        build.run(recipe.command(), folder, pid);
-        Optional<Recipe> again = recipe.withProcessors()
-                .filter(any ->
-                        options.command().isEmpty() && !options.scenarios() && BenchmarkJars.lackTheirList(folder));
-        if (again.isPresent()) {
-            options.notes()
-                    .accept("Building " + name + " again with JMH's annotation processor, which did not run ...");
-            build.run(again.get().command(), folder, pid);
-        }
+        new BuildRun(name, log, machine.environment(folder), options.notes()).run(recipe.command(), folder, pid);
         Files.deleteIfExists(pid);
         Files.deleteIfExists(log);
         Duration time = Duration.between(start, Instant.now());
@@ -149,9 +141,16 @@ final class ProjectBuilds {
     private Recipe recipe(Path folder, String shown) {
         Optional<Recipe> recipe = options.command()
                 .map(command -> new Recipe(command, Optional.empty()))
-                .or(() -> Recipe.of(folder));
+                .or(() -> Recipe.of(folder).map(usual -> usual.withProcessors(folder, ProjectBuilds::jdk)));
         return recipe.orElseThrow(() -> new InputException(shown + " has no pom.xml or build.gradle: use"
                 + " --build for the command that builds its benchmarks, or --jar for an existing jar."));
+    }
+
+    private static int jdk() {
+        return BenchmarkJava.ofUser().stream()
+                .mapToInt(BenchmarkJava::feature)
+                .findFirst()
+                .orElse(0);
     }
 
     /** Finds the jars of a finished build. */

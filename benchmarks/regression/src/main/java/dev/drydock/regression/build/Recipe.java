@@ -1,10 +1,15 @@
 package dev.drydock.regression.build;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Default way to build a folder.
@@ -17,6 +22,10 @@ record Recipe(String command, Optional<Path> jar) {
             List.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
 
     private static final String MAVEN_GOAL = " -B -q -DskipTests package";
+
+    private static final Pattern PROCESSORS = Pattern.compile("<annotationProcessor|<proc>|compiler\\.proc|-proc:");
+    private static final int WITHOUT_DISCOVERY = 23;
+    private static final int MODULE_DEPTH = 3;
 
     /** Builds the jar without checks, with the same switches as the launcher. Older commits ignore unknown switches. */
     private static final Recipe DRYDOCK = new Recipe(
@@ -41,16 +50,34 @@ record Recipe(String command, Optional<Path> jar) {
     }
 
     /**
-     * Returns this build with annotation processors turned on, if it is that of Maven. Since JDK 23 they only run on request,
-     * and the archetype of JMH 1.37 makes none. Its old compiler plugin can only be told through the environment of a
-     * {@code javac} of its own, and compiles again only if the sources seem newer than their classes.
+     * Returns this build with annotation processors turned on, if it is Maven's and needs that. Since JDK 23 they only run on
+     * request, and the archetype of JMH 1.37 makes none. Its old compiler plugin can only be told through the environment of a
+     * {@code javac} of its own, and only compiles classes again whose sources seem newer.
+     *
+     * @param jdk finds the version of the JDK that builds it
      */
-    Optional<Recipe> withProcessors() {
-        return Optional.of(new Recipe(
+    Recipe withProcessors(Path folder, IntSupplier jdk) {
+        return command.endsWith(MAVEN_GOAL) && reliesOnDiscovery(folder) && jdk.getAsInt() >= WITHOUT_DISCOVERY
+                ? new Recipe(
                         "JDK_JAVAC_OPTIONS=\"-proc:full $JDK_JAVAC_OPTIONS\" " + command
                                 + " -Dmaven.compiler.fork=true -DlastModGranularityMs=" + Integer.MIN_VALUE,
-                        jar))
-                .filter(any -> command.endsWith(MAVEN_GOAL));
+                        jar)
+                : this;
+    }
+
+    /** Returns true if the POMs of a project have JMH's processor, and none of them asks for processors. */
+    private static boolean reliesOnDiscovery(Path folder) {
+        StringBuilder poms = new StringBuilder();
+        try (Stream<Path> files = Files.find(folder, MODULE_DEPTH, (file, attributes) -> file.endsWith("pom.xml"))) {
+            for (Path pom : files.toList()) {
+                poms.append(Files.readString(pom, StandardCharsets.ISO_8859_1));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            // If the processor does not run, the missing benchmarks are reported with the remedy.
+            return false;
+        }
+        return poms.indexOf("jmh-generator-annprocess") >= 0
+                && !PROCESSORS.matcher(poms).find();
     }
 
     /** Returns true if a folder is a checkout of Drydock itself. */

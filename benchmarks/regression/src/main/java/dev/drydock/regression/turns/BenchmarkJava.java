@@ -57,6 +57,13 @@ public record BenchmarkJava(Path home, String version, int feature) {
      * @param notes receives a sentence if it is not the project's Java
      */
     public static BenchmarkJava ofProject(List<Build> builds, OptionalInt wanted, Consumer<String> notes) {
+        int needed =
+                builds.stream().mapToInt(GeneratedClasses::javaVersion).max().orElse(0);
+        return choose(ofUser(), Math.max(OLDEST, needed), wanted, notes);
+    }
+
+    /** Returns the Java of the user's {@code JAVA_HOME} and that of the {@code PATH}, as far as they exist. */
+    public static List<BenchmarkJava> ofUser() {
         // Without the launcher, which sets the property, JAVA_HOME has started this program.
         String home = System.getProperty("drydock.user.java.home", System.getProperty("java.home"));
         List<BenchmarkJava> found = new ArrayList<>();
@@ -64,9 +71,7 @@ public record BenchmarkJava(Path home, String version, int feature) {
             ask(Path.of(home, "bin", "java").toString()).ifPresent(found::add);
         }
         ask("java").ifPresent(found::add);
-        int needed =
-                builds.stream().mapToInt(GeneratedClasses::javaVersion).max().orElse(0);
-        return choose(found, Math.max(OLDEST, needed), wanted, notes);
+        return found;
     }
 
     static BenchmarkJava choose(List<BenchmarkJava> found, int needed, OptionalInt wanted, Consumer<String> notes) {

@@ -37,6 +37,20 @@ class RecipeTest {
     }
 
     @Test
+    void processorsAreTurnedOnWhereTheJdkNoLongerFindsThem() throws IOException {
+        Path project = with("maven", "pom.xml");
+        Recipe usual = Recipe.of(project).orElseThrow();
+        assertThat(usual.withProcessors(project, () -> 25)).isEqualTo(usual);
+
+        Files.writeString(with("maven/jmh").resolve("pom.xml"), "<artifactId>jmh-generator-annprocess</artifactId>");
+        assertThat(usual.withProcessors(project, () -> 25).command()).contains("-proc:full", usual.command());
+        assertThat(usual.withProcessors(project, () -> 22)).isEqualTo(usual);
+
+        Files.writeString(project.resolve("pom.xml"), "<annotationProcessorPaths/>");
+        assertThat(usual.withProcessors(project, () -> 25)).isEqualTo(usual);
+    }
+
+    @Test
     void aModuleIsBuiltWithItsProject() throws IOException {
         Path top = with("top", "pom.xml");
         Path module = with("top/queue", "pom.xml");
