@@ -13,6 +13,9 @@ public final class Fixtures {
     /** On older versions of Java, reading the allocated bytes allocates some. */
     private static final long READING_BYTES = readingBytes();
 
+    /** Idle threads allocate less than this while a fixture runs. */
+    private static final double IDLE_BYTES = 10_000;
+
     static final LongAdder CPU_NANOS = new LongAdder();
     static final LongAdder QUEUED_NANOS = new LongAdder();
     static final DoubleAdder BYTES = new DoubleAdder();
@@ -23,8 +26,8 @@ public final class Fixtures {
     private static volatile Thread main;
     private static volatile boolean alone;
 
-    /** Threads that work for a fixture; they can only be told from the benchmark's if that has a single one. */
-    private final ThreadCosts helpers = new ThreadCosts(main);
+    /** Other threads, while a fixture runs. If the benchmark has several threads, they may also work for those. */
+    private final ThreadCosts helpers = new ThreadCosts(main, false);
 
     private long cpuNanos;
     private long queuedNanos;
@@ -48,18 +51,18 @@ public final class Fixtures {
         own.bytes = bytes;
         own.cpuNanos = ThreadCosts.THREADS.getCurrentThreadCpuTime();
         own.queuedNanos = ProcessorQueue.ofThisThread();
-        if (alone) {
-            own.helpers.start();
-        }
+        own.helpers.start();
     }
 
     /** Called after a fixture of a trial or an iteration. */
     public static void after() {
         Fixtures own = OF_THREAD.get();
+        own.helpers.stop();
         if (alone) {
-            own.helpers.stop();
             CPU_NANOS.add(own.helpers.cpuNanos);
             BYTES.add(own.helpers.bytes);
+        } else if (!(own.helpers.bytes < IDLE_BYTES)) {
+            BYTES.add(Double.NaN);
         }
         QUEUED_NANOS.add(ProcessorQueue.ofThisThread() - own.queuedNanos);
         CPU_NANOS.add(ThreadCosts.THREADS.getCurrentThreadCpuTime() - own.cpuNanos);

@@ -16,7 +16,10 @@ final class ThreadCosts {
 
     private static final int MANY = 10_000;
 
+    private static final String WORKER = "-jmh-worker-";
+
     private final Thread main;
+    private final boolean withWorkers;
 
     /** Thread ids, with true for threads that do not work for the benchmark. */
     private final Map<Long, Boolean> ours = new HashMap<>();
@@ -28,9 +31,13 @@ final class ThreadCosts {
     /** NaN if threads have ended, and this Java does not count their bytes. */
     double bytes;
 
-    /** @param main the thread in which JMH starts and ends iterations */
-    ThreadCosts(Thread main) {
+    /**
+     * @param main the thread in which JMH starts and ends iterations
+     * @param withWorkers whether the threads count in which JMH calls the benchmark
+     */
+    ThreadCosts(Thread main, boolean withWorkers) {
         this.main = main;
+        this.withWorkers = withWorkers;
     }
 
     /** The counters at one moment. */
@@ -101,6 +108,7 @@ final class ThreadCosts {
             String name = thread == null ? "" : thread.getThreadName();
             return id == Thread.currentThread().getId()
                     || id == main.getId()
+                    || (!withWorkers && name.contains(WORKER))
                     || name.startsWith("drydock-")
                     || name.startsWith("JFR ");
         });

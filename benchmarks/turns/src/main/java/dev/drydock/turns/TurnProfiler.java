@@ -28,7 +28,7 @@ public final class TurnProfiler implements InternalProfiler {
     /** Shared, because JMH creates new profilers for each benchmark that warms up in the process. */
     private static Turns turns;
 
-    private final ThreadCosts costs = new ThreadCosts(Thread.currentThread());
+    private final ThreadCosts costs = new ThreadCosts(Thread.currentThread(), true);
     private final ProcessorQueue queue = new ProcessorQueue();
     private final PartTimes parts = new PartTimes();
     private long began;

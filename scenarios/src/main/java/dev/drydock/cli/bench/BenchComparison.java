@@ -6,6 +6,7 @@ import dev.drydock.regression.comparison.BuildComparison;
 import dev.drydock.regression.comparison.TimeBudget;
 import dev.drydock.regression.history.ResultFile;
 import dev.drydock.regression.turns.BenchmarkJava;
+import dev.drydock.report.text.TextStyle;
 import java.io.PrintWriter;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -64,7 +65,10 @@ record BenchComparison(
                 text.labels(),
                 strict);
         PrintWriter last = results.textStream();
-        comparison.notes().stream().filter(notes::add).forEach(last::println);
+        comparison.notes().stream()
+                .filter(notes::add)
+                .map(note -> Console.wraps() ? TextStyle.wrap(note, Console.width(), "") : note)
+                .forEach(last::println);
         summary.lines(benchmarks, (System.nanoTime() - began) / 1e9, java, interruption.isAsked(), again)
                 .forEach(last::println);
         last.flush();

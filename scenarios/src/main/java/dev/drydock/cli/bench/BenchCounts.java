@@ -6,6 +6,7 @@ import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.Build;
+import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.counts.AcceptedCounts;
 import dev.drydock.regression.counts.CountFinding;
 import dev.drydock.regression.counts.Counted;
@@ -31,6 +32,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,8 +43,11 @@ import java.util.stream.Stream;
  */
 final class BenchCounts {
     private static final List<String> NOT_OPTIMIZED = List.of("-XX:TieredStopAtLevel=1");
-    /** The warm-up is long enough to show allocations that come a few times a second. */
-    private static final List<String> SHORT = List.of("-f", "1", "-wi", "5", "-w", "300ms", "-i", "2", "-r", "20ms");
+    /** Many benchmarks allocate more as their state grows, so changing these would change accepted counts. */
+    private static final List<String> SHORT = List.of("-f", "1", "-wi", "1", "-w", "20ms", "-i", "2", "-r", "20ms");
+
+    /** For the mean: a warm-up that is long enough to show allocations that come a few times a second. */
+    private static final List<String> LONG = List.of("-f", "1", "-wi", "5", "-w", "300ms", "-i", "1", "-r", "1ms");
 
     private static final ScenarioPlan ONE_RUN =
             new ScenarioPlan(1, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1));
@@ -170,12 +175,18 @@ final class BenchCounts {
     private void measureMethods(Build build, BenchmarkJava java, List<String> patterns, CountsCheck check, Path log) {
         List<Counted> methods = methods();
         boolean wholeFile = isWholeFile();
-        List<String> words = Stream.of(SHORT, flags.without("f", "wi", "w", "i", "r"), List.of("--"), patterns)
-                .flatMap(List::stream)
-                .toList();
-        JmhCommand command = new JmhCommand(java, words, params(wholeFile ? methods : List.of()));
+        Function<List<String>, JmhRace> start = length -> {
+            List<String> words = Stream.of(length, flags.without("f", "wi", "w", "i", "r"), List.of("--"), patterns)
+                    .flatMap(List::stream)
+                    .toList();
+            JmhCommand command = new JmhCommand(java, words, params(wholeFile ? methods : List.of()));
+            return JmhRace.start(List.of(Side.of(build)), command, log, new Random());
+        };
+        boolean withMeans = accept
+                || methods.stream().anyMatch(each -> each.counts().meanBytes().isPresent());
         List<Benchmark> there = new ArrayList<>();
-        try (JmhRace race = JmhRace.start(List.of(Side.of(build)), command, log, new Random())) {
+        try (JmhRace race = start.apply(SHORT);
+                JmhRace longer = withMeans ? start.apply(LONG) : null) {
             text.labels(
                     Stream.concat(race.benchmarks().stream(), methods.stream().map(Counted::benchmark))
                             .map(Counted::withoutMode)
@@ -185,7 +196,7 @@ final class BenchCounts {
                 Benchmark any = Counted.withoutMode(benchmark);
                 if (!there.contains(any) && (!wholeFile || accepted.of(any).isPresent())) {
                     there.add(any);
-                    add(check.check(any, ignored -> race.round(benchmark, List.of(NOT_OPTIMIZED))));
+                    add(check.check(any, ignored -> turns(benchmark, race, Optional.ofNullable(longer))));
                 }
             }
         }
@@ -200,6 +211,16 @@ final class BenchCounts {
                                             .find()))
                     .forEach(each -> add(new CountFinding.Gone(each.benchmark(), each.counts())));
         }
+    }
+
+    /** Returns the warm-up of a long process, and the measured turns of a short one. */
+    private static List<ProcessTurn> turns(Benchmark benchmark, JmhRace race, Optional<JmhRace> longer) {
+        return Stream.concat(
+                        longer.stream()
+                                .flatMap(each -> each.round(benchmark, List.of(NOT_OPTIMIZED)).stream())
+                                .filter(ProcessTurn::warmup),
+                        race.round(benchmark, List.of(NOT_OPTIMIZED)).stream().filter(not(ProcessTurn::warmup)))
+                .toList();
     }
 
     /** All parameter values in the file, which can differ from those of the annotations. */

@@ -33,6 +33,9 @@ final class BenchSession {
     /** JMH flags for forks and warm-up, which a comparison plans itself. */
     private static final List<String> WITHOUT_EFFECT = List.of("wf", "wm", "wmb");
 
+    /** Options that would keep another run from measuring what this one has left. */
+    private static final List<String> LIMITS = List.of("--shard", "--budget");
+
     private final CommandLine command;
     private final BenchFlags flags;
     private final List<String> options;
@@ -162,15 +165,15 @@ final class BenchSession {
     private List<String> again(List<String> benchmarks, int mostPairs) {
         List<String> words = new ArrayList<>(List.of("drydock", "bench"));
         words.addAll(benchmarks);
-        // A shard of fewer benchmarks would be another one.
         for (int i = 0; i < options.size(); i++) {
-            if (options.get(i).equals("--shard")) {
+            if (LIMITS.contains(options.get(i))) {
                 i++;
-            } else if (!options.get(i).startsWith("--shard=")) {
+            } else if (!LIMITS.contains(options.get(i).replaceFirst("=.*", ""))) {
                 words.add(options.get(i));
             }
         }
-        words.addAll(flags.without("f"));
+        // JMH's results of all benchmarks are not to be overwritten by those of some.
+        words.addAll(flags.without("f", "rf", "rff"));
         words.addAll(List.of("-f", String.valueOf(mostPairs)));
         return words;
     }

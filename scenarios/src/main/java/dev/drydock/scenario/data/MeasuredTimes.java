@@ -174,14 +174,14 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
             boolean percentiles = PERCENTILES.contains(key)
                     || column.facts().isOfPercentiles()
                     || (!table.hasNames() && column.facts().ascendsInPercent());
-            if (CUMULATIVE.contains(key) || (percentiles && !counted && !isEveryPercent(table, column))) {
+            if (CUMULATIVE.contains(key) || (percentiles && !counted && !isEveryPercent(column))) {
                 throw summary(table, column);
             }
         }
     }
 
     /** All percentiles from 0 or 1 to 99 or 100, as {@code ab -e} writes them, are as good as a hundred samples. */
-    private static boolean isEveryPercent(Table table, Column column) {
+    private static boolean isEveryPercent(Column column) {
         return Cells.key(column.name()).equals("percentageserved")
                 && column.facts().values() >= 100;
     }

@@ -48,7 +48,8 @@ record CommonBenchmarks(List<Benchmark> benchmarks, List<Benchmark> unmatched, L
         return new CommonBenchmarks(List.copyOf(common), unmatched, notes);
     }
 
-    private static String some(List<String> all) {
+    /** Lists the first few of some names. */
+    static String some(List<String> all) {
         String first = all.stream().limit(EXAMPLES).collect(Collectors.joining(", "));
         return all.size() <= EXAMPLES ? first : first + " and " + (all.size() - EXAMPLES) + " more";
     }

@@ -12,10 +12,14 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -33,15 +37,19 @@ final class FixtureMarks {
     private static final List<String> ANNOTATIONS =
             List.of("Lorg/openjdk/jmh/annotations/Setup;", "Lorg/openjdk/jmh/annotations/TearDown;");
 
+    /** The most frequent last. */
+    private static final List<String> LEVELS = List.of("Trial", "Iteration", "Invocation");
+
     /** The end of the name of the subclass that JMH makes of each state. */
     private static final String STATE = "_jmhType";
 
     private final ClassLoader classes;
 
-    /** By state, and by name and descriptor of its fixtures: whether that runs for each invocation. */
-    private final Map<String, Map<String, Boolean>> fixtures = new HashMap<>();
+    /** By state, and by name and descriptor of its fixtures: the level. */
+    private final Map<String, Map<String, String>> fixtures = new HashMap<>();
 
-    private boolean marked;
+    /** The levels of the fixtures that were marked. */
+    private final Set<String> levels = new HashSet<>();
 
     private FixtureMarks(ClassLoader classes) {
         this.classes = classes;
@@ -52,20 +60,23 @@ final class FixtureMarks {
      *
      * @param generated name of the class
      * @param folder that precedes the build on the class path
+     * @return true if it has fixtures of an iteration
      */
-    static void write(Build build, String generated, Path folder) throws IOException {
+    static boolean write(Build build, String generated, Path folder) throws IOException {
         List<URL> urls = new ArrayList<>();
         for (Path path : build.classPath()) {
             urls.add(path.toUri().toURL());
         }
         String name = generated.replace('.', '/');
         try (URLClassLoader classes = new URLClassLoader(urls.toArray(URL[]::new), null)) {
-            Optional<byte[]> copy = new FixtureMarks(classes).copy(name);
+            FixtureMarks marks = new FixtureMarks(classes);
+            Optional<byte[]> copy = marks.copy(name);
             if (copy.isPresent()) {
                 Path file = folder.resolve(name + ".class");
                 Files.createDirectories(file.getParent());
                 Files.write(file, copy.get());
             }
+            return marks.levels.contains("Iteration");
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -77,7 +88,7 @@ final class FixtureMarks {
             reader(original).accept(new Marking(writer), 0);
             byte[] copy = writer.toByteArray();
             copy[VERSION_AT] = original[VERSION_AT];
-            return marked ? Optional.of(copy) : Optional.empty();
+            return levels.isEmpty() ? Optional.empty() : Optional.of(copy);
         });
     }
 
@@ -97,8 +108,8 @@ final class FixtureMarks {
     }
 
     /** Returns the fixtures of a state, including those that it inherits. */
-    private Map<String, Boolean> fixturesOf(String state) {
-        Map<String, Boolean> found = new HashMap<>();
+    private Map<String, String> fixturesOf(String state) {
+        Map<String, String> found = new HashMap<>();
         for (String name = state; name != null && !name.startsWith("java/"); ) {
             Optional<ClassReader> reader = read(name).map(FixtureMarks::reader);
             reader.ifPresent(each -> each.accept(new Finding(found), ClassReader.SKIP_CODE));
@@ -109,9 +120,9 @@ final class FixtureMarks {
 
     /** Collects the fixtures of one class. */
     private static final class Finding extends ClassVisitor {
-        private final Map<String, Boolean> found;
+        private final Map<String, String> found;
 
-        Finding(Map<String, Boolean> found) {
+        Finding(Map<String, String> found) {
             super(Opcodes.ASM9);
             this.found = found;
         }
@@ -125,11 +136,15 @@ final class FixtureMarks {
                     if (!ANNOTATIONS.contains(annotation)) {
                         return null;
                     }
-                    found.putIfAbsent(name + descriptor, false);
+                    found.putIfAbsent(name + descriptor, "Trial");
                     return new AnnotationVisitor(api) {
                         @Override
                         public void visitEnum(String key, String type, String level) {
-                            found.merge(name + descriptor, level.equals("Invocation"), Boolean::logicalOr);
+                            // A method may have two levels, as setup and as teardown.
+                            found.merge(
+                                    name + descriptor,
+                                    level,
+                                    BinaryOperator.maxBy(Comparator.comparing(LEVELS::indexOf)));
                         }
                     };
                 }
@@ -149,26 +164,26 @@ final class FixtureMarks {
             return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
                 @Override
                 public void visitMethodInsn(int opcode, String owner, String method, String type, boolean isInterface) {
-                    Optional<String> kind = kind(owner, method + type);
+                    Optional<String> level = level(owner, method + type);
+                    level.ifPresent(levels::add);
+                    Optional<String> kind = level.map(each -> each.equals("Invocation") ? each : "");
                     kind.ifPresent(suffix -> call("before" + suffix));
                     super.visitMethodInsn(opcode, owner, method, type, isInterface);
                     kind.ifPresent(suffix -> call("after" + suffix));
                 }
 
                 private void call(String mark) {
-                    marked = true;
                     super.visitMethodInsn(
                             Opcodes.INVOKESTATIC, Type.getInternalName(Fixtures.class), mark, "()V", false);
                 }
             };
         }
 
-        /** Returns how the names of the calls around a method end; empty if it is no fixture. */
-        private Optional<String> kind(String owner, String method) {
+        /** Returns the level of a method; empty if it is no fixture. */
+        private Optional<String> level(String owner, String method) {
             return owner.endsWith(STATE)
                     ? Optional.ofNullable(fixtures.computeIfAbsent(owner, FixtureMarks.this::fixturesOf)
-                                    .get(method))
-                            .map(perInvocation -> perInvocation ? "Invocation" : "")
+                            .get(method))
                     : Optional.empty();
         }
     }

@@ -139,16 +139,20 @@ final class JmhProcess implements AutoCloseable {
     }
 
     /**
-     * Creates a fork, which takes part in one round.
+     * Marks the fixtures in the class that JMH generated for a benchmark, before a fork of it is started.
      *
-     * @param generated name of the class that JMH generated for the benchmark
+     * @return true if it has fixtures of an iteration
      */
-    Participant fork(String generated, List<String> request) {
+    boolean markFixtures(String generated) {
         try {
-            FixtureMarks.write(side.build(), generated, marked);
+            return FixtureMarks.write(side.build(), generated, marked);
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new BrokenBenchmark(side.name() + ": cannot separate the fixtures from the benchmark: " + e);
         }
+    }
+
+    /** Creates a fork, which takes part in one round. */
+    Participant fork(List<String> request) {
         return new Fork(request);
     }
 

@@ -25,6 +25,7 @@ public final class JmhRace implements Race {
     private final List<JmhProcess> processes = new CopyOnWriteArrayList<>();
 
     private final List<FoundBenchmarks> found = new ArrayList<>();
+    private final Unseen unseen = new Unseen();
     private CommonBenchmarks common;
     private Warmup warmup;
     private List<Path> resultFiles = List.of();
@@ -112,6 +113,7 @@ public final class JmhRace implements Race {
     public List<String> notes() {
         List<String> notes = new ArrayList<>(common.notes());
         notes.addAll(warmup.notes());
+        notes.addAll(unseen.notes());
         transcript.failure().ifPresent(notes::add);
         return notes;
     }
@@ -144,10 +146,14 @@ public final class JmhRace implements Race {
                     Integer.toString(warmup.iterations(benchmark)),
                     Boolean.toString(kept)));
             request.addAll(jvmArguments.get(i));
-            forks.add(processes.get(i).fork(entry.generated(), request));
+            if (processes.get(i).markFixtures(entry.generated())) {
+                unseen.resetsInEachTurn(benchmark);
+            }
+            forks.add(processes.get(i).fork(request));
         }
         List<ProcessTurn> turns = conductor.round(forks, random);
         warmup.update(benchmark, turns);
+        unseen.update(benchmark, turns);
         return turns;
     }
 

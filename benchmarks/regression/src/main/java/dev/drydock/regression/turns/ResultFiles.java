@@ -30,6 +30,10 @@ final class ResultFiles {
             files.add(file);
         }
         files.add(asked);
+        Path folder = asked.toAbsolutePath().getParent();
+        if (!Files.isDirectory(folder)) {
+            throw new InputException("JMH's results cannot be written to " + asked + ": there is no folder " + folder);
+        }
         for (Path file : files) {
             try {
                 Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)

@@ -53,6 +53,15 @@ class JmhRaceTest {
             }
             @Benchmark public void prepared(Prepared state) {}
             @Benchmark public void callingItsFixture(Prepared state) { state.each(); }
+            @State(Scope.Benchmark) public static class Helped {
+                volatile Object kept;
+                @Setup(Level.Iteration) public void early() throws InterruptedException {
+                    Thread helper = new Thread(() -> kept = new byte[900_000]);
+                    helper.start();
+                    helper.join();
+                }
+            }
+            @Benchmark @Threads(2) public void helped(Helped state) {}
             volatile Object result;
             @Benchmark public void inAThread() throws InterruptedException {
                 Thread worker = new Thread(() -> result = new byte[100 * ALLOCATED]);
@@ -129,6 +138,13 @@ class JmhRaceTest {
             assertThat(measured.apply("callingItsFixture"))
                     .allMatch(turn -> turn.bytes() > 5_000 && turn.bytes() < 9_000);
             assertThat(measured.apply("inAThread")).allMatch(turn -> turn.bytes() > 100_000 && !turn.withFixtures());
+            assertThat(measured.apply("helped")).allMatch(turn -> Double.isNaN(turn.bytes()));
+            assertThat(race.notes())
+                    .satisfiesExactly(
+                            reset -> assertThat(reset)
+                                    .contains("Sample.prepared", "-r 2s")
+                                    .doesNotContain("inAThread"),
+                            bytes -> assertThat(bytes).contains("Not checked for Sample.helped {size=a,b}: bytes"));
         }
     }
 
