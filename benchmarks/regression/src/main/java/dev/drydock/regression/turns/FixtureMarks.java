@@ -144,7 +144,7 @@ final class FixtureMarks {
                             found.merge(
                                     name + descriptor,
                                     level,
-                                    BinaryOperator.maxBy(Comparator.comparing(LEVELS::indexOf)));
+                                    BinaryOperator.maxBy(Comparator.comparingInt(LEVELS::indexOf)));
                         }
                     };
                 }

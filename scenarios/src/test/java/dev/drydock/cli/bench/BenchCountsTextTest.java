@@ -1,0 +1,52 @@
+package dev.drydock.cli.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.cli.terminal.Exit;
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.counts.CountFinding;
+import dev.drydock.regression.counts.Counts;
+import dev.drydock.regression.turns.BenchmarkJava;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class BenchCountsTextTest {
+    private static final Benchmark STEP = new Benchmark("A.step", "", new TreeMap<>());
+    private static final CountFinding UNCHECKED = new CountFinding.NotChecked(STEP);
+    private static final CountFinding SAME =
+            new CountFinding.Same(STEP, new Counts(new TreeMap<>(Map.of("events", 7.0)), new TreeSet<>()));
+
+    private final StringWriter out = new StringWriter();
+
+    private int summary(int jdkOfFile, CountFinding... findings) {
+        return new BenchCountsText(new PrintWriter(out), new PrintWriter(out), List.of())
+                .summary(
+                        List.of(findings),
+                        Path.of("c.json"),
+                        false,
+                        new BenchmarkJava(Path.of("jdk"), "25.0.1", 25),
+                        jdkOfFile);
+    }
+
+    @Test
+    void nothingComparedIsNoMatch() {
+        assertThat(summary(21, UNCHECKED)).isEqualTo(Exit.ENVIRONMENT);
+        assertThat(summary(25)).isEqualTo(Exit.ENVIRONMENT);
+        assertThat(out.toString())
+                .startsWith("Nothing was compared with c.json, 1 not checked (JDK 25.0.1)")
+                .contains("the file has those of JDK 21")
+                .doesNotContain("match");
+    }
+
+    @Test
+    void whatWasLeftOutIsCounted() {
+        assertThat(summary(21, SAME, UNCHECKED)).isEqualTo(Exit.OK);
+        assertThat(out.toString()).startsWith("1 benchmark matches c.json in all but bytes, 1 not checked");
+    }
+}
