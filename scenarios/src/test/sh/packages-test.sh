@@ -73,7 +73,7 @@ has_all() {
   for jar in "$folder"/lib/*.jar; do
     name=${jar##*/}
     [[ $name == drydock-* ]] || grep -qE ":${name%%-[0-9]*} [0-9]" "$list" || fail "$list names $name"
-    [[ $name != @(bcprov|asm|drydock-build)-* ]] || fail "$name is left out"
+    [[ $name != @(bcprov|drydock-build)-* ]] || fail "$name is left out"
   done
   for name in 'Changed by Drydock' 'The Netty Project' 'Apache ECharts' teavm-classlib codemirror "$@"; do
     grep -q "$name" "$list" || fail "$list has '$name'"
