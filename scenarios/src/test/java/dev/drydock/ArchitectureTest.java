@@ -206,14 +206,6 @@ class ArchitectureTest {
                 .allMatch(name -> classes.containPackage("dev.drydock." + name), "has classes");
     }
 
-    /** The classes of {@code cli} that hosts still use. Entries may be removed, never added. */
-    private static final List<String> HOSTS_USE_OF_CLI = List.of(
-            "junit.SavedRun -> cli.run.Records",
-            "junit.ScenarioRun -> cli.run.RunRecords",
-            "lab.Bench -> cli.run.CompareCommand",
-            "lab.Bench -> cli.run.ComparisonSetup",
-            "lab.LabRun -> cli.run.RunRecords");
-
     /**
      * The hosts, {@code junit} and {@code lab}, are built after this module, so their sources are read. Not before a
      * test needs them: Maven looks for tests from another folder.
@@ -237,10 +229,7 @@ class ArchitectureTest {
                 .toList();
         assertThat(found)
                 .as("hosts must use neither cli nor each other: move what they need to a package below them")
-                .isSubsetOf(HOSTS_USE_OF_CLI);
-        assertThat(HOSTS_USE_OF_CLI)
-                .as("every exception must still be needed: remove the others from HOSTS_USE_OF_CLI")
-                .isSubsetOf(found);
+                .isEmpty();
     }
 
     @ArchTest

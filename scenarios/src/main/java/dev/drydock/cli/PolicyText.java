@@ -1,11 +1,11 @@
 package dev.drydock.cli;
 
-import dev.drydock.cli.terminal.Unknown;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.keys.OptionText;
+import dev.drydock.scenario.text.Unknown;
 import java.io.PrintWriter;
 import java.util.List;
 

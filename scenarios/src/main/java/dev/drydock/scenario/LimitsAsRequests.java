@@ -9,8 +9,14 @@ import java.util.List;
  * Applies Kubernetes' default for missing resource requests: the limit (kubernetes, pkg/apis/core/v1/defaults.go,
  * SetDefaults_Pod). Manifests already have it applied when they are read.
  */
-final class LimitsAsRequests {
+public final class LimitsAsRequests {
     private LimitsAsRequests() {}
+
+    /** Says that the default applies to these workloads, without a full stop. */
+    public static String note(List<String> workloads) {
+        return "Kubernetes uses the limits of " + WorkloadNames.of(workloads) + " as requests, because they state no"
+                + " requests";
+    }
 
     static WorkloadSpec of(WorkloadSpec workload) {
         return workload.revised(of(workload.containers()));

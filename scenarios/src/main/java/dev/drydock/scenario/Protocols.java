@@ -34,6 +34,7 @@ import java.util.TreeMap;
  * @param parts every provider of a further kind of part, by its key
  * @param measureProviders every provider of a measure, in order of their names
  * @param measures Drydock's own, and those of the providers of parts and measures
+ * @param jars the plug-ins that were added by {@link #with}
  */
 public record Protocols(
         SortedMap<String, ProtocolProvider<?, ?, ?>> byName,
@@ -42,7 +43,8 @@ public record Protocols(
         SortedMap<String, OrchestratorProvider<?>> orchestrators,
         SortedMap<String, PartProvider<?>> parts,
         List<MeasureProvider> measureProviders,
-        MeasureCatalogue measures) {
+        MeasureCatalogue measures,
+        List<Path> jars) {
     /** Creates a set of providers without further parts or measures. */
     public Protocols(
             SortedMap<String, ProtocolProvider<?, ?, ?>> byName,
@@ -56,12 +58,13 @@ public record Protocols(
                 orchestrators,
                 Collections.emptySortedMap(),
                 List.of(),
-                Measures.catalogue());
+                Measures.catalogue(),
+                List.of());
     }
 
     /** The built-in providers. */
     public static Protocols builtIn() {
-        return of(OwnJars.classLoader());
+        return of(OwnJars.classLoader(), List.of());
     }
 
     /**
@@ -71,7 +74,7 @@ public record Protocols(
      */
     public static Protocols in(ClassLoader loader) {
         try {
-            return of(loader);
+            return of(loader, List.of());
         } catch (ServiceConfigurationError | LinkageError e) {
             throw new InputException("a protocol or policy on the class path cannot be used: " + e.getMessage(), e);
         }
@@ -89,7 +92,7 @@ public record Protocols(
         ClassLoader loader = loader(jars);
         int before = builtIn().size();
         try {
-            Protocols all = of(loader);
+            Protocols all = of(loader, jars);
             if (all.size() == before) {
                 throw new InputException(jars.get(0) + " contains no plugin: it has no META-INF/services/"
                         + ProtocolProvider.class.getName() + " and no META-INF/services/"
@@ -122,7 +125,7 @@ public record Protocols(
         }
     }
 
-    private static Protocols of(ClassLoader loader) {
+    private static Protocols of(ClassLoader loader, List<Path> jars) {
         SortedMap<String, ProtocolProvider<?, ?, ?>> byName = new TreeMap<>();
         for (ProtocolProvider<?, ?, ?> provider : ServiceLoader.load(ProtocolProvider.class, loader)) {
             byName.putIfAbsent(provider.name(), provider);
@@ -158,7 +161,8 @@ public record Protocols(
                 Collections.unmodifiableSortedMap(orchestrators),
                 Collections.unmodifiableSortedMap(parts),
                 List.copyOf(measures),
-                Measures.catalogue().with(declared));
+                Measures.catalogue().with(declared),
+                List.copyOf(jars));
     }
 
     private int size() {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.drydock.cli.run.RunRecords;
 import dev.drydock.record.Expectation;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
@@ -14,9 +14,9 @@ import dev.drydock.scenario.keys.ScenarioKeys;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
-import dev.drydock.scenario.text.Setting;
 import dev.drydock.sim.cluster.Trial;
 import dev.drydock.trial.Trials;
 import java.io.IOException;
@@ -117,13 +117,10 @@ class LibraryTest {
     void doesWhatItExpects(Path file) throws Mistakes {
         // One trial of this scenario has 6.5 million requests.
         int trials = file.endsWith("prequal-against-weighted-round-robin.yaml") ? 1 : 3;
-        ScenarioLoader.Loaded loaded =
-                LOADER.load(ScenarioText.read(file), List.of(Setting.parse("measure.trials=" + trials)));
-        Runner runner = new Runner(loaded.variants(), PROTOCOLS, trials, Trials::run, RunProgress.SILENT);
-        runner.run(2);
+        RunRecord run = ScenarioRun.of(ScenarioText.read(file), "measure.trials=" + trials)
+                .run();
 
-        assertThat(Answer.of(new RunRecords(ScenarioText.read(file), loaded, PROTOCOLS, "drydock run").of(runner))
-                        .orElseThrow())
+        assertThat(Answer.of(run).orElseThrow())
                 .doesNotContain(
                         "up to", "at most", "at least", "Not checked", "has a value for", "could not be decided")
                 .hasSizeLessThan(450)
@@ -131,7 +128,7 @@ class LibraryTest {
                         .as("sentences, apart from those about losses")
                         .filteredOn(sentence -> !sentence.matches(".* % of the (requests|operations) [a-z ]*\\.?"))
                         .hasSizeLessThan(3));
-        for (VariantRecord variant : runner.records()) {
+        for (VariantRecord variant : run.variants()) {
             assertThat(variant.verdicts())
                     .as(file + " " + variant.settings())
                     .isNotEmpty()

@@ -24,8 +24,13 @@ public final class TrialCommand {
         return "trial " + trial + (again.isEmpty() ? "" : " (" + again + ")");
     }
 
+    /** True if this command of a run can repeat one of its trials. */
+    public static boolean repeatsTrials(String command) {
+        return SIMULATES.matcher(command).lookingAt();
+    }
+
     private static String of(String command, int variants, int variant, int trial) {
-        if (!SIMULATES.matcher(command).lookingAt()) {
+        if (!repeatsTrials(command)) {
             return "";
         }
         return command + (variants > 1 ? " --variant " + (variant + 1) : "") + " --trial " + trial;

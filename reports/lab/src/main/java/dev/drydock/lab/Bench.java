@@ -1,7 +1,5 @@
 package dev.drydock.lab;
 
-import dev.drydock.cli.run.CompareCommand;
-import dev.drydock.cli.run.ComparisonSetup;
 import dev.drydock.player.PlayerDesk;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.text.JsonMap;
@@ -10,9 +8,10 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.completion.Completion;
 import dev.drydock.scenario.completion.ScenarioCompletion;
-import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.remark.Remark;
+import dev.drydock.scenario.run.ComparisonChoices;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
@@ -21,7 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -31,7 +29,6 @@ final class Bench {
 
     private final Path folder;
     private final Protocols protocols = Protocols.in(Bench.class.getClassLoader());
-    private final ScenarioLoader loader = new ScenarioLoader(protocols);
     private ScenarioCompletion completion;
 
     /**
@@ -68,7 +65,8 @@ final class Bench {
 
     String check(String yaml) {
         try {
-            Loaded loaded = loader.load(named(yaml), List.of());
+            ScenarioRun run = read(yaml, List.of());
+            Loaded loaded = run.loaded();
             Scenario scenario = loaded.scenario();
             return JsonText.inScript(JsonMap.of(
                     "title", scenario.title(),
@@ -78,7 +76,7 @@ final class Bench {
                             loaded.variants().stream()
                                     .map(variant -> variant.settings().toString())
                                     .toList(),
-                    "compares", compares(yaml, loaded),
+                    "compares", compares(run),
                     "mistakes", List.of(),
                     "remarks", loaded.remarks().stream().map(Remark::toString).toList()));
         } catch (Mistakes e) {
@@ -97,28 +95,23 @@ final class Bench {
     }
 
     /** The key whose values a comparison would rank; null if there is nothing to compare. */
-    private String compares(String yaml, Loaded loaded) {
+    private static String compares(ScenarioRun run) {
+        Loaded loaded = run.loaded();
         if (loaded.variants().size() == 1 && loaded.scenario().services().isEmpty()) {
             return null;
         }
         try {
-            return comparison(yaml, List.of()).comparing(null).key();
+            return run.compared(ComparisonChoices.USUAL)
+                    .comparing()
+                    .orElseThrow()
+                    .key();
         } catch (InputException nothing) {
             return null;
         }
     }
 
-    private ComparisonSetup comparison(String yaml, List<String> settings) {
-        ComparisonSetup setup = new ComparisonSetup(named(yaml), protocols, Bench::parsed, settings);
-        setup.ranked(null, CompareCommand.DEFAULT_TRIALS);
-        setup.choose(null, null, true);
-        return setup;
-    }
-
-    private static List<Setting> parsed(List<String> settings) {
-        List<Setting> parsed = new ArrayList<>();
-        settings.forEach(each -> parsed.add(Setting.parse(each)));
-        return parsed;
+    private ScenarioRun read(String yaml, List<String> settings) {
+        return ScenarioRun.of(named(yaml), settings.stream().map(Setting::parse).toList(), protocols);
     }
 
     String complete(String yaml, int line, int column) {
@@ -141,12 +134,9 @@ final class Bench {
     }
 
     LabRun start(String yaml, Choices choices) {
-        ScenarioText text = new ScenarioText(FILE, yaml);
-        if (choices.compares()) {
-            ComparisonSetup setup = comparison(yaml, choices.settings());
-            return new LabRun(text, setup.loaded(), setup.comparing(null), protocols, choices.command(FILE));
-        }
-        Loaded loaded = loader.load(named(yaml), parsed(choices.settings()));
-        return new LabRun(text, loaded, null, protocols, choices.command(FILE));
+        ScenarioRun run = read(yaml, choices.settings())
+                .writtenAs(new ScenarioText(FILE, yaml))
+                .repeatedBy(choices.command(FILE));
+        return new LabRun(choices.compares() ? run.compared(choices.comparison()) : run);
     }
 }

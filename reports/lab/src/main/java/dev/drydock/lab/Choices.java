@@ -2,6 +2,7 @@ package dev.drydock.lab;
 
 import dev.drydock.lab.json.JsonObject;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.scenario.run.ComparisonChoices;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +12,12 @@ record Choices(JsonObject given) {
     /** True if the variants are ranked. */
     boolean compares() {
         return given.isTrue("compare");
+    }
+
+    /** What is ranked, if the variants are. */
+    ComparisonChoices comparison() {
+        int trials = given.text("trials").isPresent() ? 1 : ComparisonChoices.USUAL.trials();
+        return new ComparisonChoices(null, null, null, null, true, trials);
     }
 
     /** Keys of the scenario that the choices replace, with their values. */

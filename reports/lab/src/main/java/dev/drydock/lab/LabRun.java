@@ -1,9 +1,7 @@
 package dev.drydock.lab;
 
-import dev.drydock.cli.run.RunRecords;
 import dev.drydock.lab.containers.Containers;
 import dev.drydock.lab.json.JsonObject;
-import dev.drydock.record.Comparing;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.CsvReport;
@@ -12,10 +10,8 @@ import dev.drydock.report.JsonReport;
 import dev.drydock.report.page.ChartLibrary;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
-import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.SlicedRunner;
-import dev.drydock.scenario.text.ScenarioText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -24,21 +20,13 @@ import java.util.Optional;
 /** One run of a scenario and its results. */
 final class LabRun {
     private final SlicedRunner runner;
-    private final RunRecords records;
-    private final Comparing comparing;
+    private final ScenarioRun run;
     private final long startedAt = System.currentTimeMillis();
     private RunRecord record;
 
-    /**
-     * @param comparing what is ranked; null if nothing is
-     * @param command that repeats the run
-     */
-    LabRun(ScenarioText text, Loaded loaded, Comparing comparing, Protocols protocols, String command) {
-        this.comparing = comparing;
-        this.records = new RunRecords(text, loaded, protocols, command);
-        this.runner = new SlicedRunner(
-                loaded.variants(), protocols, loaded.scenario().measure().trials());
-        runner.repeatedBy(command);
+    LabRun(ScenarioRun run) {
+        this.run = run;
+        this.runner = run.slicedRunner();
     }
 
     String advance(double millis) {
@@ -61,16 +49,15 @@ final class LabRun {
     }
 
     String report(ChartLibrary charts, JsonObject machine) {
-        record = records.of(
-                        runner,
-                        new Machine(
-                                machine.text("system").orElse("an unknown system"),
-                                machine.text("architecture").orElse(""),
-                                Integer.parseInt(machine.text("processors").orElse("1")),
-                                machine.text("browser").orElse("a browser"),
-                                Instant.ofEpochSecond(startedAt / 1000).toString(),
-                                System.currentTimeMillis() - startedAt))
-                .comparing(comparing);
+        record = run.record(
+                runner,
+                new Machine(
+                        machine.text("system").orElse("an unknown system"),
+                        machine.text("architecture").orElse(""),
+                        Integer.parseInt(machine.text("processors").orElse("1")),
+                        machine.text("browser").orElse("a browser"),
+                        Instant.ofEpochSecond(startedAt / 1000).toString(),
+                        System.currentTimeMillis() - startedAt));
         return HtmlReport.render(record, Optional.empty(), charts);
     }
 

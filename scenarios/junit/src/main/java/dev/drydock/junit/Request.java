@@ -1,11 +1,8 @@
 package dev.drydock.junit;
 
 import dev.drydock.record.CommandLineText;
-import dev.drydock.scenario.load.ScenarioLoader;
-import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
-import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,8 +38,8 @@ final class Request {
         return asked.trial();
     }
 
-    /** Reads a scenario with these settings. */
-    Loaded load(ScenarioText text, ScenarioLoader loader) throws Mistakes {
+    /** Returns the keys of the scenario that the annotation replaces. */
+    List<Setting> settings() throws Mistakes {
         List<Setting> settings = new ArrayList<>();
         for (String each : asked.set()) {
             settings.add(Setting.parse(each));
@@ -53,7 +50,7 @@ final class Request {
         if (asked.trials() != 0) {
             settings.add(Setting.parse("--trials " + asked.trials(), "measure.trials=" + asked.trials()));
         }
-        return loader.load(text, settings);
+        return settings;
     }
 
     /** Lists errors with their places. Where the loader names an option, this names the element of the annotation. */

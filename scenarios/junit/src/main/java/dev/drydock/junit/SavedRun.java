@@ -1,10 +1,10 @@
 package dev.drydock.junit;
 
-import dev.drydock.cli.run.Records;
 import dev.drydock.record.History;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.Reports;
+import dev.drydock.scenario.run.Records;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;

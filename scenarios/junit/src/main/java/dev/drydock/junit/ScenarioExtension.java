@@ -21,7 +21,7 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider, 
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        ScenarioRun run = run(
+        AskedRun run = run(
                 AnnotationSupport.findAnnotation(context.getTestMethod(), Scenario.class)
                         .orElseThrow(),
                 context);
@@ -35,23 +35,23 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider, 
 
     @Override
     public Stream<ClassTemplateInvocationContext> provideClassTemplateInvocationContexts(ExtensionContext context) {
-        ScenarioRun run = run(
+        AskedRun run = run(
                 AnnotationSupport.findAnnotation(context.getTestClass(), Scenario.class)
                         .orElseThrow(),
                 context);
         return variants(run).mapToObj(number -> new Tests(run, number));
     }
 
-    private static ScenarioRun run(Scenario asked, ExtensionContext context) {
-        return ScenarioRun.of(asked, context.getRequiredTestClass(), () -> ReadyMade.in(context));
+    private static AskedRun run(Scenario asked, ExtensionContext context) {
+        return AskedRun.of(asked, context.getRequiredTestClass(), () -> ReadyMade.in(context));
     }
 
-    private static IntStream variants(ScenarioRun run) {
+    private static IntStream variants(AskedRun run) {
         return IntStream.range(0, run.names().size());
     }
 
     /** A variant as the invocation of a test method. */
-    private record Method(ScenarioRun run, int variant) implements TestTemplateInvocationContext {
+    private record Method(AskedRun run, int variant) implements TestTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocation) {
             return run.names().get(variant);
@@ -64,7 +64,7 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider, 
     }
 
     /** A variant for all tests of a class. */
-    private record Tests(ScenarioRun run, int variant) implements ClassTemplateInvocationContext {
+    private record Tests(AskedRun run, int variant) implements ClassTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocation) {
             return run.names().get(variant);

@@ -12,7 +12,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  *
  * @param isOfMethod true if the scenario belongs to one method, false if to a class
  */
-record VariantExtension(ScenarioRun run, int variant, boolean isOfMethod)
+record VariantExtension(AskedRun run, int variant, boolean isOfMethod)
         implements BeforeTestExecutionCallback, BeforeClassTemplateInvocationCallback, ParameterResolver {
 
     /** Comes after {@code @BeforeEach}, which may prepare what the scenario needs. */

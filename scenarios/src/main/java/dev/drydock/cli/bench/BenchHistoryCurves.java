@@ -1,10 +1,10 @@
 package dev.drydock.cli.bench;
 
-import dev.drydock.cli.terminal.Version;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.ResultHistory;
 import dev.drydock.report.trend.Trends;
+import dev.drydock.scenario.run.DrydockVersion;
 import dev.drydock.scenario.text.Visible;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +87,7 @@ final class BenchHistoryCurves {
                         course.label,
                         course.curves.stream().map(BenchHistoryCurves::curve).toList()))
                 .toList();
-        return new Trends(Visible.of(name), history.results(), benchmarks, Version.number());
+        return new Trends(Visible.of(name), history.results(), benchmarks, DrydockVersion.number());
     }
 
     private static Trends.Curve curve(Curve curve) {

@@ -1,11 +1,11 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
-import dev.drydock.cli.terminal.Version;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.history.CheckedHistory;
 import dev.drydock.report.history.HistoryPage;
+import dev.drydock.scenario.run.DrydockVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +43,7 @@ record CheckPage(Decision decision) {
                 decision.history().source().nemesis(),
                 decision.history().source().isTimed(),
                 decision.history().source()::origin,
-                Version.number()));
+                DrydockVersion.number()));
     }
 
     private static Verdict.Status status(HistoryVerdict verdict) {

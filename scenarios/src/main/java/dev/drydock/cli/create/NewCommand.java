@@ -1,8 +1,8 @@
 package dev.drydock.cli.create;
 
 import dev.drydock.cli.terminal.Exit;
-import dev.drydock.cli.terminal.Version;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.scenario.run.DrydockVersion;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +67,7 @@ public final class NewCommand implements Callable<Integer> {
 
     /** Where Maven usually keeps what a clone has installed. */
     private static Path artifacts() {
-        return Path.of(System.getProperty("user.home"), ".m2/repository/dev/drydock/drydock-bom", Version.number());
+        return Path.of(
+                System.getProperty("user.home"), ".m2/repository/dev/drydock/drydock-bom", DrydockVersion.number());
     }
 }

@@ -1,11 +1,14 @@
 package dev.drydock.cli.given;
 
 import dev.drydock.record.RunRecord;
+import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Setting;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +55,12 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
      */
     public Loaded withRelevantWarnings(Loaded loaded) {
         return run.isEmpty() ? loaded : new Loaded(loaded.scenario(), loaded.variants(), List.of());
+    }
+
+    /** Reads the scenario for a run, whose record then names the file as it was written. */
+    public ScenarioRun toRun(List<Setting> settings, Protocols protocols) {
+        ScenarioRun read = ScenarioRun.of(text, settings, protocols).writtenAs(source);
+        return run.isEmpty() ? read : read.withoutRemarks();
     }
 
     /**

@@ -146,11 +146,6 @@ public final class ScenarioOptions {
         return new ScenarioLoader(protocols).load(text, parsed(more));
     }
 
-    /** Reads a scenario for a live run, which ignores model files. */
-    public ScenarioLoader.Loaded loadUnmodelled(ScenarioText text, Protocols protocols, List<String> more) {
-        return new ScenarioLoader(protocols).loadUnmodelled(text, parsed(more));
-    }
-
     /** Converts a setting to the option it comes from, such as {@code --trials 0} for {@code measure.trials=0}. */
     private static String typed(String setting) {
         int equals = setting.indexOf('=');
@@ -158,7 +153,6 @@ public final class ScenarioOptions {
         return switch (setting.substring(setting.lastIndexOf('.', equals) + 1, equals)) {
             case "seed" -> "--seed" + value;
             case "trials" -> "--trials" + value;
-            case "policy" -> "--policies" + value;
             default -> "--set " + setting;
         };
     }

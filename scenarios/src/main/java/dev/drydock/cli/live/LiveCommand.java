@@ -8,14 +8,14 @@ import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.given.Warnings;
 import dev.drydock.cli.rollout.PlacedLive;
 import dev.drydock.cli.run.ResultOptions;
-import dev.drydock.cli.run.RunIdentity;
 import dev.drydock.cli.run.RunPlace;
-import dev.drydock.cli.run.RunRecords;
 import dev.drydock.cli.run.RunResults;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.run.RunIdentity;
+import dev.drydock.scenario.run.ScenarioRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,29 +98,22 @@ public final class LiveCommand implements Callable<Integer> {
         Protocols protocols = scenario.protocols();
         GivenScenario given = GivenScenario.named(file);
         List<String> more = seed == null ? List.of() : List.of("seed=" + seed);
-        Loaded loaded = given.withRelevantWarnings(scenario.loadUnmodelled(given.text(), protocols, more));
-        Loaded modelled = given.withRelevantWarnings(scenario.load(given.text(), protocols, more));
+        GivenOptions typed = new GivenOptions(spec);
+        ScenarioRun modelled = given.toRun(scenario.parsed(more), protocols).repeatedBy(typed.repeatingCommand(given));
+        LiveRun.Sides sides = new LiveRun.Sides(modelled.unmodelled(), modelled);
+        Loaded loaded = sides.live().loaded();
         if (!results.quiet()) {
             Warnings.print(spec.commandLine().getErr(), loaded);
         }
-        GivenOptions typed = new GivenOptions(spec);
         if (PlacedLive.isFor(loaded)) {
             interruption.exiting(PlacedLive.STOPPING);
             return placed(loaded, protocols, typed);
         }
-        String again = typed.repeatingCommand(given);
-        LiveRun.Sides sides = new LiveRun.Sides(
-                loaded,
-                modelled,
-                new RunRecords(given.source(), loaded, protocols, again),
-                new RunRecords(given.source(), modelled, protocols, again));
         return new LiveRun(
                         options,
                         results.withReport(),
                         results.junit(),
                         new RunResults(spec, results.json(), results.quiet()),
-                        scenario.plugins(),
-                        protocols,
                         sides,
                         RunPlace.of(identity(given, sides, protocols, typed), out),
                         new LiveStop(interruption))
@@ -133,10 +126,10 @@ public final class LiveCommand implements Callable<Integer> {
         others.addAll(scenario.differences(given, protocols, List.of()));
         List<String> parts = new ArrayList<>(words);
         parts.add("live");
-        parts.addAll(RunIdentity.parts(sides.live(), sides.measured().resolved(), null, scenario.plugins()));
-        parts.add(sides.model().resolved());
+        parts.addAll(RunIdentity.parts(sides.live()));
+        parts.add(sides.simulated().resolved());
         Path name = Path.of("live-" + given.file().getFileName());
-        return RunIdentity.of(RunNames.of(name, sides.live().scenario().seed(), others), parts);
+        return RunIdentity.of(RunNames.of(name, sides.live().loaded().scenario().seed(), others), parts);
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.drydock.cli.live;
 
 import dev.drydock.cli.given.RecordedScenario;
-import dev.drydock.cli.run.Records;
 import dev.drydock.live.comparison.LiveComparer;
 import dev.drydock.live.comparison.Tolerances;
 import dev.drydock.record.BusyNote;
@@ -17,6 +16,7 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.live.HostMeasurements;
 import dev.drydock.scenario.model.WorldModel;
+import dev.drydock.scenario.run.Records;
 import java.util.Optional;
 
 /** Compares a live run with a simulated one, both read from their files. */

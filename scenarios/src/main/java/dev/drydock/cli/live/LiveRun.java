@@ -1,9 +1,7 @@
 package dev.drydock.cli.live;
 
 import dev.drydock.cli.junit.JunitOption;
-import dev.drydock.cli.run.Records;
 import dev.drydock.cli.run.RunPlace;
-import dev.drydock.cli.run.RunRecords;
 import dev.drydock.cli.run.RunResults;
 import dev.drydock.cli.run.RunTests;
 import dev.drydock.cli.terminal.Console;
@@ -21,13 +19,13 @@ import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TraceWriter;
 import dev.drydock.report.live.LiveText;
-import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.live.HostMeasurements;
 import dev.drydock.scenario.live.LiveTrials;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
-import java.nio.file.Path;
+import dev.drydock.scenario.run.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,25 +33,22 @@ import java.util.Optional;
  * Runs a scenario live, simulates it, compares both, and saves and prints the results.
  *
  * @param withReport whether to write the HTML report
- * @param plugins jars needed by each process
  */
 record LiveRun(
         LiveRunOptions options,
         boolean withReport,
         JunitOption junit,
         RunResults results,
-        List<Path> plugins,
-        Protocols protocols,
         Sides sides,
         RunPlace place,
         LiveStop stop) {
 
     /** The scenario as run live and as simulated; they differ if a model file is applied. */
-    record Sides(Loaded live, Loaded simulated, RunRecords measured, RunRecords model) {}
+    record Sides(ScenarioRun live, ScenarioRun simulated) {}
 
     /** Runs everything and returns the exit status. */
     int run() {
-        Loaded loaded = sides.live();
+        Loaded loaded = sides.live().loaded();
         if (loaded.variants().stream()
                 .anyMatch(variant ->
                         !variant.scenario().live().equals(loaded.scenario().live()))) {
@@ -61,7 +56,9 @@ record LiveRun(
                     + " live from the sweep, and start a separate run for each value");
         }
         LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario()), results::note);
-        loaded.variants().forEach(variant -> live.require(variant.scenario().trial(protocols)));
+        loaded.variants()
+                .forEach(variant ->
+                        live.require(variant.scenario().trial(sides.live().protocols())));
         try {
             return run(live);
         } catch (FleetException | IllegalStateException e) {
@@ -73,7 +70,7 @@ record LiveRun(
     }
 
     private ProcessFleet open() {
-        return options.fleets.open(plugins, results::note);
+        return options.fleets.open(sides.live().protocols().jars(), results::note);
     }
 
     private int nothingMeasured() {
@@ -88,14 +85,13 @@ record LiveRun(
         try (ProcessFleet fleet = open()) {
             CapabilityText.lines(fleet.capabilities()).forEach(results::note);
         }
-        Runner runner =
-                Runner.interleaved(sides.live().variants(), protocols, options.trials, live, RunProgress.SILENT);
+        Runner runner = sides.live().runnerOn(live, options.trials);
         stop.whileMeasuring(runner, live);
         runner.run(1);
         if (runner.done() == 0) {
             return nothingMeasured();
         }
-        RunRecord whole = sides.measured().of(runner);
+        RunRecord whole = sides.live().record(runner);
         RunRecord ended = live.cutShort()
                 .map(sentence -> whole.stopped(List.of(sentence)))
                 .orElse(whole);
@@ -160,18 +156,18 @@ record LiveRun(
 
     /** Simulates and compares; empty if the user stopped it. */
     private Optional<LiveComparison> compared(RunRecord measured, HostMeasurements seen, LiveFiles files) {
-        Loaded loaded = sides.simulated();
+        Loaded loaded = sides.simulated().loaded();
         int wanted = options.simulated(loaded.scenario());
         results.note("simulating " + wanted + " trials of each variant");
-        Runner simulator = Runner.simulating(loaded.variants(), protocols, wanted, RunProgress.SILENT);
+        Runner simulator = sides.simulated().runner(wanted, RunProgress.SILENT);
         stop.whileComparing(simulator);
-        simulator.run(Runtime.getRuntime().availableProcessors());
+        simulator.run();
         return simulator.isInterrupted()
                 ? Optional.empty()
                 : Optional.of(LiveComparisons.first(
                         measured,
                         seen,
-                        sides.model().of(simulator),
+                        sides.simulated().record(simulator),
                         simulator.firstHistory(),
                         loaded.scenario(),
                         files));

@@ -2,7 +2,6 @@ package dev.drydock.cli.place;
 
 import dev.drydock.cli.given.Library;
 import dev.drydock.cli.given.Names;
-import dev.drydock.cli.given.PolicyList;
 import dev.drydock.cli.manifest.ManifestOptions;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
@@ -15,6 +14,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.report.text.PrettyJson;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.keys.MachineText;
+import dev.drydock.scenario.run.PolicyList;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.drydock.cli.rollout;
 
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.manifest.ManifestOptions;
-import dev.drydock.cli.run.RunRecords;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
@@ -20,11 +19,9 @@ import dev.drydock.report.JsonReport;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.text.PrettyJson;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.load.ScenarioLoader;
-import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
@@ -179,10 +176,9 @@ public final class RolloutCommand implements Callable<Integer> {
             orchestrators = live ? "swarm" : RolloutScenario.accepting(origin);
         }
         ScenarioText text = scenario(origin, files, orchestrators).update(workload, with);
-        Loaded loaded;
-        Protocols protocols = Protocols.builtIn();
+        ScenarioRun run;
         try {
-            loaded = new ScenarioLoader(protocols).load(text, List.of());
+            run = ScenarioRun.of(text);
         } catch (Mistakes e) {
             throw scenario == null ? ofOptions(e) : e;
         }
@@ -199,9 +195,9 @@ public final class RolloutCommand implements Callable<Integer> {
                             json,
                             spec.commandLine().getOut(),
                             spec.commandLine().getErr())
-                    .update(loaded, workload, protocols);
+                    .update(run.loaded(), workload, run.protocols());
         }
-        Optional<RunRecord> finished = simulated(text, loaded, protocols, interruption);
+        Optional<RunRecord> finished = simulated(run, interruption);
         if (finished.isEmpty()) {
             Console.note(spec.commandLine(), "No trial finished; shorten them with --for.");
             return Exit.FAILED;
@@ -219,29 +215,22 @@ public final class RolloutCommand implements Callable<Integer> {
     }
 
     /** Returns the record of the finished trials; empty if there are none. */
-    private Optional<RunRecord> simulated(
-            ScenarioText text, Loaded loaded, Protocols protocols, Interruption interruption) {
-        Runner runner = Runner.simulating(loaded.variants(), protocols, trials, RunProgress.SILENT);
+    private static Optional<RunRecord> simulated(ScenarioRun read, Interruption interruption) {
+        ScenarioRun run = read.repeatedBy("drydock rollout");
+        Runner runner = run.runner(RunProgress.SILENT);
         interruption.stopping("Stopping: these are the results of the finished trials.", runner::abandon);
-        runner.run(Runtime.getRuntime().availableProcessors());
-        return runner.done() == 0
-                ? Optional.empty()
-                : Optional.of(new RunRecords(text, loaded, protocols, "drydock rollout").of(runner));
+        runner.run();
+        return runner.done() == 0 ? Optional.empty() : Optional.of(run.record(runner));
     }
 
     /** Predicts the effect of a change of files. */
     private int compare(Interruption interruption) {
-        Protocols protocols = Protocols.builtIn();
         List<Path> before = deployedNow();
         List<Path> after = newFiles();
         List<ChangeForecast> all = new ChangedFiles(
                         compose.chosen(),
                         this::scenario,
-                        text -> simulated(
-                                        text,
-                                        new ScenarioLoader(protocols).load(text, List.of()),
-                                        protocols,
-                                        interruption)
+                        text -> simulated(ScenarioRun.of(text), interruption)
                                 .orElseThrow(() -> new InputException("no trial finished; shorten them with --for")))
                 .between(before, after, Optional.ofNullable(orchestrators));
         PrintWriter out = spec.commandLine().getOut();

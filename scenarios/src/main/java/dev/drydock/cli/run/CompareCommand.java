@@ -1,6 +1,7 @@
 package dev.drydock.cli.run;
 
 import dev.drydock.cli.given.Names;
+import dev.drydock.scenario.run.ComparisonChoices;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,11 +31,6 @@ import picocli.CommandLine.Spec;
             "  drydock compare my.yaml --json | jq '.comparisons[0].ranking[].name'"
         })
 public final class CompareCommand implements Callable<Integer> {
-    /**
-     * Default number of trials for scenarios that set none; a single trial cannot show whether differences are random.
-     */
-    public static final int DEFAULT_TRIALS = 20;
-
     @Mixin
     private RunOptions options;
 
@@ -74,12 +70,8 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new SimulatedRun(spec, options).run((given, protocols) -> {
-            ComparisonSetup contenders =
-                    new ComparisonSetup(given.text(), protocols, options.scenario::parsed, options.settings());
-            contenders.ranked(measure, DEFAULT_TRIALS);
-            contenders.choose(key, policies, !withoutReferences);
-            return new SimulatedRun.Contest(contenders.loaded(), contenders.comparing(baseline));
-        });
+        int trials = options.trials == null ? ComparisonChoices.USUAL.trials() : options.trials;
+        ComparisonChoices choices = new ComparisonChoices(key, policies, measure, baseline, !withoutReferences, trials);
+        return new SimulatedRun(spec, options).run((given, run) -> run.compared(choices));
     }
 }

@@ -14,6 +14,8 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.run.RunIdentity;
+import dev.drydock.scenario.run.ScenarioRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,7 +93,8 @@ public final class ReplayCommand implements Callable<Integer> {
         GivenScenario given = GivenScenario.named(source);
         given.trialWith(seed, new ScenarioLoader(protocols)).ifPresent(this::takeTrial);
         List<String> settings = seed == null ? List.of() : List.of("seed=" + seed);
-        Loaded loaded = scenario.load(given.text(), protocols, settings);
+        ScenarioRun read = given.toRun(scenario.parsed(settings), protocols);
+        Loaded loaded = read.loaded();
         TrialReplay replay =
                 new TrialReplay(variant, trial, filter, spec.commandLine().getOut());
         boolean asItWas = given.run().isPresent() && seed == null && !scenario.changesScenario();
@@ -102,10 +105,9 @@ public final class ReplayCommand implements Callable<Integer> {
             RunFolders.checkWritable(folder);
             return replay.run(loaded.variants(), protocols, folder, Optional.of(run.record()), interruption);
         }
-        String resolved = new ScenarioLoader(protocols).print(loaded.scenario());
         RunIdentity run = RunIdentity.of(
                 RunNames.of(given.file(), loaded.scenario().seed(), scenario.differences(given, protocols, settings)),
-                RunIdentity.parts(loaded, resolved, null, scenario.plugins()));
+                RunIdentity.parts(read));
         RunPlace place = RunPlace.of(run, null);
         RunFolder folder = out == null ? place.home() : RunFolder.open(out);
         RunFolders.checkWritable(folder);

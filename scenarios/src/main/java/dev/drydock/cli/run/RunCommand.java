@@ -38,11 +38,9 @@ public final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return new SimulatedRun(spec, options)
-                .run((given, protocols) -> new SimulatedRun.Contest(
-                        options.scenario.load(given.text(), protocols, options.settings()),
-                        given.run()
-                                .map(GivenRun::record)
-                                .map(RunRecord::comparing)
-                                .orElse(null)));
+                .run((given, run) -> run.ranking(given.run()
+                        .map(GivenRun::record)
+                        .map(RunRecord::comparing)
+                        .orElse(null)));
     }
 }

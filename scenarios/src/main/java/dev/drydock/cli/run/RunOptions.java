@@ -22,7 +22,7 @@ final class RunOptions {
     Long seed;
 
     @Option(names = "--trials", paramLabel = "N", description = "Number of trials; overrides the scenario's.")
-    private Integer trials;
+    Integer trials;
 
     @Option(
             names = "--out",

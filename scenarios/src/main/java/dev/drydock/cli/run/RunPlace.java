@@ -7,6 +7,7 @@ import dev.drydock.record.files.LatestRun;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
+import dev.drydock.scenario.run.RunIdentity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,6 @@ import dev.drydock.cli.terminal.ProgressLine;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.record.Comparing;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RecordFileException;
@@ -21,8 +20,11 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.run.Records;
+import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
+import dev.drydock.scenario.run.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -41,23 +43,16 @@ final class SimulatedRun {
     }
 
     /**
-     * The loaded scenario.
-     *
-     * @param comparing what is ranked; null if nothing is
-     */
-    record Contest(Loaded loaded, Comparing comparing) {}
-
-    /**
      * Runs the scenario and returns the exit status.
      *
-     * @param reading loads the scenario in the way the command needs
+     * @param ranking adds what the command ranks
      */
-    int run(BiFunction<GivenScenario, Protocols, Contest> reading) {
+    int run(BiFunction<GivenScenario, ScenarioRun, ScenarioRun> ranking) {
         return Interruption.during(
-                spec, "Stopped before the first trial began.", interruption -> run(reading, interruption));
+                spec, "Stopped before the first trial began.", interruption -> run(ranking, interruption));
     }
 
-    private int run(BiFunction<GivenScenario, Protocols, Contest> reading, Interruption interruption) {
+    private int run(BiFunction<GivenScenario, ScenarioRun, ScenarioRun> ranking, Interruption interruption) {
         options.check();
         Protocols protocols = options.scenario.protocols();
         GivenScenario given = GivenScenario.named(options.file);
@@ -67,16 +62,16 @@ final class SimulatedRun {
                     + number
                     + " runs that trial again");
         });
-        Contest contest = reading.apply(given, protocols);
-        Loaded loaded = given.withRelevantWarnings(contest.loaded());
+        GivenOptions typed = new GivenOptions(spec);
+        ScenarioRun run = ranking.apply(given, given.toRun(options.scenario.parsed(options.settings()), protocols))
+                .repeatedBy(typed.repeatingCommand(given));
+        Loaded loaded = run.loaded();
         if (!options.results.quiet()) {
             Warnings.print(spec.commandLine().getErr(), loaded);
         }
-        GivenOptions typed = new GivenOptions(spec);
-        RunRecords records = new RunRecords(given.source(), loaded, protocols, typed.repeatingCommand(given));
         RunIdentity identity = RunIdentity.of(
                 RunNames.of(given.file(), loaded.scenario().seed(), differences(typed, given, protocols)),
-                RunIdentity.parts(loaded, records.resolved(), contest.comparing(), options.scenario.plugins()));
+                RunIdentity.parts(run));
         RunPlace place = RunPlace.of(identity, options.out, given.run().map(GivenRun::folder));
         if (options.trial != null) {
             TrialReplay replay = new TrialReplay(
@@ -87,8 +82,8 @@ final class SimulatedRun {
             given.run().map(GivenRun::record).ifPresent(replay::checkIsIn);
             return replay.run(loaded.variants(), protocols, place.home(), place.record(), interruption);
         }
-        Runner runner = run(loaded, protocols, records.command(), interruption);
-        return runner.done() == 0 ? nothing() : keep(records.of(runner).comparing(contest.comparing()), runner, place);
+        Runner runner = simulate(run, interruption);
+        return runner.done() == 0 ? nothing() : keep(run.record(runner), runner, place);
     }
 
     /** Differences from a plain run of the scenario, as parts of a name. */
@@ -103,15 +98,12 @@ final class SimulatedRun {
         return parts;
     }
 
-    private Runner run(Loaded loaded, Protocols protocols, String command, Interruption interruption) {
-        int trials = loaded.scenario().measure().trials();
-        int all = Math.multiplyExact(trials, loaded.variants().size());
+    private Runner simulate(ScenarioRun run, Interruption interruption) {
+        int all = Math.multiplyExact(run.trials(), run.loaded().variants().size());
         try (ProgressLine line = options.results.quiet()
                 ? null
                 : ProgressLine.of(spec.commandLine().getErr(), all)) {
-            Runner runner =
-                    Runner.simulating(loaded.variants(), protocols, trials, line == null ? RunProgress.SILENT : line);
-            runner.repeatedBy(command);
+            Runner runner = run.runner(line == null ? RunProgress.SILENT : line);
             interruption.stopping(Interruption.WRITING, runner::abandon);
             runner.run(options.jobs());
             return runner;

@@ -7,6 +7,8 @@ import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
+import dev.drydock.scenario.LimitsAsRequests;
+import dev.drydock.scenario.WorkloadNames;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,7 +23,6 @@ import java.util.stream.Collectors;
 
 /** Notes on placements of containers that do not all state their needs. */
 public final class PlaceNotes {
-    private static final int MAX_NAMES = 5;
     private static final Pattern LABEL = Pattern.compile("\\s*node\\.labels\\.(\\S+?)\\s*==\\s*(\\S+)\\s*");
     private static final String EXAMPLE = "--each 0.25,256MiB";
 
@@ -49,7 +50,7 @@ public final class PlaceNotes {
         }
         List<String> lacking = input.lacking();
         if (assumed.isPresent() && !lacking.isEmpty()) {
-            notes.add("Assumed: each container of " + names(lacking) + " needs "
+            notes.add("Assumed: each container of " + WorkloadNames.of(lacking) + " needs "
                     + amounts(
                             assumed.get().amounts().cpuMillis(),
                             assumed.get().amounts().memoryBytes())
@@ -59,7 +60,7 @@ public final class PlaceNotes {
                     .filter(name -> !limits.contains(name))
                     .toList();
             if (!silent.isEmpty() && !nothingIsKnown(input.cases())) {
-                notes.add("The files do not state what " + names(silent)
+                notes.add("The files do not state what " + WorkloadNames.of(silent)
                         + (silent.size() == 1 ? " needs, so it counts" : " need, so they count") + " as 0; " + EXAMPLE
                         + " assumes an amount for each container.");
             }
@@ -117,16 +118,9 @@ public final class PlaceNotes {
     }
 
     /** Explains that the limits of some workloads count as requests. */
-    public static String limitsAsRequests(List<String> workloads, boolean others) {
-        return "Kubernetes uses the limits of " + names(workloads) + " as requests, because they state no"
-                + " requests"
+    private static String limitsAsRequests(List<String> workloads, boolean others) {
+        return LimitsAsRequests.note(workloads)
                 + (others ? "; all others count only reservations. " + EXAMPLE + " assumes an amount." : ".");
-    }
-
-    private static String names(List<String> names) {
-        int more = names.size() - MAX_NAMES;
-        List<String> shown = more > 1 ? names.subList(0, MAX_NAMES) : names;
-        return String.join(", ", shown) + (more > 1 ? " and " + more + " more" : "");
     }
 
     /**

@@ -41,7 +41,7 @@ final class Pilot {
                 .toList();
     }
 
-    private static Scenario piloted(Scenario scenario) {
+    static Scenario piloted(Scenario scenario) {
         Measuring measure = scenario.measure();
         long interval = Math.max(1, scenario.durationNanos() / POINTS);
         long seed = new RandomStreams(scenario.seed()).stream("pilot").nextLong();

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.trial.TrialSpec;
@@ -28,7 +29,7 @@ public final class ReplayedTrial {
      */
     public static TrialOutcome run(
             TrialSpec spec, long seed, int number, Consumer<TraceEvent> trace, BooleanSupplier unwanted) {
-        CheckedTrial trial = CheckedTrial.of(Trials.run(spec, seed, number, trace, unwanted));
+        CheckedTrial trial = TrialChecks.of(Trials.run(spec, seed, number, trace, unwanted));
         return new TrialOutcome(trial.record(), trial.history(), trial.latencies());
     }
 }

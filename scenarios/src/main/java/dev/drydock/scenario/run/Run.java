@@ -2,6 +2,7 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.History;
 import dev.drydock.record.TrialCommand;
 import dev.drydock.record.TrialOutcome;
@@ -11,6 +12,7 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.trial.TrialSpec;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -41,6 +43,7 @@ public abstract class Run {
     private final List<String> notes = new ArrayList<>();
 
     private final SortedMap<Integer, CheckedTrial> waiting = new TreeMap<>();
+    private final Instant startedAt = Instant.now();
     private int next;
     private int merged;
     private boolean stopped;
@@ -60,11 +63,20 @@ public abstract class Run {
         }
     }
 
-    /** A trial to run. */
-    record Planned(int index, TrialSpec spec, long seed, int number) {}
+    /**
+     * A trial to run.
+     *
+     * @param variant from 0
+     * @param pilotWarmupNanos what the pilot found; 0 if there was none
+     */
+    record Planned(int index, int variant, TrialSpec spec, long seed, int number, long pilotWarmupNanos) {}
 
     final Protocols protocols() {
         return protocols;
+    }
+
+    final Instant startedAt() {
+        return startedAt;
     }
 
     /** Number of trials planned so far, of all variants. */
@@ -117,18 +129,16 @@ public abstract class Run {
         int number = schedule.number(index);
         return new Planned(
                 index,
+                variant,
                 specs.get(variant),
                 TrialSeeds.of(variants.get(variant).scenario().seed(), number),
-                number);
+                number,
+                measure.warmupNanos().isPresent() ? 0 : warmupNanos);
     }
 
     /** Checks a finished trial and drops what is not kept of it. */
     final CheckedTrial checked(Planned planned, TrialOutcome outcome) {
-        int number = planned.number();
-        CheckedTrial trial = CheckedTrial.of(
-                ProvidedMeasures.added(outcome, planned.spec().measure(), protocols.measureProviders()));
-        CheckedTrial slim = number == 1 ? trial : trial.withoutHistory();
-        return number <= VariantTally.KEPT || trial.isBroken() ? slim : slim.withoutCourse();
+        return TrialChecks.kept(outcome, planned.spec(), planned.number(), protocols);
     }
 
     /**
@@ -199,7 +209,7 @@ public abstract class Run {
      *
      * @param command that repeats the run
      */
-    public final void repeatedBy(String command) {
+    final void repeatedBy(String command) {
         for (int i = 0; i < tallies.size(); i++) {
             int variant = i;
             tallies.get(i).named(number -> TrialCommand.named(command, tallies.size(), variant, number));

@@ -1,9 +1,8 @@
 package dev.drydock.scenario.run;
 
-import dev.drydock.record.TrialOutcome;
+import dev.drydock.record.CheckedTrial;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
-import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -14,28 +13,27 @@ import java.util.concurrent.CancellationException;
  * <p>A run can be ended early: {@link #stop} lets the current trials finish, {@link #abandon} does not.
  */
 public final class Runner extends Run {
-    private final TrialRunner trialRunner;
+    private final Finishing finishing;
+    private final boolean isPilot;
     private final RunProgress progress;
     private int working;
     private volatile boolean abandoned;
     private Runner pilot;
     private RuntimeException failure;
 
+    /** Gets finished trials, from several threads at once. */
+    interface Finishing {
+        CheckedTrial finish(Runner runner, Planned trial);
+    }
+
     /**
+     * Runs all trials of one variant before those of the next.
+     *
      * @param trials of each variant; the minimum if a precision is set
      */
     public Runner(
             List<Variant> variants, Protocols protocols, int trials, TrialRunner trialRunner, RunProgress progress) {
-        this(variants, protocols, new Schedule(variants.size(), trials), trialRunner, progress);
-    }
-
-    /**
-     * Simulates the variants in turn. Current trials end soon after the run is abandoned.
-     *
-     * @param trials of each variant; the minimum if a precision is set
-     */
-    public static Runner simulating(List<Variant> variants, Protocols protocols, int trials, RunProgress progress) {
-        return new Runner(variants, protocols, Schedule.interleaved(variants.size(), trials), null, progress);
+        this(variants, protocols, new Schedule(variants.size(), trials), checking(trialRunner), progress, false);
     }
 
     /**
@@ -43,21 +41,43 @@ public final class Runner extends Run {
      *
      * @param trials of each variant; the minimum if a precision is set
      */
-    public static Runner interleaved(
-            List<Variant> variants, Protocols protocols, int trials, TrialRunner trialRunner, RunProgress progress) {
-        return new Runner(variants, protocols, Schedule.interleaved(variants.size(), trials), trialRunner, progress);
+    static Runner interleaved(
+            List<Variant> variants, Protocols protocols, int trials, Finishing finishing, RunProgress progress) {
+        return new Runner(
+                variants, protocols, Schedule.interleaved(variants.size(), trials), finishing, progress, false);
     }
 
-    /** @param trialRunner null to simulate */
     private Runner(
             List<Variant> variants,
             Protocols protocols,
             Schedule schedule,
-            TrialRunner trialRunner,
-            RunProgress progress) {
+            Finishing finishing,
+            RunProgress progress,
+            boolean isPilot) {
         super(variants, protocols, schedule);
-        this.trialRunner = trialRunner == null ? this::simulate : trialRunner;
+        this.finishing = finishing;
         this.progress = progress;
+        this.isPilot = isPilot;
+    }
+
+    /** Runs trials in this way, and checks them. */
+    static Finishing checking(TrialRunner trialRunner) {
+        return (runner, trial) -> runner.checked(trial, trialRunner.run(trial.spec(), trial.seed(), trial.number()));
+    }
+
+    /** Simulates and checks a trial; it ends soon after the run is abandoned. */
+    CheckedTrial simulate(Planned trial) {
+        return checked(trial, Trials.run(trial.spec(), trial.seed(), trial.number(), null, () -> abandoned));
+    }
+
+    /** True if its trials only determine the warm-up of another run. */
+    boolean isPilot() {
+        return isPilot;
+    }
+
+    /** Like the other method, with a thread for each processor. */
+    public void run() {
+        run(Runtime.getRuntime().availableProcessors());
     }
 
     /**
@@ -67,6 +87,9 @@ public final class Runner extends Run {
      * @throws TooLittleMemory before the first trial if the series would need too much memory, or when a trial does
      */
     public void run(int jobs) {
+        if (jobs < 1) {
+            throw new IllegalArgumentException("jobs must be at least 1, not " + jobs);
+        }
         checkMemory();
         warmUp(jobs);
         int threads = mayGrow() ? jobs : Math.min(jobs, planned());
@@ -104,7 +127,13 @@ public final class Runner extends Run {
             if (piloted.isEmpty() || isOver()) {
                 return;
             }
-            pilot = new Runner(piloted, protocols(), Pilot.TRIALS, trialRunner, RunProgress.SILENT);
+            pilot = new Runner(
+                    piloted,
+                    protocols(),
+                    new Schedule(piloted.size(), Pilot.TRIALS),
+                    finishing,
+                    RunProgress.SILENT,
+                    true);
         }
         pilot.run(jobs);
         if (!pilot.isInterrupted()) {
@@ -144,7 +173,7 @@ public final class Runner extends Run {
                 break;
             }
             try {
-                add(trial, checked(trial, trialRunner.run(trial.spec(), trial.seed(), trial.number())));
+                add(trial, finishing.finish(this, trial));
             } catch (CancellationException e) {
                 stop();
             } catch (RuntimeException | Error e) {
@@ -167,10 +196,6 @@ public final class Runner extends Run {
             }
         }
         return isOver() ? null : next();
-    }
-
-    private TrialOutcome simulate(TrialSpec spec, long trialSeed, int number) {
-        return Trials.run(spec, trialSeed, number, null, () -> abandoned);
     }
 
     private synchronized void add(Planned planned, CheckedTrial trial) {

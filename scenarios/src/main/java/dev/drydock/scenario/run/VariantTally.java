@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.History;
 import dev.drydock.record.MeasureCatalogue;
@@ -73,14 +74,14 @@ final class VariantTally {
         hashes.add(record.traceHash());
         samples.add(record.measures(), record.censored());
         withUnanswered.add(bounded(trial), Map.of());
-        trial.latencies().forEach((kind, histogram) -> latencies.merge(kind, histogram, VariantTally::sum));
+        trial.latencies().forEach(this::addLatencies);
         verdicts.add(record);
         if (trials == 1) {
             firstHistory = trial.history();
         }
         if (trials <= KEPT) {
             kept.add(withFirstConflict(record));
-        } else if (trial.isBroken() && brokenKept < KEPT) {
+        } else if (trial.hasFailedCheck() && brokenKept < KEPT) {
             brokenKept++;
             kept.add(withFirstConflict(record));
         }
@@ -108,9 +109,14 @@ final class VariantTally {
         return isFirst ? record : record.withConflict(null);
     }
 
-    private static Histogram sum(Histogram into, Histogram more) {
-        into.add(more);
-        return into;
+    /** Leaves the trial's histogram as it is, because its source may keep it. */
+    private void addLatencies(String kind, Histogram more) {
+        Histogram sum = latencies.get(kind);
+        if (sum == null) {
+            latencies.put(kind, more.copy());
+        } else {
+            sum.add(more);
+        }
     }
 
     int trials() {

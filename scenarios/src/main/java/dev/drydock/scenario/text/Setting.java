@@ -17,8 +17,9 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  *
  * @param path dotted, with {@code [0]} for elements of lists
  * @param value the new value
+ * @param yaml the value as it was written
  */
-public record Setting(String path, YamlValue value) {
+public record Setting(String path, YamlValue value, String yaml) {
 
     private static final String SWEPT = "sweep.";
 
@@ -43,7 +44,12 @@ public record Setting(String path, YamlValue value) {
         if (node.isEmpty()) {
             throw Mistakes.ofFile(label, "no value after the equals sign");
         }
-        return new Setting(path, new Document(label, List.of(), node.get()).root());
+        return new Setting(path, new Document(label, List.of(), node.get()).root(), yaml);
+    }
+
+    /** Returns the setting as {@link #parse(String)} reads it. */
+    public String text() {
+        return path + "=" + yaml;
     }
 
     /**

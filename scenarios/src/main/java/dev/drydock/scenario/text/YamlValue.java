@@ -196,7 +196,7 @@ public final class YamlValue {
 
     /** A setting that assigns this value to another key. */
     public Setting settingOf(String key) {
-        return new Setting(key, this);
+        return new Setting(key, this, inline());
     }
 
     /** Converts this value to maps, lists, texts, numbers and booleans. */

@@ -11,6 +11,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.scenario.run.Records;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

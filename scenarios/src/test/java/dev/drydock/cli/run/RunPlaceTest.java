@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
+import dev.drydock.scenario.run.RunIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -231,7 +231,7 @@ class RunnerTest {
     @Test
     void simulatedTrialsOfAnAbandonedRunEndSoon() {
         List<Variant> years = variants(SCENARIO.replace("duration: 3s", "duration: 100000s"));
-        Runner runner = Runner.simulating(years, PROTOCOLS, 1, RunProgress.SILENT);
+        Runner runner = Runner.interleaved(years, PROTOCOLS, 1, Runner::simulate, RunProgress.SILENT);
         Set<Thread> others = trialThreads();
         Thread running = Thread.ofVirtual().start(() -> runner.run(2));
         Set<Thread> trials = Set.of();

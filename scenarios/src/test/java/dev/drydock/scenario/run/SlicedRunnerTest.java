@@ -35,7 +35,7 @@ class SlicedRunnerTest {
             measure: { precision: { write.p50: 5% }, trials: 3 }
             """})
     void theResultsAreThoseOfTheRunnerWithThreads(String text) {
-        Runner runner = Runner.simulating(variants(text), PROTOCOLS, 3, RunProgress.SILENT);
+        Runner runner = Runner.interleaved(variants(text), PROTOCOLS, 3, Runner::simulate, RunProgress.SILENT);
         runner.run(2);
 
         SlicedRunner sliced = new SlicedRunner(variants(text), PROTOCOLS, 3);

@@ -21,13 +21,16 @@ final class LaterComponents {
                 lists(summary, "censored");
                 nulls(summary.path("measure"), "owner", "traits");
             }
-            for (JsonNode trial : variant.path("trials")) {
-                lists(trial, "loads", "replicas", "machines", "tracks");
-                nulls(trial, "conflict", "censored");
-                trial.path("verdicts").forEach(verdict -> nulls(verdict, "evidence"));
-                trial.path("series").forEach(point -> nulls(point, "delay"));
-            }
+            variant.path("trials").forEach(LaterComponents::fillTrial);
         }
+    }
+
+    /** @throws ClassCastException if the tree is not that of a trial */
+    static void fillTrial(JsonNode trial) {
+        lists(trial, "loads", "replicas", "machines", "tracks");
+        nulls(trial, "conflict", "censored");
+        trial.path("verdicts").forEach(verdict -> nulls(verdict, "evidence"));
+        trial.path("series").forEach(point -> nulls(point, "delay"));
     }
 
     private static void nulls(JsonNode object, String... names) {

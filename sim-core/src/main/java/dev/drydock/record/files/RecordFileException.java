@@ -19,7 +19,7 @@ public final class RecordFileException extends EnvironmentException {
         super(sentence);
     }
 
-    private RecordFileException(String sentence, Throwable cause) {
+    RecordFileException(String sentence, Throwable cause) {
         super(sentence, cause);
     }
 

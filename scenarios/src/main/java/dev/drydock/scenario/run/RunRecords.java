@@ -1,19 +1,14 @@
-package dev.drydock.cli.run;
+package dev.drydock.scenario.run;
 
-import dev.drydock.cli.terminal.Version;
-import dev.drydock.manifest.place.PlaceNotes;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.IgnoredInFiles;
-import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.LimitsAsRequests;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
-import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.remark.Remark;
-import dev.drydock.scenario.run.Digest;
-import dev.drydock.scenario.run.Run;
 import dev.drydock.scenario.text.ScenarioText;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,45 +18,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creates the record of a run. */
-public final class RunRecords {
-    private final ScenarioText text;
+final class RunRecords {
+    private final ScenarioRun asked;
     private final Loaded loaded;
-    private final String resolved;
-    private final String command;
-    private final Instant startedAt = Instant.now();
 
-    /**
-     * Starts a record at the current time.
-     *
-     * @param command that repeats the run
-     */
-    public RunRecords(ScenarioText text, Loaded loaded, Protocols protocols, String command) {
-        this.text = text;
-        this.loaded = loaded;
-        this.command = command;
-        this.resolved = new ScenarioLoader(protocols).print(loaded.scenario());
+    RunRecords(ScenarioRun asked) {
+        this.asked = asked;
+        this.loaded = asked.loaded();
     }
 
-    /** The scenario with every default filled in. */
-    public String resolved() {
-        return resolved;
-    }
-
-    /** Command that repeats the run. */
-    String command() {
-        return command;
-    }
-
-    /** Returns the record of a run on this machine that has just ended. */
-    public RunRecord of(Run run) {
-        return of(run, machine());
-    }
-
-    public RunRecord of(Run run, Machine machine) {
+    RunRecord of(Run run, Machine machine) {
         Scenario scenario = loaded.scenario();
+        ScenarioText text = asked.source();
+        String resolved = asked.resolved();
         return new RunRecord(
                 RunFolder.FORMAT,
-                Version.number(),
+                DrydockVersion.number(),
                 text.name(),
                 scenario.title(),
                 scenario.about(),
@@ -69,7 +41,7 @@ public final class RunRecords {
                 text.text(),
                 Digest.of(resolved),
                 scenario.seed(),
-                command,
+                asked.command(),
                 scenario.durationNanos(),
                 run.warmupNanos(),
                 run.trials(),
@@ -77,7 +49,7 @@ public final class RunRecords {
                 machine,
                 run.allRecords(),
                 notes(run),
-                null,
+                asked.comparing().orElse(null),
                 scenario.answer(),
                 warnings());
     }
@@ -96,7 +68,7 @@ public final class RunRecords {
                 .flatMap(deployed -> deployed.limitsAsRequests().stream())
                 .distinct()
                 .toList();
-        return workloads.isEmpty() ? Optional.empty() : Optional.of(PlaceNotes.limitsAsRequests(workloads, false));
+        return workloads.isEmpty() ? Optional.empty() : Optional.of(LimitsAsRequests.note(workloads) + ".");
     }
 
     private List<String> warnings() {
@@ -107,7 +79,8 @@ public final class RunRecords {
                 .toList();
     }
 
-    private Machine machine() {
+    /** Describes this machine, for a run that has just ended. */
+    static Machine machine(Instant startedAt) {
         return new Machine(
                 System.getProperty("os.name") + " " + System.getProperty("os.version"),
                 System.getProperty("os.arch"),

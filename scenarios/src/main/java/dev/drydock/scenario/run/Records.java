@@ -1,4 +1,4 @@
-package dev.drydock.cli.run;
+package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.record.CommandLineText;

@@ -1,6 +1,5 @@
-package dev.drydock.cli.terminal;
+package dev.drydock.scenario.text;
 
-import dev.drydock.scenario.text.Nearest;
 import java.util.Collection;
 
 /** Suggestions for unknown names of policies and protocols. */

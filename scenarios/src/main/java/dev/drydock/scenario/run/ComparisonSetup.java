@@ -1,6 +1,5 @@
-package dev.drydock.cli.run;
+package dev.drydock.scenario.run;
 
-import dev.drydock.cli.given.PolicyList;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
@@ -18,10 +17,9 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Determines what a scenario compares, and adds what is missing. */
-public final class ComparisonSetup {
+final class ComparisonSetup {
     private static final String WORST = "random";
     private static final String BEST = "clairvoyant";
     private static final String TAIL = "sojourn.p99";
@@ -29,51 +27,46 @@ public final class ComparisonSetup {
 
     private final ScenarioText text;
     private final Protocols protocols;
-    private final Function<List<String>, List<Setting>> settings;
-    private final List<String> replacements;
+    private final List<Setting> settings;
     private final List<String> references = new ArrayList<>();
     private Loaded loaded;
     private String key;
-    private String measure;
+    private final String measure;
+    private final Comparing comparing;
 
-    /**
-     * @param settings adds replacements to the settings that the user gave
-     * @param replacements settings applied after those of the user
-     */
-    public ComparisonSetup(
-            ScenarioText text,
-            Protocols protocols,
-            Function<List<String>, List<Setting>> settings,
-            List<String> replacements) {
-        this.text = text;
-        this.protocols = protocols;
-        this.settings = settings;
-        this.replacements = new ArrayList<>(replacements);
-        this.loaded = load();
+    /** @throws InputException if the choices do not fit the scenario, or there is nothing to compare */
+    ComparisonSetup(ScenarioRun run, ComparisonChoices choices) {
+        this.text = run.text();
+        this.protocols = run.protocols();
+        this.settings = new ArrayList<>(run.settings());
+        this.loaded = run.loaded();
+        this.measure = choices.measure() == null ? null : checked(choices.measure(), loaded.scenario());
+        if (loaded.scenario().measure().trials() == 1 && choices.trials() != 1) {
+            set("--trials ", "measure.trials", Integer.toString(choices.trials()));
+        }
+        choose(choices.by(), choices.policies(), choices.withReferences());
+        this.comparing = comparing(choices.baseline());
     }
 
-    private Loaded load() {
-        return new ScenarioLoader(protocols).load(text, settings.apply(replacements));
+    /** @param option by which errors name the setting */
+    private void set(String option, String path, String value) {
+        settings.add(Setting.parse(option + value, path + "=" + value));
+        loaded = new ScenarioLoader(protocols).load(text, settings);
     }
 
     /** The scenario with everything to compare. */
-    public Loaded loaded() {
+    Loaded loaded() {
         return loaded;
     }
 
-    /**
-     * Chooses the measure to rank by, and increases the number of trials if the scenario has only one.
-     *
-     * @param wanted name of a measure; null for the default
-     */
-    public void ranked(String wanted, int usualTrials) {
-        Scenario scenario = loaded.scenario();
-        measure = wanted != null ? checked(wanted, scenario) : null;
-        boolean typed = replacements.stream().anyMatch(each -> each.startsWith("measure.trials="));
-        if (scenario.measure().trials() == 1 && !typed) {
-            replacements.add("measure.trials=" + usualTrials);
-            loaded = load();
-        }
+    /** The settings of the user, and those that the comparison has added. */
+    List<Setting> settings() {
+        return List.copyOf(settings);
+    }
+
+    /** What is ranked, for the record. */
+    Comparing comparing() {
+        return comparing;
     }
 
     /**
@@ -139,7 +132,7 @@ public final class ComparisonSetup {
      * @param policies replace those of the scenario; null to keep them
      * @param withReferences whether to add the reference policies random and clairvoyant
      */
-    public void choose(String by, String policies, boolean withReferences) {
+    private void choose(String by, String policies, boolean withReferences) {
         Optional<ServiceSpec> service = balanced();
         if (policies != null && service.isEmpty()) {
             throw new InputException("--policies: this scenario must have a service with a balancer");
@@ -217,12 +210,11 @@ public final class ComparisonSetup {
         if (oracle && all.size() > 2) {
             references.add(BEST);
         }
-        replacements.add((isInSweep() ? "sweep." : "") + key + "=[" + String.join(", ", all) + "]");
-        loaded = load();
+        set("--policies ", (isInSweep() ? "sweep." : "") + key, "[" + String.join(", ", all) + "]");
     }
 
     private boolean isInSweep() {
-        return text.document(settings.apply(replacements))
+        return text.document(settings)
                 .root()
                 .under("sweep")
                 .filter(sweep -> sweep.entries().containsKey(key))
@@ -231,7 +223,7 @@ public final class ComparisonSetup {
 
     /** Policies as written in the file and the settings. */
     private List<String> written(String service) {
-        YamlValue policy = text.document(settings.apply(replacements))
+        YamlValue policy = text.document(settings)
                 .root()
                 .under("services")
                 .flatMap(all -> all.under(service))
@@ -253,12 +245,8 @@ public final class ComparisonSetup {
                 .toList();
     }
 
-    /**
-     * Returns what is ranked, for the record.
-     *
-     * @param baseline name of one of the policies or protocols; null for none
-     */
-    public Comparing comparing(String baseline) {
+    /** @param baseline name of one of the policies or protocols; null for none */
+    private Comparing comparing(String baseline) {
         List<String> names = names();
         String against = baseline == null ? "" : contender(baseline, names);
         boolean gap = names.contains(WORST) && names.contains(BEST);

@@ -1,18 +1,15 @@
 package dev.drydock.junit;
 
-import dev.drydock.cli.run.RunRecords;
 import dev.drydock.record.History;
 import dev.drydock.record.RunRecord;
-import dev.drydock.scenario.Measuring;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
-import dev.drydock.scenario.run.TrialSeeds;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistakes;
-import dev.drydock.trial.Trials;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -24,20 +21,18 @@ import org.opentest4j.AssertionFailedError;
  * The run that one {@link Scenario} asks for. All variants run together when the first result is
  * needed, as on the command line, so that both give the same results.
  */
-final class ScenarioRun {
+final class AskedRun {
     private final Request request;
     private final ScenarioFile file;
-    private final Protocols protocols;
-    private final Loaded loaded;
+    private final ScenarioRun read;
     private RunRecord record;
     private History history;
     private String report;
 
-    private ScenarioRun(Request request, ScenarioFile file, Protocols protocols) {
+    private AskedRun(Request request, ScenarioFile file, Protocols protocols) {
         this.request = request;
         this.file = file;
-        this.protocols = protocols;
-        this.loaded = request.load(file.text(), new ScenarioLoader(protocols));
+        this.read = ScenarioRun.of(file.text(), request.settings(), protocols);
     }
 
     /**
@@ -46,10 +41,10 @@ final class ScenarioRun {
      * @throws ExtensionConfigurationException with every error in the file and the
      *     annotation
      */
-    static ScenarioRun of(Scenario asked, Class<?> test, Supplier<ReadyMade> library) {
+    static AskedRun of(Scenario asked, Class<?> test, Supplier<ReadyMade> library) {
         Request request = new Request(asked);
         try {
-            return new ScenarioRun(request, ScenarioFile.find(asked.value(), test, library), ClassPath.protocols(test));
+            return new AskedRun(request, ScenarioFile.find(asked.value(), test, library), ClassPath.protocols(test));
         } catch (Mistakes e) {
             throw new ExtensionConfigurationException(Request.text(e), e);
         }
@@ -57,6 +52,7 @@ final class ScenarioRun {
 
     /** Returns the name of each variant; the title of the scenario if there is only one. */
     List<String> names() {
+        Loaded loaded = read.loaded();
         return loaded.variants().size() == 1
                 ? List.of(loaded.scenario().title())
                 : loaded.variants().stream().map(Variant::label).toList();
@@ -89,42 +85,16 @@ final class ScenarioRun {
 
     private synchronized RunRecord record() {
         if (record == null) {
-            ScenarioLoader loader = new ScenarioLoader(protocols);
-            String scenarios = loaded.variants().stream()
+            ScenarioLoader loader = new ScenarioLoader(read.protocols());
+            String scenarios = read.loaded().variants().stream()
                     .map(variant -> loader.print(variant.scenario()))
                     .collect(Collectors.joining());
-            String command = request.command(file, ClassPath.plugins(protocols, scenarios));
-            RunRecords records = new RunRecords(file.text(), loaded, protocols, command);
-            Runner runner = request.trial() == 0 ? allTrials() : oneTrial(request.trial());
-            runner.repeatedBy(command);
-            runner.run(Runtime.getRuntime().availableProcessors());
-            record = records.of(runner);
+            ScenarioRun run = read.repeatedBy(request.command(file, ClassPath.plugins(read.protocols(), scenarios)));
+            Runner runner = request.trial() == 0 ? run.runner(RunProgress.SILENT) : run.runnerOfTrial(request.trial());
+            runner.run();
+            record = run.record(runner);
             history = runner.firstHistory();
         }
         return record;
-    }
-
-    private Runner allTrials() {
-        int trials = loaded.scenario().measure().trials();
-        return Runner.simulating(loaded.variants(), protocols, trials, RunProgress.SILENT);
-    }
-
-    private Runner oneTrial(int number) {
-        long seed = TrialSeeds.of(loaded.scenario().seed(), number);
-        return new Runner(
-                loaded.variants().stream().map(ScenarioRun::once).toList(),
-                protocols,
-                1,
-                (spec, first, one) -> Trials.run(spec, seed, number),
-                RunProgress.SILENT);
-    }
-
-    /** Returns a variant of which one trial says everything; a single trial cannot determine the warm-up. */
-    private static Variant once(Variant variant) {
-        Measuring measure = variant.scenario().measure();
-        return new Variant(
-                variant.settings(),
-                variant.scenario()
-                        .measured(measure.fixed(measure.warmupNanos().orElse(0), measure.intervalNanos(), 1)));
     }
 }

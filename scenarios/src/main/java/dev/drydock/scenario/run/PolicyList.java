@@ -1,7 +1,7 @@
-package dev.drydock.cli.given;
+package dev.drydock.scenario.run;
 
-import dev.drydock.cli.terminal.Unknown;
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.text.Unknown;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,14 +1,11 @@
-package dev.drydock.cli.run;
+package dev.drydock.scenario.run;
 
-import dev.drydock.cli.terminal.Version;
-import dev.drydock.record.Comparing;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.DeployedFiles;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
-import dev.drydock.scenario.run.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,21 +33,17 @@ public record RunIdentity(String name, String fingerprint) {
      */
     public static RunIdentity of(String name, List<String> parts) {
         List<String> all = new ArrayList<>(parts);
-        all.add(Version.number());
+        all.add(DrydockVersion.number());
         return new RunIdentity(name, Digest.of(String.join("\0", all)).substring(0, DIGITS));
     }
 
-    /**
-     * Everything that affects the results of a scenario.
-     *
-     * @param resolved the scenario with every default filled in
-     * @param comparing what is ranked; null if nothing is
-     */
-    public static List<String> parts(Loaded loaded, String resolved, Comparing comparing, List<Path> plugins) {
+    /** Everything that affects the results of a scenario. */
+    public static List<String> parts(ScenarioRun run) {
+        Loaded loaded = run.loaded();
         List<String> parts = new ArrayList<>();
-        parts.add(resolved);
-        parts.add(String.valueOf(comparing));
-        plugins.forEach(jar -> parts.add(ofJar(jar)));
+        parts.add(run.resolved());
+        parts.add(String.valueOf(run.comparing().orElse(null)));
+        run.protocols().jars().forEach(jar -> parts.add(ofJar(jar)));
         Stream.concat(Stream.of(loaded.scenario()), loaded.variants().stream().map(Variant::scenario))
                 .flatMap(RunIdentity::files)
                 .distinct()

@@ -1,0 +1,258 @@
+package dev.drydock.scenario.run;
+
+import dev.drydock.protocol.InputException;
+import dev.drydock.record.CommandLineText;
+import dev.drydock.record.Comparing;
+import dev.drydock.record.Machine;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.TrialCommand;
+import dev.drydock.scenario.Measuring;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Setting;
+import dev.drydock.trial.Trials;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The way from a scenario's text, settings and plug-ins to the record of its run. The commands, the lab page and JUnit all
+ * take it, so they get the same results.
+ *
+ * <pre>{@code
+ * RunRecord record = ScenarioRun.of(ScenarioText.read(file), "measure.trials=5").run();
+ * }</pre>
+ *
+ * <p>An instance is a scenario that has been read without errors. It is immutable and can be run any number of times. A host
+ * that shows progress or stops a run early takes a {@link #runner}, and then asks for its {@link #record}.
+ */
+public final class ScenarioRun {
+    private final ScenarioText text;
+    private final List<Setting> settings;
+    private final Protocols protocols;
+    private final Loaded loaded;
+    private final Labels labels;
+
+    /**
+     * What the record says about the run; none of it changes a trial.
+     *
+     * @param comparing null if nothing is ranked
+     * @param command null for {@code drydock run} with the settings
+     */
+    private record Labels(ScenarioText source, Comparing comparing, String command, boolean withRemarks) {}
+
+    private ScenarioRun(ScenarioText text, List<Setting> settings, Protocols protocols, Loaded loaded, Labels labels) {
+        this.text = text;
+        this.settings = List.copyOf(settings);
+        this.protocols = protocols;
+        this.loaded = labels.withRemarks() ? loaded : new Loaded(loaded.scenario(), loaded.variants(), List.of());
+        this.labels = labels;
+    }
+
+    /**
+     * Reads a scenario, with the protocols and policies on the class path.
+     *
+     * @param settings each {@code key=value}, as after {@code --set}
+     * @throws Mistakes with every error in the file and the settings
+     */
+    public static ScenarioRun of(ScenarioText text, String... settings) {
+        return of(text, List.of(settings), List.<Path>of());
+    }
+
+    /**
+     * Reads a scenario that needs plug-ins.
+     *
+     * @param settings each {@code key=value}, as after {@code --set}
+     * @param plugins jars, as after {@code --plugin}
+     * @throws InputException if a jar cannot be used, or {@link Mistakes} with every error in the file and the settings
+     */
+    public static ScenarioRun of(ScenarioText text, List<String> settings, List<Path> plugins) {
+        return of(text, settings.stream().map(Setting::parse).toList(), Protocols.with(plugins));
+    }
+
+    /**
+     * Reads a scenario for a host that names settings in its own way, or finds providers itself.
+     *
+     * @throws Mistakes with every error in the file and the settings
+     */
+    public static ScenarioRun of(ScenarioText text, List<Setting> settings, Protocols protocols) {
+        Loaded loaded = new ScenarioLoader(protocols).load(text, settings);
+        return new ScenarioRun(text, settings, protocols, loaded, new Labels(text, null, null, true));
+    }
+
+    /** Returns the scenario without the model that it or a setting names, for the machine that the model describes. */
+    public ScenarioRun unmodelled() {
+        return new ScenarioRun(
+                text, settings, protocols, new ScenarioLoader(protocols).loadUnmodelled(text, settings), labels);
+    }
+
+    /**
+     * Returns the run that ranks the scenario's policies or protocols, as {@code drydock compare} does.
+     *
+     * @throws InputException if the choices do not fit the scenario, or there is nothing to compare
+     */
+    public ScenarioRun compared(ComparisonChoices choices) {
+        ComparisonSetup setup = new ComparisonSetup(this, choices);
+        return new ScenarioRun(text, setup.settings(), protocols, setup.loaded(), labels).ranking(setup.comparing());
+    }
+
+    /** Returns this run with the variants as they are, ranked as an earlier record says; null for no ranking. */
+    public ScenarioRun ranking(Comparing comparing) {
+        return with(new Labels(labels.source(), comparing, labels.command(), labels.withRemarks()));
+    }
+
+    /** Returns this run with the command that its record and messages give for repeating it. */
+    public ScenarioRun repeatedBy(String command) {
+        return with(new Labels(labels.source(), labels.comparing(), command, labels.withRemarks()));
+    }
+
+    /** Returns this run with another name and text of its file in the record. */
+    public ScenarioRun writtenAs(ScenarioText source) {
+        return with(new Labels(source, labels.comparing(), labels.command(), labels.withRemarks()));
+    }
+
+    /** Returns this run without warnings about keys that have no effect, for a text that lists every key. */
+    public ScenarioRun withoutRemarks() {
+        return with(new Labels(labels.source(), labels.comparing(), labels.command(), false));
+    }
+
+    private ScenarioRun with(Labels others) {
+        return new ScenarioRun(text, settings, protocols, loaded, others);
+    }
+
+    /** Simulates and checks all trials, with a thread for each processor. */
+    public RunRecord run() {
+        Runner runner = runner(RunProgress.SILENT);
+        runner.run();
+        return record(runner);
+    }
+
+    /**
+     * Merges the trials that a source supplies. The results equal those of {@link #run()}.
+     *
+     * @param jobs max number of trials that are ordered at once
+     */
+    public RunRecord run(TrialSource source, int jobs) {
+        Runner runner = runner(trials(), new OrderedTrials(this, source), RunProgress.SILENT);
+        runner.run(jobs);
+        return record(runner);
+    }
+
+    /** Returns a runner that simulates all trials on several threads; it has not started. */
+    public Runner runner(RunProgress progress) {
+        return runner(trials(), progress);
+    }
+
+    /** Like the other method, with this number of trials of each variant in place of the scenario's. */
+    public Runner runner(int trials, RunProgress progress) {
+        return runner(trials, Runner::simulate, progress);
+    }
+
+    /** Returns a runner whose trials take place in another way, such as live. */
+    public Runner runnerOn(TrialRunner world, int trials) {
+        return Runner.interleaved(loaded.variants(), protocols, trials, Runner.checking(world), RunProgress.SILENT);
+    }
+
+    private Runner runner(int trials, Runner.Finishing finishing, RunProgress progress) {
+        return repeatable(Runner.interleaved(loaded.variants(), protocols, trials, finishing, progress));
+    }
+
+    /** Returns a runner that simulates only the trial with this number, from 1, of each variant. */
+    public Runner runnerOfTrial(int number) {
+        long seed = TrialSeeds.of(loaded.scenario().seed(), number);
+        return repeatable(new Runner(
+                loaded.variants().stream().map(ScenarioRun::once).toList(),
+                protocols,
+                1,
+                (spec, first, one) -> Trials.run(spec, seed, number),
+                RunProgress.SILENT));
+    }
+
+    /** Returns a variant of which one trial says everything; a single trial cannot determine the warm-up. */
+    private static Variant once(Variant variant) {
+        Measuring measure = variant.scenario().measure();
+        return new Variant(
+                variant.settings(),
+                variant.scenario()
+                        .measured(measure.fixed(measure.warmupNanos().orElse(0), measure.intervalNanos(), 1)));
+    }
+
+    /** Returns a runner for a host with one thread, such as a web page. */
+    public SlicedRunner slicedRunner() {
+        return repeatable(new SlicedRunner(loaded.variants(), protocols, trials()));
+    }
+
+    private <R extends Run> R repeatable(R run) {
+        String command = command();
+        if (TrialCommand.repeatsTrials(command)) {
+            run.repeatedBy(command);
+        }
+        return run;
+    }
+
+    /** Returns the record of one of its runners that has just ended or was stopped. */
+    public RunRecord record(Run run) {
+        return record(run, RunRecords.machine(run.startedAt()));
+    }
+
+    /** Like the other method, for a host that describes its machine itself. */
+    public RunRecord record(Run run, Machine machine) {
+        return new RunRecords(this).of(run, machine);
+    }
+
+    /** Returns the scenario, its variants, and the warnings about it. */
+    public Loaded loaded() {
+        return loaded;
+    }
+
+    /** Returns the protocols, policies and other providers that the scenario can name. */
+    public Protocols protocols() {
+        return protocols;
+    }
+
+    /** Returns the number of trials of each variant; the minimum if a precision is set. */
+    public int trials() {
+        return loaded.scenario().measure().trials();
+    }
+
+    /** Returns the scenario as YAML, with the settings applied and every default filled in. */
+    public String resolved() {
+        return new ScenarioLoader(protocols).print(loaded.scenario());
+    }
+
+    /** Returns what is ranked; empty if nothing is. */
+    public Optional<Comparing> comparing() {
+        return Optional.ofNullable(labels.comparing());
+    }
+
+    /** Returns the command that repeats the run. */
+    public String command() {
+        if (labels.command() != null) {
+            return labels.command();
+        }
+        List<String> words = new ArrayList<>(List.of(labels.source().name()));
+        settings.forEach(setting -> words.addAll(List.of("--set", setting.text())));
+        protocols.jars().forEach(jar -> words.addAll(List.of("--plugin", jar.toString())));
+        return Stream.concat(Stream.of("drydock", "run"), words.stream().map(CommandLineText::quoted))
+                .collect(Collectors.joining(" "));
+    }
+
+    ScenarioText text() {
+        return text;
+    }
+
+    ScenarioText source() {
+        return labels.source();
+    }
+
+    List<Setting> settings() {
+        return settings;
+    }
+}

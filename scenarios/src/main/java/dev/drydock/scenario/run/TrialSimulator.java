@@ -1,0 +1,75 @@
+package dev.drydock.scenario.run;
+
+import dev.drydock.protocol.InputException;
+import dev.drydock.record.TrialId;
+import dev.drydock.record.TrialOrder;
+import dev.drydock.record.TrialOutcome;
+import dev.drydock.record.TrialResult;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Setting;
+import dev.drydock.trial.TrialSpec;
+import dev.drydock.trial.Trials;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Simulates the trials that a run has ordered, usually in another process. Safe for use by several threads. */
+public final class TrialSimulator implements TrialSource {
+    private final Protocols protocols;
+    private String lastRun = "";
+    private List<Variant> lastVariants;
+
+    /**
+     * Creates a simulator with the protocols and policies of the class path and of these jars.
+     *
+     * @throws InputException if a jar cannot be read or has no provider
+     */
+    public TrialSimulator(List<Path> plugins) {
+        this.protocols = Protocols.with(plugins);
+    }
+
+    /**
+     * Simulates and checks a trial.
+     *
+     * @throws InputException if the version of Drydock, a plug-in or a file differs from that of the run
+     */
+    @Override
+    public TrialResult resultOf(TrialOrder order) {
+        TrialId id = order.id();
+        Scenario scenario = scenario(id, variants(order));
+        TrialSpec spec = scenario.trial(protocols);
+        TrialOutcome outcome = Trials.run(spec, TrialSeeds.of(scenario.seed(), id.number()), id.number());
+        return new TrialResult(id, TrialChecks.kept(outcome, spec, id.number(), protocols));
+    }
+
+    private static Scenario scenario(TrialId id, List<Variant> variants) {
+        if (id.variant() > variants.size()) {
+            throw new InputException(
+                    "the variant of a trial must be at most " + variants.size() + ", not " + id.variant());
+        }
+        Scenario written = variants.get(id.variant() - 1).scenario();
+        return id.pilot()
+                ? Pilot.piloted(written)
+                : written.measured(written.measure().warmedUp(id.warmupNanos()));
+    }
+
+    /** Keeps the last scenario, because reading a large sweep takes longer than a trial. */
+    private synchronized List<Variant> variants(TrialOrder order) {
+        if (!order.id().run().equals(lastRun)) {
+            ScenarioRun run = ScenarioRun.of(
+                    new ScenarioText(order.file(), order.text()),
+                    order.settings().stream().map(Setting::parse).toList(),
+                    protocols);
+            if (!OrderedTrials.fingerprint(run).equals(order.id().run())) {
+                throw new InputException("cannot simulate " + order.id() + ": the version of Drydock (here "
+                        + DrydockVersion.number() + "), the plug-ins and the files that " + order.file()
+                        + " names must be the same as where the run was started");
+            }
+            lastRun = order.id().run();
+            lastVariants = run.loaded().variants();
+        }
+        return lastVariants;
+    }
+}

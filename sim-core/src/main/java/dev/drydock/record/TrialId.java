@@ -1,0 +1,25 @@
+package dev.drydock.record;
+
+/**
+ * The name of one simulated trial. Trials with equal names have equal results, wherever and whenever they run.
+ *
+ * @param run the fingerprint of the scenario with its settings, files and plug-ins, and of Drydock's version
+ * @param variant from 1
+ * @param number from 1
+ * @param pilot true for a trial that only helps to determine the warm-up
+ * @param warmupNanos what the pilot found; 0 if there was none
+ */
+public record TrialId(String run, int variant, int number, boolean pilot, long warmupNanos) {
+    /** @throws IllegalArgumentException if a number is out of range */
+    public TrialId {
+        if (variant < 1 || number < 1 || warmupNanos < 0) {
+            throw new IllegalArgumentException("variant and number of a trial must be at least 1 and its warm-up at"
+                    + " least 0, not " + variant + ", " + number + " and " + warmupNanos);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return (pilot ? "pilot trial " : "trial ") + number + " of variant " + variant + " of run " + run;
+    }
+}

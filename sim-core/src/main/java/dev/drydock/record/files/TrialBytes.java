@@ -1,0 +1,116 @@
+package dev.drydock.record.files;
+
+import dev.drydock.record.TrialOrder;
+import dev.drydock.record.TrialResult;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.HdrHistogram.Histogram;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/**
+ * Converts orders and results of trials to bytes and back, to store or send them. The bytes are JSON compressed by gzip,
+ * whose checksum finds damage. They are meant for the same version of Drydock, as a trial's id is.
+ */
+public final class TrialBytes {
+    private static final JsonMapper MAPPER = RunJson.MAPPER
+            .rebuild()
+            .addModule(new SimpleModule("histograms")
+                    .addSerializer(Histogram.class, new HistogramOut())
+                    .addDeserializer(Histogram.class, new HistogramIn()))
+            .build();
+
+    private TrialBytes() {}
+
+    /** Returns the bytes of an order. */
+    public static byte[] of(TrialOrder order) {
+        return encode(order);
+    }
+
+    /** Returns the bytes of a result. */
+    public static byte[] of(TrialResult result) {
+        return encode(result);
+    }
+
+    /**
+     * Reads an order.
+     *
+     * @throws RecordFileException if the bytes are damaged or are not those of an order
+     */
+    public static TrialOrder order(byte[] bytes) {
+        try {
+            return MAPPER.treeToValue(tree(bytes), TrialOrder.class);
+        } catch (IOException | JacksonException problem) {
+            throw damaged("order", problem);
+        }
+    }
+
+    /**
+     * Reads a result.
+     *
+     * @throws RecordFileException if the bytes are damaged or are not those of a result
+     */
+    public static TrialResult result(byte[] bytes) {
+        try {
+            JsonNode tree = tree(bytes);
+            LaterComponents.fillTrial(tree.path("trial").path("record"));
+            return MAPPER.treeToValue(tree, TrialResult.class);
+        } catch (IOException | JacksonException | ClassCastException problem) {
+            throw damaged("result", problem);
+        }
+    }
+
+    private static byte[] encode(Object value) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(MAPPER.writeValueAsBytes(value));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static JsonNode tree(byte[] bytes) throws IOException {
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+            return MAPPER.readTree(in.readAllBytes());
+        }
+    }
+
+    private static RecordFileException damaged(String what, Exception problem) {
+        return new RecordFileException(
+                "these bytes are damaged or are not the " + what + " of a trial: simulate the trial again", problem);
+    }
+
+    private static final class HistogramOut extends ValueSerializer<Histogram> {
+        @Override
+        public void serialize(Histogram histogram, JsonGenerator out, SerializationContext context) {
+            ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
+            out.writeBinary(Arrays.copyOf(buffer.array(), histogram.encodeIntoByteBuffer(buffer)));
+        }
+    }
+
+    private static final class HistogramIn extends ValueDeserializer<Histogram> {
+        @Override
+        public Histogram deserialize(JsonParser in, DeserializationContext context) {
+            Histogram histogram = Histogram.decodeFromByteBuffer(ByteBuffer.wrap(in.getBinaryValue()), 0);
+            histogram.setAutoResize(true);
+            return histogram;
+        }
+    }
+}
