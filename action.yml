@@ -26,7 +26,7 @@ runs:
     - name: Find Java
       id: java
       shell: bash
-      run: '"$GITHUB_ACTION_PATH/scenarios/src/main/sh/action.sh" java'
+      run: '"$GITHUB_ACTION_PATH/scenarios/cli/src/main/sh/action.sh" java'
     - name: Install Java
       if: steps.java.outputs.home == ''
       id: install
@@ -48,7 +48,7 @@ runs:
     - name: Run Drydock
       id: drydock
       shell: bash
-      run: '"$GITHUB_ACTION_PATH/scenarios/src/main/sh/action.sh" run'
+      run: '"$GITHUB_ACTION_PATH/scenarios/cli/src/main/sh/action.sh" run'
       env:
         DRYDOCK_JAVA_HOME: ${{ steps.java.outputs.home || steps.install.outputs.path }}
         DRYDOCK_ARGUMENTS: ${{ inputs.arguments }}

@@ -41,11 +41,15 @@
     <module>benchmarks/turns</module>
     <module>benchmarks/regression</module>
     <module>scenarios/build</module>
+    <module>scenarios/core</module>
+    <module>scenarios/cli</module>
     <module>scenarios</module>
     <module>scenarios/junit</module>
-    <module>reports/lab/editor</module>
-    <module>reports/lab</module>
+    <module>scenarios/lab/editor</module>
+    <module>scenarios/lab</module>
     <module>benchmarks</module>
+    <module>scenarios/packages</module>
+    <module>scenarios/guards</module>
     <module>scenarios/packages/bom</module>
     <module>scenarios/packages/former-names/sim-core.xml</module>
     <module>scenarios/packages/former-names/raft.xml</module>
@@ -184,6 +188,28 @@
         <groupId>dev.drydock</groupId>
         <artifactId>drydock-regression</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-scenarios-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-scenarios-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.drydock</groupId>
@@ -693,7 +719,6 @@
       <!-- ./mvnw package -Ppackages -Dmaven.test.skip: what people install, in dist/. -->
       <id>packages</id>
       <modules>
-        <module>scenarios/packages</module>
         <module>scenarios/packages/archives.xml</module>
       </modules>
       <properties>

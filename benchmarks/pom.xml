@@ -46,14 +46,7 @@
     </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
-      <artifactId>drydock-scenarios</artifactId>
-      <exclusions>
-        <!-- The peers bring a logger of their own. -->
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-nop</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>drydock-scenarios-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -10,94 +10,29 @@
   </parent>
   <artifactId>drydock-scenarios</artifactId>
   <name>Drydock: scenarios</name>
-  <description>Scenario files, the runner and the command line.</description>
-
-  <properties>
-    <test.forks>2</test.forks>
-  </properties>
+  <description>All that the command line has. It has no classes of its own; most projects need only drydock-scenarios-core.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.drydock</groupId>
-      <artifactId>drydock-sim-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.drydock</groupId>
-      <artifactId>drydock-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.drydock</groupId>
-      <artifactId>drydock-paxos</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.drydock</groupId>
-      <artifactId>drydock-balancers</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.drydock</groupId>
-      <artifactId>drydock-reports</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.drydock</groupId>
-      <artifactId>drydock-live</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.drydock</groupId>
-      <artifactId>drydock-regression</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-reader</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
+      <artifactId>drydock-cli</artifactId>
     </dependency>
   </dependencies>
 
   <build>
+    <!-- Not target/classes, where a checkout may still have the classes that are now in core and cli. -->
+    <outputDirectory>${project.build.directory}/no-classes</outputDirectory>
     <resources>
       <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
+        <directory>..</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
       </resource>
     </resources>
     <plugins>
       <!-- Everything that ./drydock puts on the class path, in one folder. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -146,24 +81,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- The launcher builds without tests; the jar of live's tests does not exist then. -->
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>dev.drydock</groupId>
-          <artifactId>drydock-live</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

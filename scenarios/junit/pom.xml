@@ -16,14 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.drydock</groupId>
-      <artifactId>drydock-scenarios</artifactId>
-      <exclusions>
-        <!-- Other projects choose where their logs go. -->
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-nop</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>drydock-scenarios-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -68,6 +68,16 @@
       </dependency>
       <dependency>
         <groupId>dev.drydock</groupId>
+        <artifactId>drydock-scenarios-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
         <artifactId>drydock-scenarios</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -62,17 +62,17 @@ record Installation(Path folder, String version, Instant date) {
                 copy(file, folder.resolve("scenarios").resolve(file.getFileName()));
             }
         }
-        copy(sources.resolve("src/main/sh/start.sh"), library().resolve("start.sh"));
+        copy(sources.resolve("cli/src/main/sh/start.sh"), library().resolve("start.sh"));
         copy(checkout.resolve(".mvn/jdk.sh"), library().resolve("jdk.sh"));
-        Path scenarios = classPath().stream()
-                .filter(jar -> jar.getFileName().toString().startsWith("drydock-scenarios-"))
+        Path application = classPath().stream()
+                .filter(jar -> jar.endsWith("drydock-scenarios-" + version + ".jar"))
                 .findFirst()
-                .orElseThrow();
-        copy(scenarios, library().resolve(scenarios.getFileName()));
+                .orElseThrow()
+                .resolveSibling("application");
         for (Path jar : classPath()) {
-            Path prepared = scenarios.resolveSibling("application").resolve(jar.getFileName());
+            Path prepared = application.resolve(jar.getFileName());
             // Other jars are tools of this build.
-            if (!jar.equals(scenarios) && Files.isRegularFile(prepared)) {
+            if (Files.isRegularFile(prepared)) {
                 copy(prepared, library().resolve(jar.getFileName()));
             }
         }

@@ -1,0 +1,39 @@
+package dev.drydock.cli;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.Arrays;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What one use of the command line came to. */
+public record Done(int status, String out, String err) {
+    static {
+        // As the launcher says it: ready-made scenarios are found from there.
+        System.setProperty(
+                "drydock.home", Path.of("../..").toAbsolutePath().normalize().toString());
+    }
+
+    /** What it printed, as JSON. */
+    public JsonNode json() {
+        return JsonMapper.builder().build().readTree(out);
+    }
+
+    /** Uses the command line, in this process. */
+    public static Done drydock(Object... arguments) {
+        return of(Drydock.commandLine(), arguments);
+    }
+
+    /** Uses a command line, in this process. */
+    public static Done of(CommandLine commandLine, Object... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        commandLine.setOut(new PrintWriter(out));
+        commandLine.setErr(new PrintWriter(err));
+        int status = commandLine.execute(
+                Arrays.stream(arguments).map(Object::toString).toArray(String[]::new));
+        return new Done(status, out.toString(), err.toString());
+    }
+}

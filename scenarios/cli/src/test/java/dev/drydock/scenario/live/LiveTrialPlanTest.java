@@ -1,0 +1,143 @@
+package dev.drydock.scenario.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drydock.live.conduct.Member;
+import dev.drydock.live.conduct.Member.Limits;
+import dev.drydock.live.conduct.RunPlan;
+import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.BalancerPart;
+import dev.drydock.live.plan.BalancerPart.BoardPlan;
+import dev.drydock.live.plan.NodePart;
+import dev.drydock.live.plan.Plans;
+import dev.drydock.live.plan.ProcessPlan;
+import dev.drydock.live.plan.Security;
+import dev.drydock.live.plan.ServerPart;
+import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.live.LiveTrials.LiveOptions;
+import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.trial.TrialSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class LiveTrialPlanTest {
+    private static final LiveOptions OPTIONS =
+            new LiveOptions(Security.Mode.PLAIN, false, true, ServerPart.Manner.SLEEP, Limits.NONE);
+
+    private static RunPlan planned(TrialSpec spec) {
+        LiveTrialPlan plan = new LiveTrialPlan(spec, 1, OPTIONS);
+        return plan.plan(IntStream.range(11, 11 + plan.processes())
+                .mapToObj(host -> new Address("198.18.7." + host, 7_000))
+                .map(at -> new ProcessAddress(at, at, at, "/data"))
+                .toList());
+    }
+
+    @Test
+    void aGroupBecomesNodesAndALoad() {
+        RunPlan plan = planned(LiveTrialPlans.spec(
+                "network: { latency: 10ms, loss: 1%, links: [ { from: n1, to: n2, latency: 50ms } ] }",
+                "nodes: { group: { protocol: raft, count: 4, spares: [n4] }, raft: { electionTimeout: 1s..2s } }",
+                "workload: { arrivals: { poisson: 20/s } }"));
+
+        assertThat(plan.members()).extracting(Member::name).containsExactly("n1", "n2", "n3", "n4", "load");
+        assertThat(plan.group().orElseThrow().members()).hasSize(3);
+        NodePart first = (NodePart) plan.members().getFirst().part();
+        assertThat(first.members()).containsExactly(1, 2, 3);
+        assertThat(first.peers()).hasSize(4);
+        assertThat(first.links().get(2).delay().quantiles()).containsExactly(50_000_000L);
+        assertThat(first.links().get(3).delay().quantiles()).containsExactly(10_000_000L);
+        assertThat(first.links().get(3).loss()).isEqualTo(0.01);
+        assertThat(first.options().at("/electionTimeout/minNanos").asLong()).isEqualTo(1_000_000_000L);
+    }
+
+    @Test
+    void aServiceBecomesServersBalancersAndALoad() {
+        RunPlan plan = planned(LiveTrialPlans.spec(
+                "services:",
+                "  api:",
+                "    traffic: { arrivals: { poisson: 50/s } }",
+                "    work: 10ms",
+                "    servers: { groups: [ { count: 2, speed: 2 }, { count: 1, cores: 4 } ], queue: 10 }",
+                "    balancer: { policy: two-choices, count: 2 }"));
+
+        assertThat(plan.members())
+                .extracting(Member::name)
+                .containsExactly("api-s1", "api-s2", "api-s3", "api-b1", "api-b2", "api-load");
+        assertThat(((ServerPart) plan.members().get(2).part()).cores()).isEqualTo(4);
+        BalancerPart balancer = (BalancerPart) plan.members().get(4).part();
+        assertThat(balancer.policy()).isEqualTo("two-choices");
+        assertThat(balancer.number()).isEqualTo(1);
+        assertThat(balancer.servers()).hasSize(3);
+    }
+
+    @Test
+    void everyPolicyButTheOracleGetsTheBoardOfTheScenario() {
+        assertThat(board("random")).contains(new BoardPlan(100_000_000, false));
+        assertThat(board("clairvoyant")).contains(BoardPlan.CURRENT);
+    }
+
+    private static Optional<BoardPlan> board(String policy) {
+        TrialSpec spec = LiveTrialPlans.spec(
+                "services: { api: { traffic: { arrivals: { poisson: 10/s } }, servers: { count: 3 },",
+                "  balancer: { policy: " + policy + ", information: { refresh: 100ms } } } }");
+        return ((BalancerPart) planned(spec).members().get(3).part()).board();
+    }
+
+    static Stream<Path> library() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("../library"))) {
+            return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList().stream();
+        }
+    }
+
+    /** Every ready-made scenario either has plans that processes can read, or is rejected with a sentence. */
+    @ParameterizedTest
+    @MethodSource("library")
+    @Tag("simulation")
+    void everyReadyMadeScenarioGoesToSeaOrIsRefused(Path file) throws Mistakes {
+        Protocols protocols = Protocols.builtIn();
+        TrialSpec spec = new ScenarioLoader(protocols)
+                .load(ScenarioText.read(file), List.of())
+                .variants()
+                .getFirst()
+                .scenario()
+                .trial(protocols);
+        try {
+            for (Member member : planned(spec).members()) {
+                ProcessPlan plan = new ProcessPlan(
+                        "d-1", member.name(), "0123456789abcdef", new Address("127.0.0.1", 7_000), 1, member.part());
+                byte[] written = Plans.write(plan);
+                assertThat(Plans.json()
+                                .readValue(written, ProcessPlan.class)
+                                .part()
+                                .getClass())
+                        .isEqualTo(member.part().getClass());
+            }
+        } catch (InputException e) {
+            assertThat(e.getMessage()).hasSizeGreaterThan(30).contains("live");
+            assertThat(file.toString()).as(e.getMessage()).doesNotContain("library/live/");
+        }
+    }
+
+    @Test
+    void whatCannotBeMadeLiveIsRefusedWithASentence() {
+        assertThatThrownBy(() -> planned(LiveTrialPlans.spec(
+                        "network: { latency: 10ms, bandwidth: 1Gb/s }",
+                        "nodes: { group: { protocol: raft, count: 3 } }")))
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining("network.bandwidth");
+    }
+}

@@ -1,0 +1,78 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.drydock</groupId>
+    <artifactId>drydock</artifactId>
+    <version>0.3.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>drydock-scenarios-core</artifactId>
+  <name>Drydock: scenarios, core</name>
+  <description>Reads scenario files and manifests, runs them in the simulator, and plays them. No command line, no live runs.</description>
+
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-sim-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-paxos</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-balancers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-reports</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
+    <plugins>
+      <!-- The tests of the command line use helpers of these. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,77 @@
+package dev.drydock.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.player.own.OwnPlay;
+import dev.drydock.scenario.Protocols;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** What the stories about Raft tell is what happens, also when readers try what they propose. */
+class RaftStoriesTest {
+
+    @Test
+    void theLeaderHasWhatWasOnAMajority() throws IOException {
+        OwnPlay play = open("election");
+
+        assertThat(play.group().leader()).contains(2);
+        assertThat(node(play, 2)).contains("x=1/1");
+        assertThat(node(play, 3)).doesNotContain("x=1/1");
+    }
+
+    @Test
+    void aRivalWinsAfterTheTie() throws IOException {
+        OwnPlay play = open("split-vote");
+
+        assertThat(node(play, 1)).contains("term 2", "voted for n2");
+        assertThat(node(play, 2)).contains("role leader", "term 2");
+    }
+
+    @Test
+    void allLogsAreLikeTheLeaders() throws IOException {
+        OwnPlay play = open("log-repair");
+        play.perform("start n5");
+        play.perform("deliver");
+
+        for (int node = 1; node <= 5; node++) {
+            assertThat(node(play, node)).endsWith("log [-/1 -/1 -/1 -/4 -/4 -/5 -/5 -/6 -/6 -/6 -/8]");
+        }
+    }
+
+    @Test
+    void aWriteOnAMajorityIsLost() throws IOException {
+        OwnPlay play = open("commit-rule");
+
+        assertThat(play.group().leader()).contains(5);
+        assertThat(node(play, 3)).contains("x=2/3").doesNotContain("x=1/2");
+    }
+
+    @Test
+    void anEntryOfTheLeadersOwnTermSavesIt() throws IOException {
+        OwnPlay play = open("commit-rule");
+        while (!play.group().isUp(1)) {
+            play.undo();
+        }
+        play.undo();
+        play.perform("deliver n1 n3");
+        play.perform("deliver n3 n1");
+        assertThat(node(play, 1)).contains("commit index 3");
+
+        play.perform("crash n1");
+        play.perform("timeout n5 election");
+        play.perform("deliver");
+        assertThat(node(play, 5)).contains("role candidate");
+    }
+
+    private static OwnPlay open(String story) throws IOException {
+        return OwnPlay.open(
+                Protocols.builtIn(),
+                Files.readString(Path.of("../library", "stories").resolve(story + ".txt")));
+    }
+
+    private static String node(OwnPlay play, int number) {
+        return play.perform("show").get(number - 1);
+    }
+}

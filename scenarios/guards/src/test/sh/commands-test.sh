@@ -1,0 +1,121 @@
+#!/usr/bin/env bash
+# Runs every command from the built package, outside the checkout, and checks its answer. live-test.sh has those of live runs.
+#
+#   ./mvnw package -Ppackages -Dmaven.test.skip
+#   scenarios/guards/src/test/sh/commands-test.sh
+# shellcheck source=scenarios/guards/src/test/sh/shipped.sh
+. "$(dirname "$0")/shipped.sh"
+
+ends 0 drydock --help
+commands=$(sed -n '/^Commands:/,/^$/s/^  \([a-z-]\+\) .*/\1/p' "$work/out")
+[ "$(wc -w <<<"$commands")" -gt 20 ] || fail "it must list the commands"
+for each in $commands; do
+  grep -qE "^ *(ends [0-9,]+ )?drydock $each( |$)" "$top"/scenarios/guards/src/test/sh/{commands-test,live-test,shipped}.sh ||
+    fail "the command $each needs a test here or in live-test.sh"
+done
+
+ends 0 drydock help run
+prints '^Usage: drydock run' '--trials'
+ends 0 drydock list
+prints 'leader-crash-five-regions' '^  multi-paxos ' '^  two-choices '
+ends 0 drydock schema
+holds '.properties.faults != null'
+ends 0 drydock completion bash
+prints 'raft-leader-kill'
+
+cat >group.yaml <<'YAML'
+scenario: A leader crashes
+duration: 6s
+network: { latency: 2ms }
+nodes: { group: { protocol: raft, count: 3 } }
+workload: { arrivals: { poisson: 50/s } }
+faults: [ { at: 2s, crash: leader, for: 2s } ]
+measure: { trials: 2 }
+expect: [ linearizable ]
+YAML
+ends 0 drydock validate group.yaml
+prints 'valid \(3 nodes, 2 trials\)'
+sed 's/latency/latancy/' group.yaml >wrong.yaml
+ends 2 drydock validate wrong.yaml
+cat "$work/err" >>"$work/out"
+prints 'wrong.yaml:3:12' "did you mean 'latency'"
+
+ends 0 drydock run group.yaml --out group --no-report --json --junit results.xml
+holds '.variants[0].measures | .throughput.min > 40 and .elections.min >= 2 and .["leaderless.longest"].min > 0'
+grep -q 'name="linearizable"' results.xml || fail "the JUnit file must have the expectation"
+ends 1 drydock run group.yaml --out failed --no-report --set 'expect=[unavailability < 1ms]'
+prints '^Failed\.'
+ends 0 drydock report group
+grep -q 'A leader crashes' group/report.html || fail "the report must have the title"
+ends 0 drydock replay group --trial 2
+prints 'leader in term [2-9]'
+grep -q AppendEntries group/trace.jsonl || fail "the trace must have the messages"
+
+ends 0 drydock check group/history.edn
+prints '[0-9]{3} operations.* linearizable|inearizable.*[0-9]{3} operations'
+cat >stale.edn <<'EDN'
+{:process 0, :type :invoke, :f :write, :value 1}
+{:process 0, :type :ok, :f :write, :value 1}
+{:process 0, :type :invoke, :f :write, :value 2}
+{:process 0, :type :ok, :f :write, :value 2}
+{:process 1, :type :invoke, :f :read, :value nil}
+{:process 1, :type :ok, :f :read, :value 1}
+EDN
+ends 1 drydock check stale.edn
+prints '[Nn]ot linearizable'
+
+cat >service.yaml <<'YAML'
+scenario: Ten servers
+duration: 20s
+services:
+  api:
+    traffic: { arrivals: { poisson: 1/s }, load: 85% }
+    work: { exponential: 20ms }
+    servers: { count: 10 }
+    balancer: { policy: random }
+measure: { trials: 6, warmup: 2s }
+YAML
+plugins
+ends 0 drydock compare service.yaml --plugin target/mine.jar --policies random,my-choice --out compared --no-report --json
+holds '(.answer | startswith("my-choice has the lowest")) and all(.variants[]; .measures.goodput.min > 350)'
+ends 0 drydock run mine/scenario.yaml --plugin target/mine.jar --trials 1 --out plugged --no-report --json
+holds 'all(.variants[]; .measures.throughput.min > 40)'
+
+ends 0 drydock play raft <<<$'timeout n1 election\ndeliver\nshow'
+prints 'n1 +leader +1'
+
+command='drydock view group'
+drydock view group >"$work/out" 2>"$work/err" &
+background=$!
+until grep -q '^Open ' "$work/out"; do
+  kill -0 "$background" 2>/dev/null || fail "it must print its address"
+  sleep 0.2
+done
+curl --silent --show-error --fail --noproxy '*' --output page.html "$(sed -n 's/^Open \([^#]*\).*/\1/p' "$work/out")"
+grep -q 'id="part:lab.wasm"' page.html || fail "it must serve the lab page"
+kill "$background"
+wait "$background" || true
+background=
+
+ends 0 drydock bench group.yaml --counts counts.json --accept
+holds '[.. | numbers] | max > 1000' counts.json
+
+cat >compose.yaml <<'YAML'
+services:
+  web:
+    image: nginx
+    deploy:
+      replicas: 2
+      resources: { reservations: { cpus: "0.25", memory: 64M } }
+      update_config: { parallelism: 1, delay: 20s }
+YAML
+ends 0 drydock import compose.yaml
+prints '^web +replicated +2 +nginx +0.25/- +64MiB/-'
+ends 0,1 drydock lint compose.yaml
+prints '^compose.yaml:3:5 latest-tag'
+ends 0 drydock place compose.yaml --policy swarm,best-fit
+prints '^  swarm +2 +0 +2 ' '^  best-fit +2 +0 +1 '
+ends 0 drydock rollout compose.yaml --update web --orchestrator swarm --trials 2
+prints '^update +6[0-9]\.[0-9] s .* 50 % .* 0 of 2'
+
+echo "commands: all is well"

@@ -1,0 +1,211 @@
+#!/bin/sh
+# Tests ./drydock as a user meets it: from another folder, through a symbolic link, in a path with blanks and umlauts, in the
+# C locale, twice at once, after a build that was killed, from a tree that cannot be written, and with a wrong JDK or none; then the
+# launcher of an installation. Uses the jars of a finished build (./drydock list) instead of Maven, so that it takes seconds: a stand-in
+# for ./mvnw copies them.
+#
+#   scenarios/guards/src/test/sh/launcher-test.sh
+set -eu
+
+home=$(CDPATH='' cd -- "$(dirname "$0")/../../../../.." && pwd -P)
+[ -f "$home/scenarios/target/app/built" ] || { echo "build first: ./drydock list" >&2; exit 3; }
+work=$(mktemp -d)
+trap 'chmod -R u+w "$work"; rm -rf "$work"' EXIT
+tree="$work/ein Baum für Größe"
+unset LANG LC_CTYPE
+export LC_ALL=C
+
+fail() {
+  echo "FAILED: $1" >&2
+  exit 1
+}
+
+# A source tree whose build copies the finished jars and counts itself.
+mkdir -p "$tree/.mvn" "$tree/scenarios/library/raft"
+for module in sim-core raft paxos balancers live reports benchmarks/turns benchmarks/regression scenarios/core scenarios/cli; do
+  mkdir -p "$tree/$module/src/main"
+  echo source >"$tree/$module/src/main/Source.java"
+  echo pom >"$tree/$module/pom.xml"
+done
+echo pom >"$tree/pom.xml"
+cp "$home/drydock" "$tree/"
+cp "$home/.mvn/jdk.sh" "$tree/.mvn/"
+mkdir -p "$tree/scenarios/cli/src/main/sh"
+cp "$home/scenarios/cli/src/main/sh/start.sh" "$tree/scenarios/cli/src/main/sh/"
+cp "$home"/scenarios/library/raft/*.yaml "$tree/scenarios/library/raft/"
+cat >"$tree/mvnw" <<STUB
+#!/bin/sh
+echo built >>"$work/builds"
+[ ! -f "$work/slow" ] || sleep 3
+[ ! -f "$work/broken" ] || { echo "[ERROR] no such symbol"; exit 1; }
+mkdir -p scenarios/target/quick/application
+cp "$home"/scenarios/target/app/*.jar scenarios/target/quick/application/
+[ ! -f "$work/no-archive" ] || : >"scenarios/target/quick/application/\$(cat "$work/no-archive")"
+STUB
+chmod +x "$tree/mvnw" "$tree/drydock"
+: >"$work/builds"
+
+builds() {
+  wc -l <"$work/builds" | tr -d ' '
+}
+
+"$tree/drydock" list >"$work/out" 2>"$work/err" || fail "the first start: $(cat "$work/err")"
+grep -q 'first use' "$work/err" || fail "the first start says that it builds"
+grep -q 'Preparing faster starts' "$work/err" || fail "the first start says what else takes long"
+grep -q 'raft/leader-crash-five-regions' "$work/out" || fail "list names the ready-made scenarios"
+[ "$(builds)" = 1 ] || fail "the first start builds once"
+
+"$tree/drydock" list >/dev/null 2>"$work/err" || fail "the second start"
+[ ! -s "$work/err" ] || fail "the second start is silent, but said: $(cat "$work/err")"
+[ "$(builds)" = 1 ] || fail "the second start does not build"
+
+cp "$tree/scenarios/library/raft/elections-lan.yaml" "$work/Äpfel.yaml"
+"$tree/drydock" validate "$work/Äpfel.yaml" >"$work/out" 2>&1 || fail "a file with umlauts: $(cat "$work/out")"
+grep -q 'Äpfel.yaml' "$work/out" || fail "umlauts are printed: $(cat "$work/out")"
+
+(cd / && "$tree/drydock" list scenarios) | grep -q leader-crash || fail "from another folder"
+mkdir "$work/bin"
+ln -s "$tree/drydock" "$work/bin/first"
+(cd "$work/bin" && ln -s first drydock)
+(cd "$work" && PATH="$work/bin:$PATH" drydock list scenarios) | grep -q leader-crash || fail "through symbolic links"
+(cd "$tree" && sh drydock list scenarios) | grep -q leader-crash || fail "as an argument of sh"
+[ "$(builds)" = 1 ] || fail "none of these builds"
+
+# Making an archive of classes takes seconds. Builds whose test is not about it get an empty one, which means none.
+without_archive() {
+  echo "$archive" >"$work/no-archive"
+}
+archive=$(basename "$tree"/scenarios/target/app/classes-*.jsa)
+without_archive
+
+sleep 1
+touch "$tree/raft/src/main/Source.java"
+"$tree/drydock" list >/dev/null 2>"$work/err" || fail "after a change"
+grep -q 'sources have changed' "$work/err" || fail "a change is noticed"
+[ "$(builds)" = 2 ] || fail "a change builds"
+sleep 1
+rm "$tree/raft/src/main/Source.java"
+"$tree/drydock" list >/dev/null 2>&1 || fail "after a source was deleted"
+[ "$(builds)" = 3 ] || fail "a deleted source builds"
+
+rm -rf "$tree/scenarios/target"
+: >"$work/slow"
+"$tree/drydock" list >"$work/one" 2>/dev/null &
+one=$!
+"$tree/drydock" list >"$work/two" 2>/dev/null || fail "the second of two at once"
+wait "$one" || fail "the first of two at once"
+cmp -s "$work/one" "$work/two" || fail "two at once say the same"
+[ "$(builds)" = 4 ] || fail "two at once build once"
+rm "$work/slow"
+
+rm -rf "$tree/scenarios/target" "$work/no-archive"
+"$tree/drydock" validate elections-lan --quiet >/dev/null 2>"$work/err" || :
+! grep -q 'Building\|Preparing' "$work/err" || fail "--quiet into a file is silent, even about a build"
+without_archive
+
+rm -rf "$tree/scenarios/target/app"
+mkdir "$tree/scenarios/target/app.lock"
+echo 999999999 >"$tree/scenarios/target/app.lock/pid"
+"$tree/drydock" list >/dev/null 2>&1 || fail "after a build that was killed"
+[ ! -d "$tree/scenarios/target/app.lock" ] || fail "the lock of a dead build is removed"
+
+: >"$work/broken"
+sleep 1
+touch "$tree/pom.xml"
+status=0
+"$tree/drydock" list >/dev/null 2>"$work/err" || status=$?
+[ "$status" = 3 ] || fail "a failed build is status 3, not $status"
+grep -q 'no such symbol' "$work/err" || fail "a failed build says why"
+rm "$work/broken"
+"$tree/drydock" list >/dev/null 2>&1 || fail "after a failed build"
+
+chmod -R a-w "$tree"
+"$tree/drydock" list >/dev/null 2>"$work/err" || fail "from a tree that cannot be written: $(cat "$work/err")"
+chmod -R u+w "$tree"
+
+# An installation that its user cannot write. Root can write everywhere, so then the user is nobody.
+installed="$work/installiert für alle"
+mkdir -p "$installed/bin" "$installed/lib" "$installed/scenarios" "$work/cache"
+cp "$home/scenarios/packages/src/main/bin/drydock" "$installed/bin/"
+cp "$home/scenarios/cli/src/main/sh/start.sh" "$home/.mvn/jdk.sh" "$home"/scenarios/target/app/*.jar "$installed/lib/"
+cp -R "$home/scenarios/library" "$installed/scenarios/"
+echo first >"$installed/lib/built"
+chmod -R a-w,a+rX "$installed"
+user() {
+  env -i PATH="$PATH" LC_ALL=C "$@"
+}
+if [ "$(id -u)" = 0 ]; then
+  chmod 755 "$work"
+  chown 65534:65534 "$work/cache"
+  user() {
+    setpriv --reuid=65534 --regid=65534 --clear-groups env -i PATH="$PATH" LC_ALL=C "$@"
+  }
+fi
+user "$installed/bin/drydock" list >"$work/one" 2>"$work/err" || fail "without a home folder: $(cat "$work/err")"
+[ ! -s "$work/err" ] || fail "a start that can prepare nothing is silent, but said: $(cat "$work/err")"
+user XDG_CACHE_HOME="$work/cache" "$installed/bin/drydock" list >"$work/two" 2>"$work/err" &
+one=$!
+user XDG_CACHE_HOME="$work/cache" "$installed/bin/drydock" list >"$work/three" 2>>"$work/err.2" || fail "the second of two first starts"
+wait "$one" || fail "the first of two first starts: $(cat "$work/err")"
+[ "$(cat "$work/err" "$work/err.2" | grep -c 'Preparing faster starts')" = 1 ] || fail "one of two first starts prepares faster ones"
+cmp "$work/one" "$work/two" || fail "a start lists the same with an archive as without"
+cmp "$work/one" "$work/three" || fail "two at once list the same"
+[ "$(find "$work/cache" -type f -size +1000k | wc -l)" -eq 1 ] || fail "the user's cache has the archive: $(find "$work/cache")"
+user XDG_CACHE_HOME="$work/cache" "$installed/bin/drydock" --version >"$work/out" 2>"$work/err" || fail "drydock --version"
+[ ! -s "$work/err" ] || fail "later starts are silent, but one said: $(cat "$work/err")"
+! grep -q '(' "$work/out" || fail "an unknown commit is left out: $(cat "$work/out")"
+
+# Folders that look like a JRE, a JDK 17 and no Java at all.
+mkdir -p "$work/jre/bin" "$work/jdk17/bin"
+for file in jre/bin/java jdk17/bin/java jdk17/bin/javac; do
+  : >"$work/$file"
+  chmod +x "$work/$file"
+done
+echo 'JAVA_VERSION="17.0.9"' >"$work/jdk17/release"
+for wrong in "$work/jre:is a JRE" "$work/jdk17:is a JDK 17" "$work/none:does not exist" "$work:has no bin/java"; do
+  status=0
+  DRYDOCK_JAVA_HOME=${wrong%:*} "$tree/drydock" list >/dev/null 2>"$work/err" || status=$?
+  [ "$status" = 3 ] || fail "with DRYDOCK_JAVA_HOME=${wrong%:*} it is status 3, not $status"
+  grep -q "DRYDOCK_JAVA_HOME must be .*${wrong#*:}" "$work/err" || fail "it says what is wrong: $(cat "$work/err")"
+done
+
+# Drydock runs with a newer JDK than the one with which the user builds.
+mkdir "$work/project"
+status=0
+# shellcheck disable=SC2016 # The build expands it.
+(cd "$work/project" && JAVA_HOME="$work/jdk17" XDG_CACHE_HOME="$work/caches" \
+  "$tree/drydock" bench --build 'echo "$JAVA_HOME" >jdk; echo no compiler; exit 1') >/dev/null 2>"$work/err" || status=$?
+[ "$status" = 3 ] || fail "benchmarks that do not build are status 3, not $status"
+grep -q 'no compiler' "$work/err" || fail "it shows the output of the build: $(cat "$work/err")"
+[ "$(cat "$work/project/jdk")" = "$work/jdk17" ] || fail "the user's project is built with $(cat "$work/project/jdk")"
+
+status=0
+sed -e 's|/usr/lib/jvm/\*|/nowhere/*|' -e 's|/opt/|/nowhere/|g' "$home/.mvn/jdk.sh" >"$tree/.mvn/jdk.sh"
+mkdir "$work/few"
+for tool in sh dirname readlink find head tr cksum sed; do
+  ln -s "$(command -v "$tool")" "$work/few/$tool"
+done
+env -i PATH="$work/few" HOME="$work" "$tree/drydock" list >/dev/null 2>"$work/err" || status=$?
+[ "$status" = 3 ] || fail "without a JDK it is status 3, not $status"
+grep -q 'needs a JDK 21 or newer' "$work/err" || fail "without a JDK it says what to do"
+
+cp "$home/.mvn/jdk.sh" "$tree/.mvn/jdk.sh"
+"$tree/drydock" list >/dev/null 2>&1 || fail "with a JDK again"
+"$tree/drydock" run leader-crash-five-regions --trials 100000 --out "$work/record" >"$work/out" 2>"$work/err" &
+run=$!
+waited=0
+until grep -q 'of 100000 trials' "$work/err"; do
+  [ "$waited" -lt 120 ] || fail "a run says how far it is: $(cat "$work/err")"
+  sleep 1
+  waited=$((waited + 1))
+done
+# A shell starts background commands deaf to SIGINT; SIGTERM takes the same way through the program.
+kill -TERM "$run"
+status=0
+wait "$run" || status=$?
+[ "$status" = 143 ] || fail "a run that was stopped ends with status 143, not $status"
+grep -q '^Stopping: ' "$work/err" || fail "stopping is answered: $(cat "$work/err")"
+grep -q '"interrupted" *: true' "$work/record/run.json" || fail "stopping keeps what was measured: $(cat "$work/err")"
+grep -q '^Interrupted after .* of 100,000 trials' "$work/out" || fail "a stopped run says how far it came: $(cat "$work/out")"
+
+echo "launcher: all is well"

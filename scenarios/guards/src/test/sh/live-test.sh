@@ -1,0 +1,149 @@
+#!/usr/bin/env bash
+# Makes every kind of live run from the built package, outside the checkout, and checks its answer. The machine may be busy, so that
+# what is asserted is what happened, never how long it took; status 1 may mean no more than that.
+#
+#   ./mvnw package -Ppackages -Dmaven.test.skip
+#   scenarios/guards/src/test/sh/live-test.sh docker    # or local
+fleet=${1-}
+[ "$fleet" = docker ] || [ "$fleet" = local ] || { echo "usage: live-test.sh docker|local" >&2; exit 2; }
+# shellcheck source=scenarios/guards/src/test/sh/shipped.sh
+. "$(dirname "$0")/shipped.sh"
+
+# Every variant had a leader and answered operations; its history, with the reads after all nodes were killed, is linearizable.
+group_worked='all(.variants[];
+  .measures.firstLeader.censored == 0 and .measures.throughput.min > 0
+  and ([.verdicts[] | select(.name == "linearizable" or .name == "durable" or .name == "accounted") | .status] == ["held", "held", "held"]))'
+
+# Every variant served requests, and lost none unless the run says that the machine was too busy.
+# shellcheck disable=SC2016 # The variable is jq's.
+service_worked='.machineTooBusy as $busy | all(.variants[]; .measures.goodput.min > 0 and (.measures.lost.max == 0 or $busy))'
+
+# The filter is not true of the results that were just printed, but the machine was too busy.
+was_too_short() {
+  [ "$(jq "($1 | not) and .machineTooBusy" "$work/out")" = true ]
+}
+
+# lives FILTER drydock live ...: the filter must be true of the results. A machine that was too busy gets a longer run.
+lives() {
+  local filter=$1
+  shift
+  ends 0,1 "$@" --json
+  if was_too_short "$filter"; then
+    ends 0,1 "$@" --json --set duration=60s
+  fi
+  holds "$filter"
+}
+
+# The run ended with an internal error in this process, and printed no result.
+failed_in() {
+  [ ! -s "$work/out" ] || fail "a run with an internal error must print no results"
+  complains "^drydock: internal error in $1, a process of this run: $2"
+}
+
+shortened=(--fleet "$fleet" --simulated-trials 2 --set duration=8s --set measure.warmup=1s)
+
+protocol=$([ "$fleet" = docker ] && echo raft || echo multi-paxos)
+timeout=$([ "$fleet" = docker ] && echo electionTimeout || echo leaderTimeout)
+lives "$group_worked" drydock live "$protocol-leader-kill" "${shortened[@]}" --set nodes.group.count=3 \
+  --set "nodes.$protocol.$timeout=1s..2s" --set 'faults=[{at: 4s, crash: leader}]' --out group
+grep -q 'Simulated and measured' group/report.html || fail "the report must have the comparison"
+ends 0,1 drydock compare-live group
+prints '^Throughput +[0-9.]+/s +[0-9.]+/s'
+ends 0 drydock calibrate group --out model.yaml
+grep -qE '[0-9]+ journal syncs' model.yaml || fail "the model must have the disk"
+
+policies=(policies-on-eight-servers "${shortened[@]}" --set 'services.api.balancer.policy=[random, least-outstanding]')
+# Processes without the image's archive of classes take long to start.
+[ "$fleet" = docker ] || policies+=(--set 'services.api.servers.groups=[{count: 1, speed: 2}, {count: 1, speed: 0.5}]')
+for length in 8s 60s; do
+  ends 0,1 drydock live "${policies[@]}" --set services.api.traffic.load=30% --set duration=$length --out policies --no-report
+  mv "$work/out" ranking.txt
+  ends 0,1 drydock report policies --json
+  was_too_short "$service_worked" || break
+done
+holds "$service_worked"
+mv ranking.txt "$work/out"
+prints '^Sojourn time, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
+
+plugins
+cat >plugged.yaml <<'YAML'
+scenario: A protocol and a policy of my own
+duration: 6s
+nodes: { group: { protocol: mine, count: 2 } }
+workload: { arrivals: { poisson: 20/s } }
+services:
+  api:
+    traffic: { arrivals: { poisson: 20/s } }
+    work: 10ms
+    servers: { count: 1, faults: [ { at: 4s, pause: s1, for: 500ms } ] }
+    balancer: { policy: my-choice }
+YAML
+plugged=(--fleet "$fleet" --plugin target/mine.jar --no-compare --no-report)
+lives "($group_worked) and ($service_worked)" drydock live plugged.yaml "${plugged[@]}" --out plugged
+holds '.variants[0].verdicts | any(.name == "complete" and .status == "held")'
+
+if [ "$fleet" = docker ]; then
+  sed '/^nodes\|^workload/d; s/my-choice/broken-choice/; s/6s/5m/' plugged.yaml >broken.yaml
+  ends 70 drydock live broken.yaml "${plugged[@]}" --out broken
+  failed_in 'api-b[a-z0-9]*' 'java.lang.ArithmeticException: / by zero at .*BrokenChoice.pick'
+else
+  sed '/^services/,$d; s/mine, count: 2/broken-node, count: 1/; s/6s/5m/' plugged.yaml >broken.yaml
+  ends 70 drydock live broken.yaml "${plugged[@]}" --out broken
+  failed_in n1 'java.lang.IllegalStateException: planted at .*BrokenNode.step'
+fi
+[ ! -e broken/run.json ] || fail "a run with an internal error must leave no record"
+
+cat >placed.yaml <<'YAML'
+scenario: A database starts before its client
+duration: 1m
+machines: { count: 1, cpu: 4, memory: 16GiB }
+nodes:
+  orchestrator: compose
+  containers:
+    web: { ready: 0s, stop: 0s, dependsOn: [ { on: db, condition: started } ] }
+    db: { ready: 0s, stop: 0s }
+YAML
+
+if [ "$fleet" = local ]; then
+  ends 2 drydock live placed.yaml --fleet local
+  complains 'run once, in Docker'
+
+  cat >overloaded.yaml <<YAML
+scenario: More work than this machine can do
+duration: 6s
+services:
+  api:
+    traffic: { arrivals: { poisson: 1/s }, load: 90% }
+    work: 100ms
+    servers: { count: 1, cores: $((2 * $(nproc))) }
+    balancer: { policy: random }
+measure: { warmup: 1s }
+YAML
+  # A few seconds can be too short to measure the processors, if the machine is busy anyway.
+  for length in 6s 30s; do
+    ends 0,1 drydock live overloaded.yaml --set duration=$length --fleet local --spin --no-compare --no-report --out overloaded
+    ! grep -q '^The machine was too busy' "$work/out" || break
+  done
+  head -n 1 "$work/out" | grep -q '^The machine was too busy' || fail "the first line must say that the machine was too busy"
+else
+  ends 0,1 drydock live placed.yaml --simulated-trials 2 --json
+  holds '[.measured[0].events[] | select(.what == "STARTED") | .workload] == ["db", "web"]'
+
+  cat >stack.yaml <<'YAML'
+services:
+  web:
+    image: nginx:1.27
+    deploy:
+      replicas: 1
+      update_config: { monitor: 1s }
+YAML
+  ends 0,1 drydock rollout stack.yaml --update web --live --trials 2 --now 'ready: 0s' --now 'stop: 0s' --json
+  holds '(.parts[-1].services[0] | .measured == .foretold and .total.measuredNanos > 0)
+    and ([.measured[].events[] | select(.what == "READY") | .revision] | unique | length == 2)'
+
+  ends 0 drydock live clean
+  prints 'no leftovers|^skipped: run .* in use'
+  ! grep -q '^removed .* of run' "$work/out" || fail "the runs above must leave nothing behind"
+fi
+
+echo "live runs ($fleet): all is well"

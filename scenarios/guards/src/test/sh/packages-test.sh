@@ -1,0 +1,190 @@
+#!/usr/bin/env bash
+# Installs the packages in dist/ outside the checkout and uses them as people do: from folders with blanks and umlauts, in the C
+# locale, without a home folder and a network, from an installation that cannot be written. What needs root, Debian or a Docker
+# engine is left out where that is missing, and what was installed is removed.
+#
+#   ./mvnw package -Ppackages -Dmaven.test.skip
+#   scenarios/guards/src/test/sh/packages-test.sh
+set -euo pipefail
+dist=$(cd "$(dirname "$0")/../../../../.." && pwd -P)/dist
+[ -d "$dist" ] || { echo "build first: ./mvnw package -Ppackages -Dmaven.test.skip" >&2; exit 3; }
+work=$(mktemp -d)
+installed=
+images=()
+finish() {
+  [ -z "$installed" ] || dpkg --purge drydock >/dev/null 2>&1 || true
+  [ ${#images[@]} -eq 0 ] || docker rmi "${images[@]}" >/dev/null 2>&1 || true
+  chmod -R u+w "$work"
+  rm -rf "$work"
+}
+trap finish EXIT
+trap 'exit 130' INT
+trap 'exit 143' TERM
+
+fail() {
+  echo "FAILED: $1" >&2
+  exit 1
+}
+
+# Runs a command as a user who owns nothing but the folder they work in, and has no network: nobody, when this is root.
+place="$work/Läufe und Größen"
+mkdir "$place"
+as=()
+if [ "$(id -u)" = 0 ]; then
+  chmod 755 "$work"
+  chown 65534:65534 "$place"
+  as=(setpriv --reuid=65534 --regid=65534 --clear-groups)
+  ! unshare --net true 2>/dev/null || as=(unshare --net "${as[@]}")
+fi
+as_user() {
+  (cd "$place" && "${as[@]}" env -i PATH="$PATH" LC_ALL=C "$@")
+}
+
+# Runs the main job with this drydock, and opens what it wrote.
+main_job() {
+  as_user "$1" run leader-crash-five-regions --trials 3 --out "$2" >"$work/out" 2>"$work/err" ||
+    fail "$1 run: $(cat "$work/err")"
+  grep -q "^Report: $2/report.html" "$work/out" || fail "$1 run names the report: $(cat "$work/out")"
+  written "$place/$2"
+}
+
+written() {
+  local figure
+  grep -q '</html>' "$1/report.html" || fail "the report in $1 is whole"
+  grep -q '"format"' "$1/run.json" || fail "the record in $1 is there"
+  figure=$(find "$1/figures" -name '*.png' | head -n 1)
+  [ "$(head -c 4 "${figure:-/dev/null}" | tail -c 3)" = PNG ] || fail "the figures in $1 are there: $(cat "$work/err")"
+}
+
+# Prints the only file that a pattern matches.
+one() {
+  [ $# -eq 1 ] || fail "one file, not: $*"
+  [ -f "$1" ] || fail "there is no $1"
+  printf '%s' "$1"
+}
+
+# has_all FOLDER NAME...: an installation has the lab page, and its list of licences has every library and these names.
+has_all() {
+  local folder=$1 list=$1/THIRD-PARTY.txt jar name
+  shift
+  for name in lab.wasm THIRD-PARTY.txt; do
+    grep -q "id=\"part:$name\"" "$folder/lab.html" || fail "$folder has the lab page, with $name"
+  done
+  for jar in "$folder"/lib/*.jar; do
+    name=${jar##*/}
+    [[ $name == drydock-* ]] || grep -qE ":${name%%-[0-9]*} [0-9]" "$list" || fail "$list names $name"
+    [[ $name != @(bcprov|drydock-build)-* ]] || fail "$name is left out"
+  done
+  for name in 'Changed by Drydock' 'The Netty Project' 'Apache ECharts' teavm-classlib codemirror "$@"; do
+    grep -q "$name" "$list" || fail "$list has '$name'"
+  done
+}
+
+echo "the archive for an installed Java"
+archive=$(one "$dist"/drydock-*.zip)
+version=${archive##*/drydock-}
+version=${version%.zip}
+mkdir "$work/größer als gedacht"
+tar xzf "$dist/drydock-$version.tar.gz" -C "$work/größer als gedacht"
+drydock=$(one "$work/größer als gedacht"/drydock-*/bin/drydock)
+has_all "${drydock%/bin/*}"
+chmod -R a-w "$work/größer als gedacht"
+main_job "$drydock" 'mit Java'
+if command -v unzip >/dev/null; then
+  unzip -q "$archive" -d "$work/zip"
+  [ -x "$work/zip/drydock-$version/bin/drydock" ] || fail "the launcher in the zip file can be executed"
+  grep -q 'exit /b' "$work/zip/drydock-$version/bin/drydock.cmd" || fail "the zip file has the launcher for Windows"
+fi
+
+echo "the archive with its own Java"
+mkdir "$work/own"
+archive=$(one "$dist"/drydock-"$version"-linux-*.tar.gz)
+tar xzf "$archive" -C "$work/own"
+has_all "$work/own/drydock-$version" ^OpenJDK 'Bitstream, Inc'
+ln -s "$work/own/drydock-$version/bin/drydock" "$work/drydock"
+as_user JAVA_HOME=/nowhere "$work/drydock" --version >"$work/out" 2>"$work/err" || fail "its own Java: $(cat "$work/err")"
+grep -q "^drydock $version" "$work/out" || fail "--version: $(cat "$work/out")"
+[ ! -s "$work/err" ] || fail "the first start has nothing to prepare, but said: $(cat "$work/err")"
+
+echo "the Debian package"
+if command -v dpkg-deb >/dev/null; then
+  package=$(one "$dist"/drydock_*.deb)
+  if [ "$(id -u)" = 0 ]; then
+    ! dpkg --status drydock >/dev/null 2>&1 || fail "a package drydock is installed already: remove it first"
+    installed=yes
+    dpkg --install "$package" >"$work/out" 2>&1 || fail "dpkg --install: $(cat "$work/out")"
+    [ -s "$(dpkg-query --control-path drydock md5sums)" ] || fail "the package has checksums"
+    # Some systems install no documentation.
+    ! dpkg --verify drydock | grep -v '^missing .*/usr/share/' || fail "the installed files have their checksums"
+    drydock=/usr/bin/drydock
+    share=/usr/share
+  else
+    dpkg-deb --extract "$package" "$work/deb"
+    drydock=$work/deb/usr/bin/drydock
+    share=$work/deb/usr/share
+  fi
+  has_all "$share/../lib/drydock" ^OpenJDK
+  # What lintian asks for; it takes 25 s itself.
+  dpkg-deb --field "$package" Maintainer | grep -q ' <.*@.*>$' || fail "the maintainer has an address"
+  ! dpkg-deb --field "$package" Description | grep '.\{80\}' || fail "the description has short lines"
+  grep -q '^Copyright 20' "$share/doc/drydock/copyright" || fail "the package has a copyright notice"
+  if [ -f "$share/doc/drydock/README.md" ]; then
+    zgrep -qF "drydock ($version)" "$share/doc/drydock/changelog.gz" || fail "the package has a changelog"
+  fi
+  main_job "$drydock" debian
+  as_user "$drydock" check debian/history.edn >"$work/out" 2>&1 || fail "drydock check: $(cat "$work/out")"
+  as_user "$drydock" report debian >"$work/out" 2>&1 || fail "drydock report: $(cat "$work/out")"
+  as_user "$drydock" compare power-of-two-choices --trials 2 --policies random,two-choices --out compared >"$work/out" 2>&1 ||
+    fail "drydock compare: $(cat "$work/out")"
+  written "$place/compared"
+  bash --norc -c 'source "$1" && complete -p drydock' - "$share/bash-completion/completions/drydock" >/dev/null ||
+    fail "completion in bash"
+  if command -v man >/dev/null; then
+    man --warnings "$share/man/man1/drydock-run.1.gz" >"$work/out" 2>"$work/err" || fail "the manual page: $(cat "$work/err")"
+    [ ! -s "$work/err" ] || fail "the manual page is correct: $(cat "$work/err")"
+    grep -q -e '--trials' "$work/out" || fail "the manual page explains options"
+  fi
+  if docker version >/dev/null 2>&1; then
+    # Checks of a busy machine may fail, but not this.
+    (cd "$place" && "$drydock" live raft-leader-kill --no-compare --no-report --set duration=8s --set nodes.group.count=3 \
+      --set 'faults=[{at: 4s, crash: n1}]' --out live) >"$work/out" 2>&1 || [ $? = 1 ] ||
+      fail "drydock live: $(cat "$work/out")"
+    grep -qE '✓ linearizable +[0-9,]{3,} operations' "$work/out" || fail "drydock live checks what clients saw: $(cat "$work/out")"
+  fi
+  if [ -n "$installed" ]; then
+    dpkg --purge drydock >"$work/out" 2>&1 || fail "dpkg --purge: $(cat "$work/out")"
+    installed=
+    ! grep -q warning "$work/out" || fail "it is removed without a rest: $(cat "$work/out")"
+    [ ! -e /usr/lib/drydock ] || fail "nothing is left in /usr/lib/drydock"
+  fi
+fi
+
+if docker version >/dev/null 2>&1; then
+  echo "the container image"
+  for name in "drydock:$version" drydock:latest; do
+    ! docker image inspect "$name" >/dev/null 2>&1 || fail "an image $name exists already: remove it first"
+  done
+  images=("drydock:$version" drydock:latest)
+  archive=$(one "$dist"/drydock-*-docker.tar.gz)
+  docker load --quiet --input "$archive" >/dev/null
+  printf 'services:\n  web:\n    image: nginx\n' >"$place/compose.yaml"
+  in_container() {
+    (cd "$place" && docker run --rm --pull never --network none --user 65534:65534 -v "$PWD:/work" drydock "$@")
+  }
+  container=$(docker create drydock)
+  mkdir "$work/image"
+  for name in lab.html lib THIRD-PARTY.txt; do
+    docker cp "$container:/drydock/$name" "$work/image/" >/dev/null || :
+  done
+  docker rm "$container" >/dev/null
+  has_all "$work/image" ^OpenJDK ^glibc
+  in_container lint compose.yaml >"$work/out" 2>"$work/err" || fail "lint in a container: $(cat "$work/err")"
+  grep -q '^compose.yaml:3:5 latest-tag' "$work/out" || fail "lint in a container finds something: $(cat "$work/out")"
+  in_container run leader-crash-five-regions --trials 3 --out container >"$work/out" 2>"$work/err" ||
+    fail "the main job in a container: $(cat "$work/err")"
+  written "$place/container"
+  [ "$(stat -c %u "$place/container/report.html")" = 65534 ] || fail "the report belongs to the user"
+  cmp "$place/container/history.edn" "$place/mit Java/history.edn" || fail "each package gives the same results"
+fi
+
+echo "packages: all is well"
