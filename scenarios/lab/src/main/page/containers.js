@@ -69,12 +69,12 @@ class Containers {
       this.#offerUpdates(found.workloads ?? []);
       if (found.errors.length) {
         answer.replaceChildren(make('h3', {}, 'These files cannot be used'), make('ul', { className: 'found' },
-          ...found.errors.map(error => foundItem({ ...error, level: 'error', sentence: error.message }))));
+          ...found.errors.map(errorItem)));
       } else if (what === 'rollout') {
         await Promise.all([...this.#files].map(([name, text]) => this.#engine.put(name, text)));
         this.#runScenario({ name: `update-of-${found.update}.yaml`, title: `Update of ${found.update}`, text: found.scenario, update: found.update });
       } else {
-        answer.replaceChildren(...what === 'lint' ? problems(found) : placements(found), asPrinted(found.text));
+        answer.replaceChildren(...what === 'lint' ? [blocks(found), asPrinted(found.text)] : placements(found));
       }
     } catch (error) {
       answer.replaceChildren(make('p', {}, adviceFor(error, what)), make('p', {}, 'On the command line: ',
@@ -95,27 +95,18 @@ function asPrinted(text) {
   return make('details', {}, make('summary', {}, 'As the command line prints it'), make('pre', { tabIndex: 0 }, text));
 }
 
-function foundItem({ level, file, line, workload, sentence, instead }) {
+function errorItem({ file, line, message }) {
   const place = file && line ? `${file}, line ${line}` : file;
-  return make('li', { className: level }, make('strong', {}, { error: 'Error', warning: 'Warning' }[level] ?? 'Advice'),
-    ` ${workload ? `${workload}: ` : ''}${sentence} `, place ? make('span', { className: 'note' }, place) : null,
-    instead ? make('pre', {}, instead) : null);
+  return make('li', { className: 'error' }, make('strong', {}, 'Error'), ` ${message} `, place ? make('span', { className: 'note' }, place) : null);
 }
 
 const warned = warnings => warnings.map(warning => make('p', {}, make('strong', {}, 'Warning'), ` ${warning}`));
 
-function problems({ found, workloads, warnings }) {
-  const count = `${workloads.length} ${workloads.length === 1 ? 'workload' : 'workloads'}`;
-  const none = workloads.length ? `No problems found in ${count}` : 'Nothing was checked: the files contain no workloads';
-  return [
-    make('h3', {}, found.length ? `${found.length} ${found.length === 1 ? 'problem' : 'problems'} in ${count}` : none),
-    ...warned(warnings),
-    make('ul', { className: 'found' }, ...found.map(foundItem)),
-  ];
-}
+/** The answer as Java has rendered it, with all texts escaped. */
+const blocks = ({ html }) => make('div', { className: 'blocks', innerHTML: html });
 
 /** One row for each policy, one column for each machine. */
-function placements({ placements: all, notes, warnings }) {
+function placements({ placements: all, notes, warnings, html }) {
   const machineOf = each => each.machine ?? 'pending';
   const machines = [...new Set(all.flatMap(each => each.containers.map(machineOf)))]
     .sort((a, b) => (a === 'pending') - (b === 'pending') || a.localeCompare(b, 'en', { numeric: true }));
@@ -132,5 +123,6 @@ function placements({ placements: all, notes, warnings }) {
         ...machines.map(machine => cell(each.containers, machine)),
         make('td', {}, percent(each.cpu)), make('td', {}, percent(each.memory))))))),
     ...notes.map(note => make('p', { className: 'note' }, note)),
+    make('details', {}, make('summary', {}, 'All figures'), blocks({ html })),
   ];
 }

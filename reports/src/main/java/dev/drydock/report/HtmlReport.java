@@ -4,6 +4,7 @@ import static j2html.TagCreator.each;
 import static j2html.TagCreator.main;
 
 import dev.drydock.record.RunRecord;
+import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.chart.PageData;
 import dev.drydock.report.comparison.ComparisonSection;
 import dev.drydock.report.comparison.Contest;
@@ -23,14 +24,13 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.player.PlayerControls;
 import dev.drydock.report.player.PlayerData;
-import dev.drydock.report.servers.LoadSection;
-import dev.drydock.report.theory.TheorySection;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +52,14 @@ public final class HtmlReport {
             "course.js",
             "curves.js",
             "figures.js");
+
+    /** Ranks of sections; see {@link dev.drydock.record.SectionProvider#rank}. */
+    private static final int LIVE_OR_RANKING = 100;
+
+    private static final int MATRIX = 150;
+    private static final int KEY_FIGURES = 200;
+    private static final int COURSE = 300;
+    private static final int COURSE_OF_RANKING = 580;
 
     private HtmlReport() {}
 
@@ -103,14 +111,9 @@ public final class HtmlReport {
                                         sections(
                                                 run,
                                                 data,
-                                                beside.map(found -> LiveSection.of(run, found, live.orElseThrow()))),
-                                        part -> part),
-                                TrackSection.of(data),
-                                DistributionSection.of(data),
-                                CheckSection.of(run, failure),
-                                TheorySection.of(run),
-                                MeasureSection.of(run),
-                                ScenarioSection.of(run),
+                                                beside.map(found -> LiveSection.of(run, found, live.orElseThrow())),
+                                                failure),
+                                        Ranked::content),
                                 play.isPresent() ? PlayerControls.elsewhere() : PageFrame.nothing())
                         .attr("data-caption", caption(run)));
     }
@@ -126,26 +129,43 @@ public final class HtmlReport {
                 ChartLibrary.installed().hash());
     }
 
-    /** Sections in which the picture that proves the answer comes first, and the question after it. */
-    private static List<DomContent> sections(RunRecord run, PageData data, Optional<DomContent> live) {
-        DomContent about = AboutSection.of(run, live.isPresent());
-        DomContent matrix = MatrixSection.of(run);
-        DomContent numbers = KeyNumbersSection.of(run);
-        DomContent course = CourseSection.of(run, data);
+    /** A section, and its place among the others. */
+    private record Ranked(int rank, DomContent content) {}
+
+    /** Returns all sections by rank: those that only a page has, and those that are described as blocks. */
+    private static List<Ranked> sections(
+            RunRecord run, PageData data, Optional<DomContent> live, Optional<FailureSection> failure) {
         List<Contest> contests = Contest.of(run);
-        DomContent latency = LatencySection.of(run, data, contests);
-        DomContent loads = LoadSection.of(run);
-        if (live.isPresent()) {
-            return List.of(live.get(), about, matrix, numbers, course, latency, loads);
-        } else if (run.comparing() != null) {
+        boolean ranks = live.isEmpty() && run.comparing() != null;
+        List<Ranked> all = new ArrayList<>(List.of(
+                new Ranked(MATRIX, MatrixSection.of(run)),
+                new Ranked(KEY_FIGURES, KeyNumbersSection.of(run)),
+                new Ranked(ranks ? COURSE_OF_RANKING : COURSE, CourseSection.of(run, data)),
+                new Ranked(400, LatencySection.of(run, data, contests)),
+                new Ranked(600, TrackSection.of(data)),
+                new Ranked(700, DistributionSection.of(data)),
+                new Ranked(800, CheckSection.of(run, failure)),
+                new Ranked(1000, MeasureSection.of(run)),
+                new Ranked(1100, ScenarioSection.of(run))));
+        live.ifPresent(section -> all.add(new Ranked(LIVE_OR_RANKING, section)));
+        if (ranks) {
             ComparisonSection comparison = new ComparisonSection(run, contests);
-            return List.of(comparison.ranking(), about, comparison.pairs(), matrix, numbers, latency, loads, course);
-        } else if (Matrix.of(run).isPresent()) {
-            return List.of(matrix, about, numbers, course, latency, loads);
-        } else if (run.variants().size() > 1) {
-            return List.of(numbers, about, course, latency, loads);
+            all.add(new Ranked(LIVE_OR_RANKING, comparison.ranking()));
+            all.add(new Ranked(120, comparison.pairs()));
         }
-        return List.of(numbers, course, about, latency, loads);
+        all.add(new Ranked(proof(run, live.isPresent() || ranks) + 1, AboutSection.of(run, live.isPresent())));
+        BlockHtml blocks = new BlockHtml();
+        Sections.of(run).forEach(section -> all.add(new Ranked(section.rank(), blocks.of(section))));
+        all.sort(Comparator.comparingInt(Ranked::rank));
+        return all;
+    }
+
+    /** Returns the rank of the picture that proves the answer; the question comes right after it. */
+    private static int proof(RunRecord run, boolean isLiveOrRanking) {
+        if (isLiveOrRanking) {
+            return LIVE_OR_RANKING;
+        }
+        return Matrix.of(run).isPresent() ? MATRIX : run.variants().size() > 1 ? KEY_FIGURES : COURSE;
     }
 
     /** States below a saved figure what was run. */

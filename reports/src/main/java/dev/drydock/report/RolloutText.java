@@ -7,8 +7,9 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.record.course.Completeness;
-import dev.drydock.report.servers.MachinesText;
-import dev.drydock.report.servers.WorkloadsText;
+import dev.drydock.report.block.BlockText;
+import dev.drydock.report.servers.MachinesSection;
+import dev.drydock.report.servers.WorkloadsSection;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
@@ -58,7 +59,7 @@ public final class RolloutText {
                     .append(style.bold(name(variant)))
                     .append('\n')
                     .append(course(variant, List.of(workload), style.width()));
-            String machines = MachinesText.render(variant, style).stripTrailing();
+            String machines = BlockText.of(MachinesSection.of(variant), style).stripTrailing();
             text.append(machines.isEmpty() ? "" : '\n' + machines + '\n');
         }
         if (record.interrupted()) {
@@ -91,7 +92,7 @@ public final class RolloutText {
                 + '\n'
                 + course(variant, workloads, style.width())
                 + '\n'
-                + MachinesText.render(variant, style);
+                + BlockText.of(MachinesSection.of(variant), style);
     }
 
     private static List<Cell> row(VariantRecord variant, String name, String workload) {
@@ -106,8 +107,8 @@ public final class RolloutText {
         row.add(Cell.of(ended.map(each -> Means.value(variant, each)).orElse("unfinished")));
         row.add(Cell.of(ended.map(Means::interval).orElse("")));
         row.add(Cell.of(
-                WorkloadsText.neverAllServed(variant, owner)
-                        ? WorkloadsText.NEVER_ALL
+                WorkloadsSection.neverAllServed(variant, owner)
+                        ? WorkloadsSection.NEVER_ALL
                         : least.map(each -> Quantities.percent(each.min())).orElse("")));
         row.add(Cell.of(measure(variant, prefix + Measures.DEGRADED)
                 .map(each -> Means.value(variant, each))

@@ -10,18 +10,15 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.comparison.ComparisonText;
 import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.matrix.Matrix;
 import dev.drydock.report.matrix.MatrixText;
 import dev.drydock.report.matrix.VariantsText;
-import dev.drydock.report.servers.MachinesText;
-import dev.drydock.report.servers.ServerLoadsText;
-import dev.drydock.report.servers.WorkloadsText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
-import dev.drydock.report.theory.TheoryText;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Places;
@@ -106,11 +103,8 @@ public final class TextReport {
             } else {
                 comparison();
             }
-            if (matrix.isEmpty() && run.comparing() == null) {
-                text.append(ServerLoadsText.render(run, style));
-            }
-            text.append(TheoryText.render(run, style));
         }
+        Sections.of(run).forEach(section -> text.append(BlockText.of(section, style)));
         verdicts();
         Interrupted.gaps(whole).forEach(gap -> line(TextStyle.wrap(style.shown(gap), style.width() - 2, "  ")));
         String word = RunOutcome.word(whole);
@@ -141,7 +135,6 @@ public final class TextReport {
         if (!shown.isEmpty()) {
             table(variant, shown);
         }
-        text.append(WorkloadsText.render(variant, style)).append(MachinesText.render(variant, style));
     }
 
     private void table(VariantRecord variant, List<MeasureSummary> shown) {

@@ -109,24 +109,35 @@ function drawDistribution() {
 
 function drawTrack() {
   const track = data.tracks[Number(element('track-name').value)];
-  const format = value => quantity(value, track.unit);
-  const curves = track.curves.map((curve, i) => ({ i, name: data.variants[i].label, points: curve.map(([at, value]) => [at * MILLI, value]) }))
-    .filter(curve => curve.points.length > 0);
-  show('track', Object.assign(base(), {
-    grid: { left: 72, right: 32, top: 48, bottom: 48 },
-    legend: { type: 'scroll', top: 10, show: data.variants.length > 1, textStyle: { color: colour('--ink') } },
+  const curves = track.curves.map((curve, i) => ({ name: data.variants[i].label, points: curve.map(([at, value]) => [at * MILLI, value]) }));
+  drawFigure('track', { x: { unit: 'NANOSECONDS', from: 0 }, y: { unit: track.unit }, curves }, track.title + ' over time');
+}
+
+/** Draws curves over a common axis; an axis has a unit, and may have a title and a start. */
+function drawFigure(id, { x, y, curves: all }, subject = y.title + ' over ' + x.title) {
+  const [formatX, format] = [x, y].map(({ unit }) => value => quantity(value, unit));
+  const curves = all.map((curve, i) => ({ i, ...curve })).filter(curve => curve.points.length > 0);
+  show(id, Object.assign(base(), {
+    grid: { left: 72, right: 32, top: y.title && all.length > 1 ? 72 : 48, bottom: x.title ? 56 : 48 },
+    legend: { type: 'scroll', top: 10, show: all.length > 1, textStyle: { color: colour('--ink') } },
     tooltip: Object.assign(tooltip(), {
       trigger: 'axis',
-      formatter: params => '<b>' + time(params[0].axisValue) + '</b><br>'
+      formatter: params => '<b>' + formatX(params[0].axisValue) + '</b><br>'
         + params.slice(0, 24).map(p => p.marker + escaped(p.seriesName) + ' ' + format(p.value[1])).join('<br>'),
     }),
-    xAxis: axis({ min: 0, axisLabel: { color: colour('--quiet'), formatter: time, hideOverlap: true } }),
-    yAxis: axis({ min: 0, axisLine: { show: false }, axisLabel: { color: colour('--quiet'), formatter: format } }),
+    xAxis: axis({
+      min: x.from, scale: true, name: x.title, nameLocation: 'middle', nameGap: 30,
+      axisLabel: { color: colour('--quiet'), formatter: formatX, hideOverlap: true },
+    }),
+    yAxis: axis({
+      name: y.title, nameTextStyle: { color: colour('--quiet'), align: 'left' },
+      axisLine: { show: false }, axisLabel: { color: colour('--quiet'), formatter: format },
+    }),
     series: curves.map(({ i, name, points }) => ({
-      name, type: 'line', symbol: 'none', data: points,
+      name, type: 'line', symbol: y.title && points.length <= 30 ? 'circle' : 'none', symbolSize: 6, data: points,
       lineStyle: { width: 1.8, color: curveColour(i), type: curveDash(i) }, itemStyle: { color: curveColour(i) },
     })),
   }));
-  element('track').setAttribute('aria-label', 'Chart: ' + track.title + ' over time. At the end: '
+  element(id).setAttribute('aria-label', 'Chart: ' + subject + '. At the end: '
     + curves.slice(0, 8).map(curve => curve.name + ' ' + format(curve.points[curve.points.length - 1][1])).join('; ') + '.');
 }

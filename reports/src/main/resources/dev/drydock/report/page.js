@@ -45,5 +45,6 @@ addChart('course', drawCourse);
 addChart('latency', drawLatency);
 addChart('track', drawTrack);
 addChart('distribution', drawDistribution);
+document.querySelectorAll('[data-figure]').forEach(({ id, dataset }) => addChart(id, () => drawFigure(id, JSON.parse(dataset.figure))));
 startCharts();
 offerFigures();

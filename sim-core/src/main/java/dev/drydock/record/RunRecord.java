@@ -25,6 +25,7 @@ import java.util.List;
  * @param comparing how the variants are compared; null if they are not
  * @param answer names of the measures and checks that answer the scenario's question; empty if it names none
  * @param warnings those of the notes that say what the run ignores of the scenario, and so belong beside the answer
+ * @param sections what plug-ins have added to the report
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -48,15 +49,17 @@ public record RunRecord(
         List<String> notes,
         Comparing comparing,
         List<String> answer,
-        List<String> warnings) {
+        List<String> warnings,
+        List<Section> sections) {
     public RunRecord {
+        sections = List.copyOf(sections);
         answer = List.copyOf(answer);
         warnings = List.copyOf(warnings);
         variants = List.copyOf(variants);
         notes = List.copyOf(notes);
     }
 
-    /** Creates the record of a run without a chosen answer or warnings. */
+    /** Creates the record of a run without a chosen answer, warnings or sections. */
     public RunRecord(
             int format,
             String version,
@@ -95,6 +98,7 @@ public record RunRecord(
                 variants,
                 notes,
                 comparing,
+                List.of(),
                 List.of(),
                 List.of());
     }
@@ -164,6 +168,18 @@ public record RunRecord(
     /** Returns this run marked as interrupted, with further notes on what is missing. */
     public RunRecord stopped(List<String> more) {
         return RunRecordBuilder.builder(noting(more)).interrupted(true).build();
+    }
+
+    /** Returns this run with a further warning, which is a whole sentence. */
+    public RunRecord warning(String sentence) {
+        List<String> all = new ArrayList<>(warnings);
+        all.add(sentence);
+        return RunRecordBuilder.builder(noting(List.of(sentence))).warnings(all).build();
+    }
+
+    /** Returns this run with other sections of plug-ins. */
+    public RunRecord withSections(List<Section> others) {
+        return RunRecordBuilder.builder(this).sections(others).build();
     }
 
     /** Returns this run with further notes, which are whole sentences. */

@@ -21,7 +21,8 @@ public final class TextTable {
         this(column -> column > 0);
     }
 
-    private TextTable(IntPredicate toTheRight) {
+    /** Creates a table with these columns aligned right, and all others left. */
+    public TextTable(IntPredicate toTheRight) {
         this.toTheRight = toTheRight;
     }
 
@@ -96,14 +97,18 @@ public final class TextTable {
 
     /** Renders one line for each row, without trailing blanks. */
     public String render(String indent) {
+        int columns = rows.stream().mapToInt(List::size).max().orElse(0);
+        int[] widths = IntStream.range(0, columns).map(this::width).toArray();
+        List<Boolean> rights =
+                IntStream.range(0, columns).mapToObj(toTheRight::test).toList();
         StringBuilder text = new StringBuilder();
         for (List<Cell> row : rows) {
             StringBuilder line = new StringBuilder();
             int blanks = indent.length();
             for (int column = 0; column < row.size(); column++) {
                 Cell cell = row.get(column);
-                int padding = width(column) - length(cell.text());
-                boolean right = toTheRight.test(column);
+                int padding = widths[column] - length(cell.text());
+                boolean right = rights.get(column);
                 int before = blanks + (column == 0 ? 0 : GAP.length()) + (right ? padding : 0);
                 blanks = right ? 0 : padding;
                 if (cell.text().isEmpty()) {

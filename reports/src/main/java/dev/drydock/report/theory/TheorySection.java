@@ -1,58 +1,75 @@
 package dev.drydock.report.theory;
 
-import static j2html.TagCreator.code;
-import static j2html.TagCreator.each;
-import static j2html.TagCreator.h2;
-import static j2html.TagCreator.p;
-import static j2html.TagCreator.section;
-import static j2html.TagCreator.span;
-import static j2html.TagCreator.strong;
-import static j2html.TagCreator.td;
-import static j2html.TagCreator.th;
-import static j2html.TagCreator.tr;
-
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
+import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.page.PageFrame;
+import dev.drydock.record.SectionProvider;
 import dev.drydock.report.wording.Quantities;
-import j2html.tags.DomContent;
-import j2html.tags.specialized.TrTag;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Section that compares simulated measures with exact values, for scenarios that queueing theory can solve. */
-public final class TheorySection {
-    private TheorySection() {}
-
-    public static DomContent of(RunRecord run) {
-        List<Theories.Line> lines = Theories.lines(run);
-        if (lines.isEmpty()) {
-            return PageFrame.nothing();
-        }
-        boolean several = lines.stream().anyMatch(line -> !line.variant().isEmpty());
-        List<String> heading = new ArrayList<>(List.of("Measure", "Simulated", "Exact", "z", "Model"));
-        if (several) {
-            heading.add(0, "Variant");
-        }
-        return section(
-                h2("Theory"),
-                p("This queue has an exact solution. z: how far the simulated mean lies above it, in standard"
-                                + " errors; between -2 and 2 in nineteen of twenty cases.")
-                        .withClass("note"),
-                each(Theories.notes(run), note -> p(note).withClass("note")),
-                PageFrame.table(
-                        heading, lines.stream().map(line -> row(line, several)).toList()));
+public final class TheorySection implements SectionProvider {
+    @Override
+    public String name() {
+        return "theory";
     }
 
-    private static TrTag row(Theories.Line line, boolean several) {
-        TrTag row = tr();
-        if (several) {
-            row.with(td(line.variant()));
+    @Override
+    public String title() {
+        return "Theory";
+    }
+
+    @Override
+    public int rank() {
+        return 900;
+    }
+
+    @Override
+    public List<Block> blocks(RunRecord run) {
+        List<Theories.Line> lines = Theories.lines(run);
+        if (lines.isEmpty()) {
+            return List.of();
         }
-        return row.with(
-                th(span(line.measure().title()), code(line.measure().name())).attr("scope", "row"),
-                td(Quantities.value(line.simulated(), line.measure().unit())),
-                td(line.exact()),
-                td(line.known().contradicts() ? strong("! " + line.z()) : span(line.z())),
-                td(line.known().model()).withTitle(line.known().source()));
+        boolean several =
+                lines.stream().map(line -> line.known().model()).distinct().count() > 1;
+        List<Column> columns = new ArrayList<>(List.of(
+                Column.text("measure"), Column.number("simulated"), Column.number("exact"), Column.number("z")));
+        if (several) {
+            columns.add(Column.text("model").ifItFits());
+        }
+        List<Block> blocks = new ArrayList<>();
+        blocks.add(new Block.More(List.of(new Block.Note("This queue has an exact solution. z: how far the simulated"
+                + " mean lies above it, in standard errors; between -2 and 2 in nineteen of twenty cases."))));
+        blocks.add(new Block.Table(
+                columns,
+                lines.stream().map(line -> row(line).subList(0, columns.size())).toList()));
+        blocks.add(new Block.Note("Models: " + Theories.models(run) + "."));
+        Theories.notes(run).forEach(note -> blocks.add(new Block.Note(note)));
+        blocks.add(new Block.More(lines.stream()
+                .map(line -> "Source for " + line.known().model() + ": "
+                        + line.known().source())
+                .distinct()
+                .<Block>map(Block.Note::new)
+                .toList()));
+        return blocks;
+    }
+
+    private static List<Cell> row(Theories.Line line) {
+        Measure.Unit unit = line.measure().unit();
+        Cell z = line.known()
+                .z()
+                .map(score -> Cell.of(score, Measure.Unit.COUNT))
+                .orElse(Cell.of(""));
+        return List.of(
+                Cell.of((line.variant().isEmpty() ? "" : line.variant() + ": ")
+                                + line.measure().title())
+                        .withDetail(line.measure().name()),
+                Cell.of(line.simulated().value(), unit).shownAs(Quantities.value(line.simulated(), unit)),
+                Cell.of(line.known().exact(), unit).shownAs(line.exact()),
+                line.known().contradicts() ? z.shownAs("! " + line.z()).withMark() : z.shownAs(line.z()),
+                Cell.of(line.known().model()));
     }
 }

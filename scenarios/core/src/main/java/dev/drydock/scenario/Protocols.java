@@ -8,6 +8,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureProvider;
 import dev.drydock.record.Measures;
+import dev.drydock.record.SectionProvider;
 import dev.drydock.sim.orchestration.OrchestratorProvider;
 import dev.drydock.trial.PartProvider;
 import java.net.MalformedURLException;
@@ -25,7 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The protocols, balancing and placement policies, orchestrators, parts and measures available to scenario files by name.
+ * The protocols, balancing and placement policies, orchestrators, parts, measures and sections available to scenario files by name.
  *
  * @param byName every provider of a protocol
  * @param policies every provider of a balancing policy, by its name
@@ -34,6 +35,7 @@ import java.util.TreeMap;
  * @param parts every provider of a further kind of part, by its key
  * @param measureProviders every provider of a measure, in order of their names
  * @param measures Drydock's own, and those of the providers of parts and measures
+ * @param sections every provider of a section of reports, by its name
  * @param jars the plug-ins that were added by {@link #with}
  */
 public record Protocols(
@@ -44,6 +46,7 @@ public record Protocols(
         SortedMap<String, PartProvider<?>> parts,
         List<MeasureProvider> measureProviders,
         MeasureCatalogue measures,
+        SortedMap<String, SectionProvider> sections,
         List<Path> jars) {
     /** Creates a set of providers without further parts or measures. */
     public Protocols(
@@ -59,6 +62,7 @@ public record Protocols(
                 Collections.emptySortedMap(),
                 List.of(),
                 Measures.catalogue(),
+                Collections.emptySortedMap(),
                 List.of());
     }
 
@@ -97,7 +101,8 @@ public record Protocols(
                 throw new InputException(jars.get(0) + " contains no plugin: it has no META-INF/services/"
                         + ProtocolProvider.class.getName() + " and no META-INF/services/"
                         + PolicyProvider.class.getName()
-                        + " with a new provider, nor one for a placement policy, an orchestrator, a part or a measure");
+                        + " with a new provider, nor one for a placement policy, an orchestrator, a part, a measure"
+                        + " or a section");
             }
             return all;
         } catch (ServiceConfigurationError | LinkageError e) {
@@ -151,6 +156,10 @@ public record Protocols(
             measures.add(provider);
         }
         measures.sort(Comparator.comparing(provider -> provider.measure().name()));
+        SortedMap<String, SectionProvider> sections = new TreeMap<>();
+        for (SectionProvider provider : ServiceLoader.load(SectionProvider.class, loader)) {
+            sections.putIfAbsent(provider.name(), provider);
+        }
         List<Measure> declared = new ArrayList<>();
         parts.values().forEach(provider -> declared.addAll(provider.measures()));
         measures.forEach(provider -> declared.add(provider.measure()));
@@ -162,6 +171,7 @@ public record Protocols(
                 Collections.unmodifiableSortedMap(parts),
                 List.copyOf(measures),
                 Measures.catalogue().with(declared),
+                Collections.unmodifiableSortedMap(sections),
                 List.copyOf(jars));
     }
 
@@ -171,7 +181,8 @@ public record Protocols(
                 + placements.size()
                 + orchestrators.size()
                 + parts.size()
-                + measureProviders.size();
+                + measureProviders.size()
+                + sections.size();
     }
 
     public List<String> names() {

@@ -5,15 +5,18 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.drydock.record.Action;
+import dev.drydock.record.Block;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Section;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import java.util.List;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
@@ -46,6 +49,7 @@ final class RunJson {
             .addModule(new SimpleModule("measures").addSerializer(Measure.class, new ShortMeasure()))
             .addMixIn(Verdict.class, VerdictWithEvidence.class)
             .addMixIn(Action.class, ActionByName.class)
+            .addMixIn(Block.class, BlockByKind.class)
             .addModule(new SimpleModule().addSerializer(Double.class, new ShortestNumber()))
             .addModule(new SimpleModule("primitive").addSerializer(double.class, new ShortestNumber()))
             .defaultPrettyPrinter(new RecordPrinter())
@@ -62,7 +66,10 @@ final class RunJson {
     @JsonIgnoreProperties(
             value = {RunHead.FINGERPRINT, WorkingFolder.KEY, SeedText.KEY},
             allowGetters = true)
-    private interface RunWithMore {}
+    interface RunWithMore {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Section> sections();
+    }
 
     @JsonAppend(props = @JsonAppend.Prop(value = SeedText.class, name = SeedText.KEY))
     @JsonIgnoreProperties(value = SeedText.KEY, allowGetters = true)
@@ -88,6 +95,19 @@ final class RunJson {
         @JsonSubTypes.Type(value = Action.Cas.class, name = "cas")
     })
     private interface ActionByName {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+    @JsonSubTypes({
+        @JsonSubTypes.Type(value = Block.Heading.class, name = "heading"),
+        @JsonSubTypes.Type(value = Block.Sentence.class, name = "sentence"),
+        @JsonSubTypes.Type(value = Block.Note.class, name = "note"),
+        @JsonSubTypes.Type(value = Block.Code.class, name = "code"),
+        @JsonSubTypes.Type(value = Block.Item.class, name = "item"),
+        @JsonSubTypes.Type(value = Block.More.class, name = "more"),
+        @JsonSubTypes.Type(value = Block.Table.class, name = "table"),
+        @JsonSubTypes.Type(value = Block.Figure.class, name = "figure")
+    })
+    private interface BlockByKind {}
 
     /** Leaves out the traits of Drydock's own measures, so that stored runs get the wording of the version that reads them. */
     private static final class ShortMeasure extends ValueSerializer<Measure> {

@@ -161,7 +161,7 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             if (json) {
                 all.add(placements.tree());
             } else {
-                out.print(placements.text(Console.width()));
+                out.print(placements.text(Console.width(), Console.wraps()));
             }
         }
         if (json) {

@@ -1,5 +1,7 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.record.Block;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.text.Visible;
 import java.util.ArrayList;
@@ -21,28 +23,48 @@ public final class LintText {
      * @param width of lines with sentences; places and advice stay on one line, for programs and for copying
      */
     public static String of(LintedFiles files, int width) {
-        StringBuilder text = new StringBuilder();
-        List<LintProblem> problems = files.problems();
-        for (LintProblem problem : problems) {
-            text.append(Visible.of(problem.file()));
-            if (problem.line() > 0) {
-                text.append(':').append(problem.line()).append(':').append(problem.column());
-            }
-            text.append(' ')
-                    .append(problem.rule())
-                    .append(" (")
-                    .append(word(problem.level()))
-                    .append(")\n    ")
-                    .append(TextStyle.wrap(
-                            Visible.of(problem.workload() + ": " + problem.sentence()), width - 4, "    "))
-                    .append("\n    instead: ")
-                    .append(Visible.of(problem.instead()))
-                    .append("\n\n");
-        }
-        text.append(summary(files));
-        files.warnings()
-                .forEach(each -> text.append(TextStyle.wrap(each, width, "")).append('\n'));
-        return text.toString();
+        List<Block> blocks = new ArrayList<>(problems(files));
+        blocks.add(new Block.Sentence(summary(files)));
+        blocks.addAll(warnings(files));
+        return BlockText.of(blocks, "", new TextStyle(false, true, width));
+    }
+
+    /** Returns the same for a page, which begins with the summary. */
+    public static List<Block> blocks(LintedFiles files) {
+        String summary = summary(files);
+        List<Block> blocks = new ArrayList<>();
+        blocks.add(new Block.Heading(summary.substring(0, 1).toUpperCase(Locale.ROOT) + summary.substring(1)));
+        blocks.addAll(warnings(files));
+        blocks.addAll(problems(files));
+        return blocks;
+    }
+
+    private static List<Block> problems(LintedFiles files) {
+        return files.problems().stream().map(LintText::item).toList();
+    }
+
+    private static List<Block> warnings(LintedFiles files) {
+        return files.warnings().stream().<Block>map(Block.Note::new).toList();
+    }
+
+    private static Block item(LintProblem problem) {
+        String place =
+                Visible.of(problem.file()) + (problem.line() > 0 ? ":" + problem.line() + ":" + problem.column() : "");
+        return item(
+                place + " " + problem.rule(),
+                problem.level(),
+                Visible.of(problem.workload() + ": " + problem.sentence()),
+                "instead: " + Visible.of(problem.instead()));
+    }
+
+    private static Block item(String heading, Level level, String sentence, String code) {
+        Block.Item.Level shown = switch (level) {
+            case ERROR -> Block.Item.Level.ERROR;
+            case WARNING -> Block.Item.Level.WARNING;
+            case ADVICE -> Block.Item.Level.PLAIN;
+        };
+        return new Block.Item(
+                heading + " (" + word(level) + ")", shown, List.of(new Block.Sentence(sentence), new Block.Code(code)));
     }
 
     private static String summary(LintedFiles files) {
@@ -50,7 +72,7 @@ public final class LintText {
         int workloads = files.imported().workloads().size();
         String looked = workloads == 1 ? "1 workload" : workloads + " workloads";
         if (problems.isEmpty()) {
-            return (workloads == 0 ? NOTHING_CHECKED : "no problems found in " + looked) + "\n";
+            return workloads == 0 ? NOTHING_CHECKED : "no problems found in " + looked;
         }
         List<String> counts = new ArrayList<>();
         for (Level level : Level.values()) {
@@ -64,20 +86,14 @@ public final class LintText {
                                 : count + " " + word(level) + (count == 1 ? "" : "s"));
             }
         }
-        return String.join(", ", counts) + " in " + looked + "\n";
+        return String.join(", ", counts) + " in " + looked;
     }
 
     public static String of(List<LintRule> rules) {
-        StringBuilder text = new StringBuilder();
-        rules.forEach(rule -> text.append(rule.name())
-                .append(" (")
-                .append(word(rule.level()))
-                .append(")\n    ")
-                .append(rule.advice())
-                .append("\n    source: ")
-                .append(rule.source())
-                .append("\n"));
-        return text.toString();
+        List<Block> items = rules.stream()
+                .map(rule -> item(rule.name(), rule.level(), rule.advice(), "source: " + rule.source()))
+                .toList();
+        return BlockText.of(items, "", new TextStyle(false, true, Integer.MAX_VALUE));
     }
 
     public static Map<String, Object> tree(LintedFiles files) {

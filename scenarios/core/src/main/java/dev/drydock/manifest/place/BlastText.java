@@ -2,23 +2,35 @@ package dev.drydock.manifest.place;
 
 import dev.drydock.orchestrator.placement.BlastRadius.Loss;
 import dev.drydock.orchestrator.placement.RecoveryRule;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.record.Estimate;
-import dev.drydock.report.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Table of the losses per failure domain. */
 final class BlastText {
+    private static final List<Column> COLUMNS = List.of(
+            Column.text("lost"),
+            Column.number("cpu"),
+            Column.number("memory"),
+            Column.text("replicas"),
+            Column.text("all gone"),
+            Column.text("no quorum"),
+            Column.number("no space"),
+            Column.text("predicted"),
+            Column.text("simulated"));
+
     private BlastText() {}
 
     /** One row for each domain, the worst first. */
-    static String table(List<Blast> blasts, int most) {
-        TextTable columns = new TextTable(
-                "lost", "cpu", "memory", "replicas", "all gone", "no quorum", "no space", "predicted", "simulated");
+    static List<Block> table(List<Blast> blasts, int most) {
+        List<List<Cell>> rows = new ArrayList<>();
         for (Blast blast : blasts.subList(0, Math.min(most, blasts.size()))) {
             Loss loss = blast.loss();
-            columns.add(
+            rows.add(PlaceText.cells(
                     loss.domain().kind().name().toLowerCase(Locale.ROOT) + " "
                             + loss.domain().name(),
                     PlaceText.percent(loss.cpuShare()),
@@ -28,10 +40,13 @@ final class BlastText {
                     words(loss.quorumLost()),
                     String.valueOf(loss.unplaceable()),
                     predicted(blast),
-                    simulated(blast));
+                    simulated(blast)));
         }
         int more = blasts.size() - most;
-        return columns.render("  ") + (more > 0 ? "  and " + more + " with smaller losses (--json lists all)\n" : "");
+        Block table = new Block.Table(COLUMNS, rows);
+        return more > 0
+                ? List.of(table, new Block.Note("And " + more + " with smaller losses (--json lists all)."))
+                : List.of(table);
     }
 
     private static String words(List<String> words) {

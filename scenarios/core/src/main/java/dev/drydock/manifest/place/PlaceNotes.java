@@ -5,8 +5,9 @@ import dev.drydock.orchestrator.kube.scheduling.NodeDemands.Missing;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
 import dev.drydock.protocol.placement.MachineSpec;
-import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.text.TextTable;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.scenario.LimitsAsRequests;
 import dev.drydock.scenario.WorkloadNames;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -126,30 +127,34 @@ public final class PlaceNotes {
     /**
      * Output in place of the comparison if no needs are stated: the reason, where containers go, and the share of each.
      */
-    static String withoutNeeds(PlaceInput input, List<PlaceResult> shown, String warnings, int width) {
+    static List<Block> withoutNeeds(PlaceInput input, List<PlaceResult> shown, List<Block> warnings) {
         ContainerLayout any = shown.getFirst().layout();
         MachineSpec first = any.machines().getFirst();
         int machines = any.machines().size();
         boolean alike = any.machines().stream().allMatch(each -> each.capacity().equals(first.capacity()));
         int count = any.replicas().size();
-        StringBuilder text = new StringBuilder(
+        List<Block> blocks = new ArrayList<>();
+        blocks.add(new Block.Sentence(
                 input.name() + ": " + counted(count, "container") + " on " + counted(machines, "machine")
-                        + (alike ? (machines == 1 ? " with " : ", each with ") + amounts(first, 1) : "") + "\n\n");
+                        + (alike ? (machines == 1 ? " with " : ", each with ") + amounts(first, 1) : "")));
         String why = "The files do not state how much CPU or memory "
                 + (count == 1 ? "it needs, so it counts as 0" : "they need, so each counts as 0 and all fit anywhere")
                 + ": policies cannot be compared.";
-        text.append(TextStyle.wrap(why, width, "")).append('\n').append(warnings);
+        blocks.add(new Block.Sentence(why));
+        blocks.addAll(warnings);
         for (PlaceResult result : shown) {
-            text.append("\nPlacement by ").append(result.policy()).append('\n');
-            text.append(layout(result.layout(), width));
+            blocks.add(new Block.Heading("Placement by " + result.policy()));
+            blocks.add(layout(result.layout()));
         }
         if (input.isForOneMachine() && alike && count > 0) {
             String one = "docker compose runs all of them on one machine; on one of these each can use "
                     + amounts(first, count) + ".";
-            text.append('\n').append(TextStyle.wrap(one, width, "")).append('\n');
+            blocks.add(new Block.Sentence(one));
         }
-        return text + "\nTo compare policies, assume an amount for each container, such as\n  drydock place "
-                + input.arguments() + " " + EXAMPLE + "\nor write " + input.needs() + " into the file.\n";
+        blocks.add(new Block.Sentence("To compare policies, assume an amount for each container, such as"));
+        blocks.add(new Block.Code("drydock place " + input.arguments() + " " + EXAMPLE));
+        blocks.add(new Block.Sentence("or write " + input.needs() + " into the file."));
+        return blocks;
     }
 
     private static String counted(int count, String thing) {
@@ -157,19 +162,22 @@ public final class PlaceNotes {
     }
 
     /** One row for each machine, with the amount that each container could use if they shared it evenly. */
-    private static String layout(ContainerLayout layout, int width) {
-        TextTable columns = new TextTable("machine", "space for each", "containers");
+    private static Block layout(ContainerLayout layout) {
+        List<List<Cell>> rows = new ArrayList<>();
         for (int machine = 0; machine < layout.machines().size(); machine++) {
             List<PlacedReplica> replicas = layout.on(machine);
             MachineSpec spec = layout.machines().get(machine);
-            columns.add(
-                    spec.name(), replicas.isEmpty() ? "" : amounts(spec, replicas.size()), PlaceText.counted(replicas));
+            rows.add(PlaceText.cells(
+                    spec.name(),
+                    replicas.isEmpty() ? "" : amounts(spec, replicas.size()),
+                    PlaceText.counted(replicas)));
         }
         List<PlacedReplica> pending = layout.on(ContainerLayout.NOWHERE);
         if (!pending.isEmpty()) {
-            columns.add("pending", "", PlaceText.counted(pending));
+            rows.add(PlaceText.cells("pending", "", PlaceText.counted(pending)));
         }
-        return columns.render("  ", width);
+        return new Block.Table(
+                List.of(Column.text("machine"), Column.text("space for each"), Column.text("containers")), rows);
     }
 
     private static String amounts(MachineSpec machine, int among) {

@@ -5,7 +5,9 @@ import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
 import dev.drydock.orchestrator.placement.Packing;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
-import dev.drydock.report.text.TextTable;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.sim.orchestration.Decision;
 import dev.drydock.sim.orchestration.Decision.Look;
 import java.util.ArrayList;
@@ -15,45 +17,50 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Text output of placements. */
+/** Tables of placements. */
 final class PlaceText {
     /** Maximum number of machines shown for a decision; the others are only counted. */
     private static final int MAX_LOOKS = 12;
 
     private PlaceText() {}
 
-    /** One row for each policy; omits the last columns on narrow terminals. */
-    static String matrix(List<PlaceResult> results, int width) {
-        boolean costs = results.stream().anyMatch(result -> result.packing().costPerHour() > 0);
-        List<String> headings = new ArrayList<>(List.of(
-                "policy", "placed", "pending", "used", "needed", "bound", "cpu", "memory", "fragmented", "imbalance"));
-        int kept = headings.size() - (width >= 100 ? 0 : width >= 90 ? 1 : 2);
-        headings = new ArrayList<>(headings.subList(0, kept));
-        if (costs) {
-            headings.add("cost/h");
+    /** One row for each policy. */
+    static Block matrix(List<PlaceResult> results) {
+        List<Column> columns = new ArrayList<>(List.of(Column.text("policy")));
+        Stream.of("placed", "pending", "used", "needed", "bound", "cpu", "memory")
+                .forEach(heading -> columns.add(Column.number(heading)));
+        columns.add(Column.number("fragmented").ifItFits());
+        columns.add(Column.number("imbalance").ifItFits());
+        if (results.stream().anyMatch(result -> result.packing().costPerHour() > 0)) {
+            columns.add(Column.number("cost/h"));
         }
-        TextTable columns = new TextTable(headings.toArray(String[]::new));
-        for (PlaceResult result : results) {
-            Packing packing = result.packing();
-            List<String> row = new ArrayList<>(List.of(
-                    result.policy(),
-                    String.valueOf(packing.placed()),
-                    String.valueOf(packing.pending()),
-                    packing.machinesUsed() + "",
-                    result.needed().isPresent() ? String.valueOf(result.needed().getAsInt()) : "-",
-                    String.valueOf(result.lowerBound()),
-                    percent(packing.cpuUse()),
-                    percent(packing.memoryUse()),
-                    percent(packing.fragmentation()),
-                    percent(packing.imbalance())));
-            row = new ArrayList<>(row.subList(0, kept));
-            if (costs) {
-                row.add(String.format(Locale.ROOT, "%.2f", packing.costPerHour()));
-            }
-            columns.add(row.toArray(String[]::new));
-        }
-        return columns.render("  ");
+        return new Block.Table(
+                columns,
+                results.stream()
+                        .map(result -> row(result).subList(0, columns.size()))
+                        .toList());
+    }
+
+    private static List<Cell> row(PlaceResult result) {
+        Packing packing = result.packing();
+        return cells(
+                result.policy(),
+                String.valueOf(packing.placed()),
+                String.valueOf(packing.pending()),
+                String.valueOf(packing.machinesUsed()),
+                result.needed().isPresent() ? String.valueOf(result.needed().getAsInt()) : "-",
+                String.valueOf(result.lowerBound()),
+                percent(packing.cpuUse()),
+                percent(packing.memoryUse()),
+                percent(packing.fragmentation()),
+                percent(packing.imbalance()),
+                String.format(Locale.ROOT, "%.2f", packing.costPerHour()));
+    }
+
+    static List<Cell> cells(String... texts) {
+        return Stream.of(texts).map(Cell::of).toList();
     }
 
     static String percent(double share) {
@@ -61,8 +68,8 @@ final class PlaceText {
     }
 
     /** One row for each machine, and what is pending. */
-    static String layout(ContainerLayout layout, int width) {
-        TextTable columns = new TextTable("machine", "cpu", "memory", "containers");
+    static Block layout(ContainerLayout layout) {
+        List<List<Cell>> rows = new ArrayList<>();
         for (int machine = 0; machine < layout.machines().size(); machine++) {
             MachineSpec spec = layout.machines().get(machine);
             Resources used = Resources.NONE;
@@ -70,17 +77,23 @@ final class PlaceText {
             for (PlacedReplica replica : replicas) {
                 used = used.plus(replica.demand().requests());
             }
-            columns.add(
+            rows.add(cells(
                     spec.name(),
                     share(used.cpuMillis(), spec.capacity().cpuMillis()),
                     share(used.memoryBytes(), spec.capacity().memoryBytes()),
-                    counted(replicas));
+                    counted(replicas)));
         }
         List<PlacedReplica> pending = layout.on(ContainerLayout.NOWHERE);
         if (!pending.isEmpty()) {
-            columns.add("pending", "", "", counted(pending));
+            rows.add(cells("pending", "", "", counted(pending)));
         }
-        return columns.render("  ", width);
+        return new Block.Table(
+                List.of(
+                        Column.text("machine"),
+                        Column.number("cpu"),
+                        Column.number("memory"),
+                        Column.text("containers")),
+                rows);
     }
 
     private static String share(long part, long whole) {
@@ -96,35 +109,34 @@ final class PlaceText {
     }
 
     /** One table for each decision. */
-    static String decisions(PlaceResult result) {
-        StringBuilder text = new StringBuilder();
+    static List<Block> decisions(PlaceResult result) {
+        List<Block> items = new ArrayList<>();
         for (Decision decision : result.decisions()) {
             String where = decision.machine().isPresent()
                     ? " -> " + machine(result, decision.machine().getAsInt())
                     : " pending";
-            text.append("  ").append(decision.replica()).append(where);
-            text.append(decision.text().isEmpty() ? "" : ": " + decision.text()).append('\n');
-            if (!decision.looks().isEmpty()) {
-                text.append(looks(result, decision));
-            }
+            items.add(new Block.Item(
+                    decision.replica() + where + (decision.text().isEmpty() ? "" : ": " + decision.text()),
+                    decision.machine().isPresent() ? Block.Item.Level.PLAIN : Block.Item.Level.WARNING,
+                    decision.looks().isEmpty() ? List.of() : looks(result, decision)));
         }
-        return text.toString();
+        return items;
     }
 
     private static String machine(PlaceResult result, int number) {
         return result.layout().machines().get(number).name();
     }
 
-    private static String looks(PlaceResult result, Decision decision) {
+    private static List<Block> looks(PlaceResult result, Decision decision) {
         TreeSet<String> plugins = new TreeSet<>();
         decision.looks().forEach(look -> plugins.addAll(look.scores().keySet()));
-        List<String> headings = new ArrayList<>(List.of("machine"));
-        headings.addAll(plugins);
+        List<Column> columns = new ArrayList<>(List.of(Column.text("machine")));
+        plugins.forEach(plugin -> columns.add(Column.numberOf(plugin)));
         if (plugins.size() > 1) {
-            headings.add("total");
+            columns.add(Column.number("total"));
         }
-        headings.add("rejected by");
-        TextTable columns = new TextTable(headings.toArray(String[]::new));
+        columns.add(Column.text("rejected by"));
+        List<List<Cell>> rows = new ArrayList<>();
         List<Look> ordered = new ArrayList<>(decision.looks());
         ordered.sort(Comparator.comparing((Look look) -> !look.refusedBy().isEmpty())
                 .thenComparingDouble(look -> -look.total())
@@ -136,10 +148,11 @@ final class PlaceText {
                 row.add(look.refusedBy().isEmpty() ? number(look.total()) : "");
             }
             row.add(look.refusedBy());
-            columns.add(row.toArray(String[]::new));
+            rows.add(cells(row.toArray(String[]::new)));
         }
         int more = ordered.size() - MAX_LOOKS;
-        return columns.render("      ") + (more > 0 ? "      and " + more + " more machines\n" : "");
+        Block table = new Block.Table(columns, rows);
+        return more > 0 ? List.of(table, new Block.Note("and " + more + " more machines")) : List.of(table);
     }
 
     private static String number(Double value) {

@@ -2,13 +2,14 @@ package dev.drydock.manifest.place;
 
 import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Omissions;
+import dev.drydock.record.Block;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Placements of the same containers under each orchestrator or policy. */
 public final class Placements {
@@ -76,9 +77,20 @@ public final class Placements {
         return notes;
     }
 
-    /** Prints a row for each policy, or where containers go if there is nothing to compare; then notes and details. */
-    public String text(int width) {
-        StringBuilder text = new StringBuilder();
+    /**
+     * Returns {@link #blocks} as text.
+     *
+     * @param isTerminal false for a pipe or a file, whose tables keep all columns
+     */
+    public String text(int width, boolean isTerminal) {
+        TextStyle style = new TextStyle(false, true, width);
+        return (isTerminal ? BlockText.of(blocks(), "  ", style) : BlockText.withWholeTables(blocks(), "  ", style))
+                + "\n";
+    }
+
+    /** Returns a row for each policy, or where containers go if there is nothing to compare; then notes and details. */
+    public List<Block> blocks() {
+        List<Block> blocks = new ArrayList<>();
         boolean chosen = !choices.policies().isEmpty();
         if (isComparable()) {
             // Unless policies were chosen, omits those that count every container as 0.
@@ -86,51 +98,44 @@ public final class Placements {
                     .filter(each -> chosen || each.isComparable())
                     .map(Placed::result)
                     .toList();
-            text.append(input.name())
-                    .append('\n')
-                    .append(PlaceText.matrix(shown, width))
-                    .append(warned(shown, width));
+            blocks.add(new Block.Heading(input.name()));
+            blocks.add(PlaceText.matrix(shown));
+            blocks.addAll(warned(shown));
         } else {
             List<PlaceResult> shown = chosen ? results() : List.of(input.usual(results()));
-            text.append(PlaceNotes.withoutNeeds(input, shown, warned(shown, width), width));
+            blocks.addAll(PlaceNotes.withoutNeeds(input, shown, warned(shown)));
         }
-        List<String> notes = notes();
-        if (!notes.isEmpty()) {
-            text.append('\n');
-            notes.forEach(
-                    note -> text.append(TextStyle.wrap(note, width - 2, "  ")).append('\n'));
-        }
+        notes().forEach(note -> blocks.add(new Block.Sentence(note)));
         boolean one = all.stream().filter(Placed::isComparable).count() == 1;
         for (Placed each : all) {
             boolean layout = isComparable() && (chosen || choices.explain() || (one && each.isComparable()));
-            text.append(details(each, layout, width));
+            blocks.addAll(details(each, layout));
         }
-        return text.append('\n').toString();
+        return blocks;
     }
 
-    private String warned(List<PlaceResult> shown, int width) {
+    private List<Block> warned(List<PlaceResult> shown) {
         return warnings(shown).stream()
-                .map(each -> "\n" + TextStyle.wrap("Warning: " + each, width, "") + "\n")
-                .collect(Collectors.joining());
+                .<Block>map(each -> new Block.Sentence("Warning: " + each))
+                .toList();
     }
 
-    private String details(Placed placed, boolean layout, int width) {
+    private List<Block> details(Placed placed, boolean layout) {
         PlaceResult result = placed.result();
-        StringBuilder text = new StringBuilder();
+        List<Block> blocks = new ArrayList<>();
         if (layout) {
-            text.append("\nPlacement by ").append(result.policy()).append('\n');
-            text.append(PlaceText.layout(result.layout(), width));
+            blocks.add(new Block.Heading("Placement by " + result.policy()));
+            blocks.add(PlaceText.layout(result.layout()));
         }
         if (choices.explain()) {
-            text.append("\nDecisions of ").append(result.policy()).append('\n').append(PlaceText.decisions(result));
+            blocks.add(new Block.Heading("Decisions of " + result.policy()));
+            blocks.addAll(PlaceText.decisions(result));
         }
         if (choices.blast()) {
-            text.append("\nLosses per machine, rack, zone and region under ")
-                    .append(result.policy())
-                    .append('\n')
-                    .append(BlastText.table(placed.blasts(), DOMAINS));
+            blocks.add(new Block.Heading("Losses per machine, rack, zone and region under " + result.policy()));
+            blocks.addAll(BlastText.table(placed.blasts(), DOMAINS));
         }
-        return text.toString();
+        return blocks;
     }
 
     /** Returns the placements as a tree for JSON. */

@@ -51,7 +51,8 @@ final class RunRecords {
                 notes(run),
                 asked.comparing().orElse(null),
                 scenario.answer(),
-                warnings());
+                warnings(),
+                List.of());
     }
 
     private List<String> notes(Run run) {

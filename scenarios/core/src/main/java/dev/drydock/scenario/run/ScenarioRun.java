@@ -204,7 +204,8 @@ public final class ScenarioRun {
 
     /** Like the other method, for a host that describes its machine itself. */
     public RunRecord record(Run run, Machine machine) {
-        return new RunRecords(this).of(run, machine);
+        return ProvidedSections.added(
+                new RunRecords(this).of(run, machine), protocols.sections().values());
     }
 
     /** Returns the scenario, its variants, and the warnings about it. */

@@ -14,6 +14,7 @@ import dev.drydock.manifest.rollout.UpdatedFiles;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.RolloutText;
+import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.report.text.TextStyle;
@@ -48,7 +49,7 @@ import java.util.function.BiFunction;
  * <pre>{@code {"errors": [{"file": "compose.yaml", "line": 3, "column": 5, "key": "services.web.imag", "message": "unknown key"}]}}</pre>
  *
  * <p>{@code line} is 0 if an error concerns a whole file, and {@code file} is empty if it concerns a choice. Texts may
- * contain markup from the files: show them as text.
+ * contain markup from the files: show them as text. Only {@code html} is escaped.
  */
 public final class Containers {
     private static final int TRIALS = 20;
@@ -79,7 +80,7 @@ public final class Containers {
      *  "found": [{"rule": "latest-tag", "level": "advice", "file": "compose.yaml", "line": 3, "column": 5,
      *             "workload": "web", "sentence": "the image 'nginx' has no tag ...", "instead": "image: nginx:VERSION"}],
      *  "warnings": ["This ignores the Prometheus 'main', which may run pods."],
-     *  "text": "what the command prints"}
+     *  "text": "what the command prints", "html": "the same for the page"}
      * }</pre>
      *
      * The level is {@code error}, {@code warning} or {@code advice}.
@@ -93,6 +94,7 @@ public final class Containers {
                     choices.machines().orElse(List.of()));
             Map<String, Object> answer = new LinkedHashMap<>(LintText.tree(linted));
             answer.put("text", LintText.of(linted, TextStyle.PLAIN.width()));
+            answer.put("html", new BlockHtml().of(LintText.blocks(linted)).render());
             return answer;
         });
     }
@@ -108,7 +110,7 @@ public final class Containers {
      *  "placements": [{"policy": "swarm", "placed": 2, "pending": 1, "machines": 3, "used": 2, "cpu": 0.5, "memory": 0.25,
      *                  "containers": [{"workload": "web", "replica": 1, "machine": "m1"},
      *                                 {"workload": "web", "replica": 2, "machine": null}], ...}],
-     *  "text": "what the command prints"}
+     *  "text": "what the command prints", "html": "the same for the page"}
      * }</pre>
      *
      * {@code drydock schema place} describes all keys of a placement; those of {@code --explain} and {@code --blast} are
@@ -121,7 +123,8 @@ public final class Containers {
             Placements placements = Placements.of(input, asked, protocols);
             Map<String, Object> answer = placements.tree();
             answer.put("notes", placements.notes().stream().map(Choices::named).toList());
-            answer.put("text", placements.text(TextStyle.PLAIN.width()));
+            answer.put("text", placements.text(TextStyle.PLAIN.width(), false));
+            answer.put("html", new BlockHtml().of(placements.blocks()).render());
             return answer;
         });
     }

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.record.MachineReplicas;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class MachinesTextTest {
+class MachinesSectionTest {
     private static String text(int width, List<MachineReplicas> machines) {
         TrialRecord trial = new TrialRecord(
                 1,
@@ -30,7 +31,7 @@ class MachinesTextTest {
                 machines);
         VariantRecord variant = new VariantRecord(
                 new TreeMap<>(), "", 1, List.of(), List.of(), List.of(), List.of(trial), new TreeMap<>());
-        return MachinesText.render(variant, new TextStyle(false, true, width));
+        return BlockText.of(MachinesSection.of(variant), new TextStyle(false, true, width));
     }
 
     @Test
@@ -40,20 +41,23 @@ class MachinesTextTest {
                 new MachineReplicas("web", "m2", 2, 1),
                 new MachineReplicas("db", "m2", 1, 1));
         assertThat(text(80, machines)).isEqualTo("""
-            replicas in trial 1      m1      m2
-            web                   1 → 2   2 → 1
-            db                                1
+            Replicas on machines in trial 1
+            workload      m1      m2
+            web        1 → 2   2 → 1
+            db                     1
 
             """);
     }
 
     @Test
-    void countsMachinesWhereThereAreTooManyForTheTerminal() {
+    void countsMachinesWhereThereAreTooManyToList() {
         List<MachineReplicas> machines = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             machines.add(new MachineReplicas("web", "machine" + i, 1, i < 3 ? 2 : 1));
         }
-        assertThat(text(80, machines)).contains("web: 37 with 1, 3 with 2").doesNotContain("machine7");
+        assertThat(text(80, machines))
+                .contains("web        37 with 1, 3 with 2")
+                .doesNotContain("machine7");
     }
 
     @Test

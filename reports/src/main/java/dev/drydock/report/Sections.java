@@ -1,0 +1,33 @@
+package dev.drydock.report;
+
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.Section;
+import dev.drydock.record.SectionProvider;
+import dev.drydock.report.servers.LoadSection;
+import dev.drydock.report.servers.MachinesSection;
+import dev.drydock.report.servers.WorkloadsSection;
+import dev.drydock.report.theory.TheorySection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The sections that terminal, page and JSON render from blocks. */
+final class Sections {
+    /** Drydock's own. They are not stored, so that stored runs get the sections of the version that reads them. */
+    private static final List<SectionProvider> OWN =
+            List.of(new WorkloadsSection(), new MachinesSection(), new LoadSection(), new TheorySection());
+
+    private Sections() {}
+
+    /**
+     * Returns Drydock's own and those that plug-ins have added to a run, by rank, without the empty ones.
+     *
+     * @param run with only the variants that have at least one trial
+     */
+    static List<Section> of(RunRecord run) {
+        return Stream.concat(OWN.stream().map(provider -> Section.of(provider, run)), run.sections().stream())
+                .filter(section -> !section.blocks().isEmpty())
+                .sorted(Comparator.comparingInt(Section::rank))
+                .toList();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.drydock.report.block;
+
+import static j2html.TagCreator.code;
+import static j2html.TagCreator.div;
+import static j2html.TagCreator.each;
+import static j2html.TagCreator.h2;
+import static j2html.TagCreator.h3;
+import static j2html.TagCreator.p;
+import static j2html.TagCreator.pre;
+import static j2html.TagCreator.section;
+import static j2html.TagCreator.strong;
+import static j2html.TagCreator.table;
+import static j2html.TagCreator.tag;
+import static j2html.TagCreator.tbody;
+import static j2html.TagCreator.td;
+import static j2html.TagCreator.text;
+import static j2html.TagCreator.th;
+import static j2html.TagCreator.thead;
+import static j2html.TagCreator.title;
+import static j2html.TagCreator.tr;
+
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
+import dev.drydock.record.Section;
+import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.text.JsonMap;
+import dev.drydock.report.text.JsonText;
+import j2html.tags.DomContent;
+import j2html.tags.UnescapedText;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/** Renders blocks for one page. */
+public final class BlockHtml {
+    private static final int BAR_HEIGHT = 100;
+    private static final int BAR_STEP = 10;
+
+    /** Longer texts in a table are wrapped. */
+    private static final int LONGEST_LINE = 30;
+
+    private int figures;
+
+    /** Returns a section with its heading; nothing if it has no blocks. */
+    public DomContent of(Section section) {
+        return section.blocks().isEmpty() ? PageFrame.nothing() : section(h2(section.title()), of(section.blocks()));
+    }
+
+    /** Returns blocks. Figures need the scripts of a report. */
+    public DomContent of(List<Block> blocks) {
+        return each(blocks, this::of);
+    }
+
+    private DomContent of(Block block) {
+        return switch (block) {
+            case Block.Heading heading -> h3(heading.text());
+            case Block.Sentence sentence -> p(sentence.text());
+            case Block.Note note -> p(note.text()).withClass("note");
+            case Block.Code code -> pre(code.text()).attr("tabindex", "0");
+            case Block.Item item ->
+                div(p(strong(item.heading())), of(item.blocks()))
+                        .withClass("item " + item.level().name().toLowerCase(Locale.ROOT));
+            case Block.More more -> of(more.blocks());
+            case Block.Table table -> of(table);
+            case Block.Figure figure -> figure.curves().isEmpty() ? PageFrame.nothing() : of(figure);
+        };
+    }
+
+    private static DomContent of(Block.Table table) {
+        List<Column> columns = table.columns();
+        List<Integer> all = IntStream.range(0, columns.size()).boxed().toList();
+        List<Boolean> drawn = all.stream()
+                .map(at -> table.rows().stream()
+                        .anyMatch(row -> !row.get(at).bars().isEmpty()))
+                .toList();
+        return div(table(
+                        thead(tr(each(
+                                all,
+                                at -> th(heading(columns.get(at)))
+                                        .attr("scope", "col")
+                                        .condAttr(drawn.get(at), "colspan", "2")
+                                        .withCondClass(columns.get(at).kind() == Column.Kind.TEXT, "words")))),
+                        tbody(each(
+                                table.rows(),
+                                row -> tr(each(
+                                        all,
+                                        at -> each(
+                                                drawn.get(at)
+                                                        ? bars(row.get(at), columns.get(at))
+                                                        : PageFrame.nothing(),
+                                                at == 0 ? name(row.get(at)) : cell(row.get(at), columns.get(at)))))))))
+                .withClass(drawn.contains(true) ? "scroll loads" : "scroll")
+                .attr("tabindex", "0");
+    }
+
+    private static String heading(Column column) {
+        String heading = column.heading();
+        return heading.length() < 2 || column.kind() == Column.Kind.NUMBER_OF
+                ? heading
+                : heading.substring(0, 1).toUpperCase(Locale.ROOT) + heading.substring(1);
+    }
+
+    private static DomContent name(Cell cell) {
+        return th(content(cell)).attr("scope", "row");
+    }
+
+    private static DomContent cell(Cell cell, Column column) {
+        return td(content(cell))
+                .withCondClass(
+                        column.kind() == Column.Kind.TEXT,
+                        cell.text().length() > LONGEST_LINE ? "words long" : "words");
+    }
+
+    private static DomContent content(Cell cell) {
+        String text = Cells.text(cell);
+        return each(
+                cell.marked() ? strong(text) : text(text),
+                cell.detail().isEmpty() ? PageFrame.nothing() : code(cell.detail()));
+    }
+
+    /** Draws the bars as SVG, without a script. The style sheet sets their width, and lets them end below the drawing. */
+    private static DomContent bars(Cell cell, Column column) {
+        List<Cell.Bar> bars = cell.bars();
+        StringBuilder drawn = new StringBuilder();
+        for (int i = 0; i < bars.size(); i++) {
+            drawn.append(String.format(
+                    Locale.ROOT,
+                    "<rect x=\"%d\" y=\"%.1f\">%s</rect>",
+                    i * BAR_STEP + 1,
+                    BAR_HEIGHT - BAR_HEIGHT * bars.get(i).height(),
+                    title(bars.get(i).label()).render()));
+        }
+        return td(tag("svg")
+                        .withClass("load")
+                        .attr("viewBox", "0 0 " + bars.size() * BAR_STEP + " " + BAR_HEIGHT)
+                        .attr("preserveAspectRatio", "none")
+                        .attr("role", "img")
+                        .attr("aria-label", column.heading() + ", " + bars.size() + " bars")
+                        .with(new UnescapedText(drawn.toString())))
+                .withClass("load-bars");
+    }
+
+    private DomContent of(Block.Figure figure) {
+        Object data = JsonMap.of(
+                "x", axis(figure.x()),
+                "y", axis(figure.y()),
+                "curves",
+                        figure.curves().stream()
+                                .map(curve -> JsonMap.of(
+                                        "name",
+                                        curve.name(),
+                                        "points",
+                                        curve.points().stream()
+                                                .map(point -> List.of(point.x(), point.y()))
+                                                .toList()))
+                                .toList());
+        figures++;
+        return div().withId("figure-" + figures)
+                .withClass("chart needs-script")
+                .withData("figure", JsonText.inScript(data));
+    }
+
+    private static Object axis(Block.Figure.Axis axis) {
+        return JsonMap.of("title", axis.title(), "unit", axis.unit().name());
+    }
+}
