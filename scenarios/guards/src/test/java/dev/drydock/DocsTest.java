@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
 import dev.drydock.cli.Drydock;
+import dev.drydock.manual.Page;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.Mistakes;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -31,14 +31,8 @@ import picocli.CommandLine;
 
 /** The docs keep their promises: links lead somewhere, programs compile and print what they say, commands exist. */
 class DocsTest {
-    private static final Path PROJECT = Path.of("../..");
-    private static final Pattern BLOCK = Pattern.compile("(?m)^```(\\w*)\\n(.*?)^```$", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern CLASS = Pattern.compile("public class (\\w+)");
-
-    /** A word of a shell command, perhaps with parts in quotes. */
-    private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|[^\\s'\"])+");
 
     /** Commands that end at once and need no file. */
     private static final Set<String> SHORT = Set.of("list", "schema", "help", "--version", "--help");
@@ -50,26 +44,14 @@ class DocsTest {
             workload: { arrivals: { poisson: 50/s } }
             """;
 
-    /** A page of the docs. */
-    private record Page(Path file, String text) {
-        /** The contents of its code blocks in a language, with what it prints where the next block shows that. */
-        List<String> blocks(String language) {
-            return BLOCK.matcher(text)
-                    .results()
-                    .filter(block -> block.group(1).equals(language))
-                    .map(block -> block.group(2))
-                    .toList();
-        }
-    }
-
     private static List<Page> pages() throws IOException {
         List<Page> pages = new ArrayList<>();
-        for (Path folder : List.of(PROJECT, PROJECT.resolve("docs"))) {
+        for (Path folder : List.of(Page.PROJECT, Page.PROJECT.resolve("docs"))) {
             try (Stream<Path> files = Files.list(folder)) {
                 for (Path file : files.filter(file -> file.toString().endsWith(".md"))
                         .sorted()
                         .toList()) {
-                    pages.add(new Page(file, Files.readString(file)));
+                    pages.add(Page.read(file));
                 }
             }
         }
@@ -80,31 +62,18 @@ class DocsTest {
     void linksLeadSomewhere() throws IOException {
         List<String> broken = new ArrayList<>();
         for (Page page : pages()) {
-            for (MatchResult link : LINK.matcher(BLOCK.matcher(page.text()).replaceAll(""))
-                    .results()
-                    .toList()) {
+            for (MatchResult link : LINK.matcher(page.prose()).results().toList()) {
                 Path to = link.group(1).isEmpty()
                         ? page.file()
                         : page.file().getParent().resolve(link.group(1));
                 boolean found = Files.exists(to)
-                        && (link.group(2) == null || headings(to).contains(link.group(2)));
+                        && (link.group(2) == null || Page.read(to).anchors().contains(link.group(2)));
                 if (!found) {
                     broken.add(page.file().getFileName() + ": " + link.group());
                 }
             }
         }
         assertThat(broken).isEmpty();
-    }
-
-    /** The names that links give to the headings of a page. */
-    private static List<String> headings(Path page) throws IOException {
-        return HEADING.matcher(Files.readString(page))
-                .results()
-                .map(heading -> heading.group(1)
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\w\\- ]", "")
-                        .replace(' ', '-'))
-                .toList();
     }
 
     @Test
@@ -133,15 +102,15 @@ class DocsTest {
         Path scenario = Files.writeString(folder.resolve("small.yaml"), SCENARIO);
         int run = 0;
         for (Page page : pages()) {
-            List<MatchResult> blocks = BLOCK.matcher(page.text()).results().toList();
+            List<Page.Block> blocks = page.blocks();
             for (int i = 0; i < blocks.size(); i++) {
-                String program = blocks.get(i).group(2);
-                if (blocks.get(i).group(1).equals("java") && program.contains("void main(")) {
+                String program = blocks.get(i).text();
+                if (blocks.get(i).language().equals("java") && program.contains("void main(")) {
                     run++;
                     String printed = run(program, folder, scenario.toString());
                     assertThat(printed).as(page.file() + "\n" + program).isNotEmpty();
-                    if (i + 1 < blocks.size() && blocks.get(i + 1).group(1).isEmpty()) {
-                        assertThat(printed).isEqualTo(blocks.get(i + 1).group(2));
+                    if (i + 1 < blocks.size() && blocks.get(i + 1).language().isEmpty()) {
+                        assertThat(printed).isEqualTo(blocks.get(i + 1).text());
                     }
                 }
             }
@@ -213,7 +182,7 @@ class DocsTest {
                     }
                 }
             }
-            inText.matcher(BLOCK.matcher(page.text()).replaceAll(""))
+            inText.matcher(page.prose())
                     .results()
                     .forEach(command -> commands.add(command.group(1).replace('\n', ' ')));
         }
@@ -222,11 +191,6 @@ class DocsTest {
 
     /** The words of a command up to a comment or the end of it, without options whose value is a placeholder. */
     private static String[] words(String command) {
-        return WORD.matcher(command.replaceAll(" --\\S+ [A-Z][A-Z,]*\\b", ""))
-                .results()
-                .map(MatchResult::group)
-                .takeWhile(word -> !word.startsWith("#") && !word.matches("[|>&;].*"))
-                .map(word -> word.replaceAll("['\"]", ""))
-                .toArray(String[]::new);
+        return Page.words(command.replaceAll(" --\\S+ [A-Z][A-Z,]*\\b", ""));
     }
 }

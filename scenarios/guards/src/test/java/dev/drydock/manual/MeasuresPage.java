@@ -1,0 +1,61 @@
+package dev.drydock.manual;
+
+import static dev.drydock.manual.Markdown.code;
+import static dev.drydock.manual.Markdown.text;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureCatalogue;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The reference of measures, under the headings that reports use. */
+final class MeasuresPage {
+    static final String FILE = "reference-measures.md";
+
+    private MeasuresPage() {}
+
+    static String page(MeasureCatalogue measures) {
+        Markdown page = new Markdown("Measures");
+        page.paragraph("""
+                Each trial gives one value for each measure that applies to its scenario. Use the name in `expect`, `answer` and
+                `--measure`; [stored runs](run-folder.md) use it too, and reports show the title. In an expectation, `p99(write) < 400ms`
+                is the same as `write.p99 < 400ms`. `drydock list measures` prints the definitions, and with `--plugin` also
+                [your own](java.md#a-measure-of-your-own).""");
+        page.paragraph("""
+                A measure covers the time from the end of the warm-up to the end of the load, unless its definition says otherwise.
+                Times are stored in nanoseconds, and shares as numbers from 0 to 1. [What a result means](results.md) explains
+                intervals, and trials without a value.""");
+        page.paragraph("""
+                † Each service or workload has its own, with its name in front: `db.sojourn.p99`. For the first service, the name alone
+                is enough.""");
+        Stream<Measure> ofTypes = Stream.of("messages.TYPE", "bytes.TYPE")
+                .map(name -> measures.named(name).orElseThrow());
+        Stream.concat(measures.all().stream(), ofTypes)
+                .collect(Collectors.groupingBy(Measure::heading, LinkedHashMap::new, Collectors.toList()))
+                .forEach((heading, group) -> {
+                    page.heading(2, heading);
+                    page.table(
+                            List.of("name", "title", "unit", "better", "definition"),
+                            group.stream().map(MeasuresPage::row).toList());
+                });
+        return page.page();
+    }
+
+    private static List<String> row(Measure measure) {
+        return List.of(
+                code(measure.name()) + (measure.traits().ownable() ? " †" : ""),
+                text(measure.title()),
+                switch (measure.unit()) {
+                    case NANOSECONDS -> "time";
+                    case PER_SECOND -> "per second";
+                    case COUNT -> "number";
+                    case BYTES -> "bytes";
+                    case SHARE -> "share";
+                },
+                measure.better().name().toLowerCase(Locale.ROOT),
+                text(measure.about()));
+    }
+}
