@@ -24,7 +24,7 @@ final class TracePrinter implements Consumer<TraceEvent> {
             String peer = event.peer().equals("-")
                     ? ""
                     : switch (event.what()) {
-                        case DELIVER, REQUEST -> " <- " + event.peer();
+                        case DELIVER, REPLY -> " <- " + event.peer();
                         default -> " -> " + event.peer();
                     };
             out.println(String.format(
