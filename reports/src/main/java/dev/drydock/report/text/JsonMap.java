@@ -24,7 +24,8 @@ public final class JsonMap {
         return map;
     }
 
-    private static boolean isEmpty(Object value) {
+    /** Returns true for null, and for a text, list or map with nothing in it. */
+    public static boolean isEmpty(Object value) {
         return switch (value) {
             case null -> true;
             case String text -> text.isEmpty();

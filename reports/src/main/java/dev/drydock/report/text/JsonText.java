@@ -29,6 +29,13 @@ public final class JsonText {
         return json.out.toString();
     }
 
+    /** Returns the tree on one line, without a line break at the end. */
+    public static String line(Object tree) {
+        JsonText json = new JsonText(false, false);
+        json.write(tree);
+        return json.out.toString();
+    }
+
     /** Returns the tree on several lines, without a line break at the end. */
     static String indented(Object tree) {
         JsonText json = new JsonText(true, false);

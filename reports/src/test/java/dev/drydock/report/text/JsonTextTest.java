@@ -32,6 +32,7 @@ class JsonTextTest {
         assertThat(JsonText.inScript(tree))
                 .doesNotContain("<")
                 .isEqualTo(JACKSON.writeValueAsString(tree).replace("<", "\\u003c"));
+        assertThat(JsonText.line(tree)).isEqualTo(JACKSON.writeValueAsString(tree));
         assertThat(JsonText.indented(tree)).isEqualTo(INDENTING.writeValueAsString(tree));
     }
 
