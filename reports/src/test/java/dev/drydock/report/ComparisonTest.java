@@ -8,9 +8,9 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.Bars;
-import dev.drydock.report.comparison.ComparisonJson;
 import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.curves.CurveFigures;
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +155,9 @@ class ComparisonTest {
 
     @Test
     void machinesGetRanksPairsAndWhatWouldTellThemApart() {
-        List<Map<String, Object>> json = ComparisonJson.of(SampleServices.compared());
+        JsonReport results = JsonReport.results(SampleServices.compared());
+        List<Map<String, Object>> json =
+                results.comparisons().orElseThrow().stream().map(JsonTree::of).toList();
 
         assertThat(json).hasSize(1);
         assertThat((List<?>) json.get(0).get("ranking")).hasSize(6);
@@ -164,8 +166,8 @@ class ComparisonTest {
         assertThat(((List<?>) json.get(0).get("pairs")).toString())
                 .contains("left=power-of-d {d: 3}, right=two-choices")
                 .contains("finding=cannot tell, moreTrials=");
-        assertThat(ComparisonJson.percentiles(SampleServices.compared(), 0)).containsOnlyKeys("sojourn", "wait");
-        assertThat(ComparisonJson.loads(SampleServices.compared(), 0)).containsOnlyKeys("api");
+        assertThat(results.variants().getFirst().percentiles().orElseThrow()).containsOnlyKeys("sojourn", "wait");
+        assertThat(results.variants().getFirst().loads().orElseThrow()).containsOnlyKeys("api");
     }
 
     @Test

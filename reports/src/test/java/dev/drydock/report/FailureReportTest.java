@@ -2,6 +2,7 @@ package dev.drydock.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -33,7 +34,7 @@ class FailureReportTest {
 
     @Test
     void jsonHasTheSameWords() {
-        assertThat(JsonReport.tree(SampleFailures.twoLeaders(), null).get("failures"))
+        assertThat(JsonTree.of(JsonReport.results(SampleFailures.twoLeaders())).get("failures"))
                 .asInstanceOf(InstanceOfAssertFactories.list(Map.class))
                 .hasSize(3)
                 .first()

@@ -9,4 +9,10 @@ package dev.drydock.record;
  * @param confidence the confidence level, such as 0.95
  * @param samples number of independent samples
  */
-public record Estimate(double value, double low, double high, double confidence, int samples) {}
+@Json(name = "estimate", value = "An estimate with its confidence interval.")
+public record Estimate(
+        double value,
+        double low,
+        double high,
+        @Json("Level of the interval, such as 0.95.") double confidence,
+        @Json("Number of trials.") int samples) {}

@@ -1,5 +1,7 @@
 package dev.drydock.record;
 
+import static dev.drydock.record.Json.Spelling.AS_DECLARED;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,11 +16,15 @@ import java.util.stream.Stream;
  *     sentences
  * @param notes how the runs were compared; whole sentences
  */
+@Json(name = "accuracy", value = "A live run beside its simulation. Times are in nanoseconds.")
 public record LiveComparison(
-        double confidence,
+        @Json("Level of all intervals.") double confidence,
         List<OfVariant> variants,
         List<Ranking> rankings,
+
+        @Json("How the real environment differed from the model.")
         List<String> suggestions,
+
         List<String> notes) {
     public LiveComparison {
         variants = List.copyOf(variants);
@@ -61,13 +67,14 @@ public record LiveComparison(
      * @param faults the time without a leader after each fault, in order
      * @param againstItself the comparison of one half of the live trials with the other
      */
+    @Json("A variant in both runs.")
     public record OfVariant(
             String settings,
             int simulatedTrials,
             int measuredTrials,
             List<Distribution> kinds,
             List<Compared> measures,
-            List<Compared> faults,
+            @Json("Time without a leader after each fault.") List<Compared> faults,
             AgainstItself againstItself) {
         public OfVariant {
             kinds = List.copyOf(kinds);
@@ -89,9 +96,10 @@ public record LiveComparison(
      * @param simulatedCount number of simulated operations in all trials
      * @param simulated points of the distribution function
      */
+    @Json(name = "distribution", value = "Latencies of one kind of operation.")
     public record Distribution(
             String kind,
-            double distance,
+            @Json("Kolmogorov-Smirnov distance.") double distance,
             long simulatedCount,
             long measuredCount,
             List<Point> simulated,
@@ -103,6 +111,7 @@ public record LiveComparison(
     }
 
     /** A point of a distribution function: the fraction of operations that took at most this time. */
+    @Json(name = "point", value = "The share of operations that took at most this time.")
     public record Point(long nanos, double share) {}
 
     /** How two values are compared. */
@@ -121,15 +130,24 @@ public record LiveComparison(
      * @param tolerance the largest accepted deviation, from 1 for a ratio, from 0 for a difference
      * @param suggestions possible reasons for the deviation, from the live record; empty if within the tolerance
      */
+    @Json(name = "compared", value = "A measure in both runs.")
     public record Compared(
             String name,
-            Measure.Unit unit,
+            @Json(spelling = AS_DECLARED) Measure.Unit unit,
             Estimate simulated,
             Estimate measured,
+
+            @Json(value = "Measured divided by simulated, or minus.", spelling = AS_DECLARED)
             Basis basis,
+
+            @Json(value = "null for a ratio to 0.", nullable = true)
             Estimate apart,
+
             double tolerance,
+
+            @Json(value = "Whether the model was close enough.", spelling = AS_DECLARED)
             Status status,
+
             List<String> suggestions) {
         public Compared {
             suggestions = List.copyOf(suggestions);
@@ -150,7 +168,13 @@ public record LiveComparison(
      * @param pairs number of pairs of trials
      * @param sentence the result in words
      */
-    public record AgainstItself(Verdict.Status status, int pairs, String sentence) {}
+    @Json("One half of the live trials beside the other.")
+    public record AgainstItself(
+            @Json(value = "Whether the runs agree.", spelling = AS_DECLARED)
+            Verdict.Status status,
+
+            int pairs,
+            String sentence) {}
 
     /**
      * A ranking of the variants in both runs.
@@ -161,7 +185,14 @@ public record LiveComparison(
      *     significant pair
      * @param pairs the pairs that are significant in the simulation, the better variant on the left
      */
-    public record Ranking(String measure, Verdict.Status status, List<Pair> pairs) {
+    @Json("The order of the variants by a measure.")
+    public record Ranking(
+            String measure,
+
+            @Json(value = "Whether the runs agree.", spelling = AS_DECLARED)
+            Verdict.Status status,
+
+            List<Pair> pairs) {
         public Ranking {
             pairs = List.copyOf(pairs);
         }
@@ -185,5 +216,13 @@ public record LiveComparison(
      * @param simulated left minus right
      * @param measured left minus right
      */
-    public record Pair(String left, String right, Estimate simulated, Estimate measured, Agreement agreement) {}
+    @Json("A pair that differs in the simulation.")
+    public record Pair(
+            String left,
+            String right,
+            @Json("Left minus right.") Estimate simulated,
+            @Json("Left minus right.") Estimate measured,
+
+            @Json(value = "Whether the live run has the same order.", spelling = AS_DECLARED)
+            Agreement agreement) {}
 }

@@ -1,130 +1,175 @@
 package dev.drydock.report.comparison;
 
-import dev.drydock.record.Estimate;
+import dev.drydock.record.Comparing;
+import dev.drydock.record.Json;
+import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.chart.Curves;
 import dev.drydock.report.comparison.Contest.Row;
-import dev.drydock.report.servers.ServerLoads;
+import dev.drydock.report.json.EstimateJson;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Pair;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Comparisons of a run as maps and lists for JSON. Variants are identified by their index in the run, starting at 0.
+ * A comparison of a run in JSON.
+ *
+ * @param result empty if there was nothing to rank
  */
-public final class ComparisonJson {
-    private ComparisonJson() {}
+@Json(name = "comparison", value = "A ranking.")
+public record ComparisonJson(
+        @Json("Settings that all ranked variants share.") Map<String, String> settings,
+        @Json("Key whose values are ranked.") String by,
+        @Json("Measure that ranks them.") String measure,
 
-    /** Returns one map for each combination of the other swept settings; empty if nothing is compared. */
-    public static List<Map<String, Object>> of(RunRecord run) {
-        return Contest.of(run).stream().map(contest -> contest(run, contest)).toList();
+        @Json(value = "What each is also compared with.", nullable = true)
+        Optional<String> baseline,
+
+        @Json(value = "The worse reference.", nullable = true)
+        Optional<String> gapFrom,
+
+        @Json(value = "The better reference.", nullable = true)
+        Optional<String> gapTo,
+
+        @Json("Contenders without a rank.") List<String> references,
+        @Json("Contenders without a value in every trial.") List<String> notRanked,
+        @Json(inline = true) Optional<Result> result) {
+
+    record Result(
+            String unit,
+            @Json("Which values are better.") Measure.Better better,
+            double confidence,
+            int trials,
+            @Json("The result in words.") String sentence,
+
+            @Json(value = "The variant that is significantly the best, if there is one.", nullable = true)
+            Optional<String> winner,
+
+            List<Contender> ranking,
+            List<Paired> pairs) {
+        static Result of(Contest contest, Comparison comparison) {
+            return new Result(
+                    comparison.measure().unit().name().toLowerCase(Locale.ROOT),
+                    comparison.measure().better(),
+                    comparison.confidence(),
+                    comparison.trials(),
+                    RankingAnswer.sentence(contest),
+                    contest.winner().map(Row::name),
+                    contest.rows().stream()
+                            .map(row -> Contender.of(contest, row))
+                            .toList(),
+                    comparison.pairs().stream()
+                            .map(pair -> Paired.of(contest, pair))
+                            .toList());
+        }
     }
 
-    private static Map<String, Object> contest(RunRecord run, Contest contest) {
+    @Json("A contender.")
+    record Contender(
+            @Json(value = "null for a reference.", nullable = true)
+            OptionalInt rank,
+
+            String name,
+            @Json("Index in variants, from 0.") int variant,
+            EstimateJson mean,
+
+            @Json(value = "Share of its requests that failed or were never answered.", required = false)
+            double lost,
+
+            @Json(
+                    value = "Why it is ranked last, and not compared with the best.",
+                    oneOf = {"loses more", "no steady state"},
+                    nullable = true,
+                    required = false)
+            Optional<String> drawback,
+
+            @Json("Whether it cannot be told from the best.")
+            boolean besideBest,
+
+            @Json(value = "null for the best.", nullable = true)
+            Optional<Paired> againstBest,
+
+            @Json(value = "null without a baseline.", nullable = true)
+            Optional<Paired> againstBaseline,
+
+            @Json(value = "Share of the gap between the references that it closes.", nullable = true)
+            Optional<EstimateJson> gapClosed) {
+        static Contender of(Contest contest, Row row) {
+            return new Contender(
+                    row.isReference() ? OptionalInt.empty() : OptionalInt.of(row.rank()),
+                    row.name(),
+                    contest.variants().get(row.at()),
+                    EstimateJson.of(row.mean()),
+                    row.lost(),
+                    row.drawback() == Contest.Drawback.NONE ? Optional.empty() : Optional.of(Contests.tag(row)),
+                    row.isBesideBest(),
+                    row.againstBest().map(pair -> Paired.of(contest, pair)),
+                    row.againstBaseline().map(pair -> Paired.of(contest, pair)),
+                    row.gapShare().map(EstimateJson::of));
+        }
+    }
+
+    @Json(name = "pair", value = "Two contenders, compared trial by trial.")
+    record Paired(
+            String left,
+            String right,
+            @Json("Left minus right.") EstimateJson difference,
+            @Json("Standard deviation of the differences.") double deviation,
+            @Json("p value of the paired t-test.") double pairedT,
+            @Json("p value of Wilcoxon's signed-rank test.") double signedRank,
+
+            @Json("p value adjusted for the number of comparisons.")
+            double adjusted,
+
+            @Json("In words, such as left better.") String finding,
+
+            @Json(
+                    value = "Further trials that would probably separate the two; null if unknown or needless.",
+                    nullable = true)
+            OptionalLong moreTrials) {
+        static Paired of(Contest contest, Pair pair) {
+            return new Paired(
+                    contest.names().get(pair.left()),
+                    contest.names().get(pair.right()),
+                    EstimateJson.of(pair.difference().mean()),
+                    pair.difference().deviation(),
+                    pair.difference().tTest(),
+                    pair.difference().signedRank(),
+                    pair.adjusted(),
+                    pair.finding().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                    pair.moreTrials());
+        }
+    }
+
+    /** Returns one for each combination of the other swept settings; empty if nothing is compared. */
+    public static List<ComparisonJson> of(RunRecord run) {
+        return Contest.of(run).stream().map(contest -> of(run, contest)).toList();
+    }
+
+    private static ComparisonJson of(RunRecord run, Contest contest) {
+        Comparing terms = contest.terms();
         SortedMap<String, String> shared =
                 new TreeMap<>(run.variants().get(contest.variants().get(0)).settings());
-        shared.remove(contest.terms().key());
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("settings", shared);
-        json.put("by", contest.terms().key());
-        json.put("measure", contest.terms().measure());
-        json.put("baseline", text(contest.terms().baseline()));
-        json.put("gapFrom", text(contest.terms().worst()));
-        json.put("gapTo", text(contest.terms().best()));
-        json.put("references", contest.terms().references());
-        json.put("notRanked", contest.leftOut(run));
-        contest.comparison().ifPresent(comparison -> results(contest, comparison, json));
-        return json;
+        shared.remove(terms.key());
+        return new ComparisonJson(
+                shared,
+                terms.key(),
+                terms.measure(),
+                given(terms.baseline()),
+                given(terms.worst()),
+                given(terms.best()),
+                terms.references(),
+                contest.leftOut(run),
+                contest.comparison().map(comparison -> Result.of(contest, comparison)));
     }
 
-    private static Object text(String name) {
-        return name.isEmpty() ? null : name;
-    }
-
-    private static void results(Contest contest, Comparison comparison, Map<String, Object> json) {
-        json.put("unit", comparison.measure().unit().name().toLowerCase(Locale.ROOT));
-        json.put("better", comparison.measure().better().name().toLowerCase(Locale.ROOT));
-        json.put("confidence", comparison.confidence());
-        json.put("trials", comparison.trials());
-        json.put("sentence", RankingAnswer.sentence(contest));
-        List<Object> ranking = new ArrayList<>();
-        for (Row row : contest.rows()) {
-            ranking.add(row(contest, row));
-        }
-        json.put("winner", contest.winner().map(Row::name).orElse(null));
-        json.put("ranking", ranking);
-        json.put(
-                "pairs",
-                comparison.pairs().stream().map(pair -> pair(contest, pair)).toList());
-    }
-
-    private static Map<String, Object> row(Contest contest, Row row) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("rank", row.isReference() ? null : row.rank());
-        json.put("name", row.name());
-        json.put("variant", contest.variants().get(row.at()));
-        json.put("mean", estimate(row.mean()));
-        json.put("lost", row.lost());
-        json.put("drawback", row.drawback() == Contest.Drawback.NONE ? null : Contests.tag(row));
-        json.put("besideBest", row.isBesideBest());
-        json.put(
-                "againstBest",
-                row.againstBest().map(pair -> pair(contest, pair)).orElse(null));
-        json.put(
-                "againstBaseline",
-                row.againstBaseline().map(pair -> pair(contest, pair)).orElse(null));
-        json.put("gapClosed", row.gapShare().map(ComparisonJson::estimate).orElse(null));
-        return json;
-    }
-
-    private static Map<String, Object> pair(Contest contest, Pair pair) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("left", contest.names().get(pair.left()));
-        json.put("right", contest.names().get(pair.right()));
-        json.put("difference", estimate(pair.difference().mean()));
-        json.put("deviation", pair.difference().deviation());
-        json.put("pairedT", pair.difference().tTest());
-        json.put("signedRank", pair.difference().signedRank());
-        json.put("adjusted", pair.adjusted());
-        json.put("finding", pair.finding().name().toLowerCase(Locale.ROOT).replace('_', ' '));
-        json.put("moreTrials", pair.moreTrials().isPresent() ? pair.moreTrials().getAsLong() : null);
-        return json;
-    }
-
-    public static Map<String, Object> estimate(Estimate estimate) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("value", estimate.value());
-        json.put("low", estimate.low());
-        json.put("high", estimate.high());
-        json.put("confidence", estimate.confidence());
-        return json;
-    }
-
-    /** Percentiles over all trials of a variant, by kind of time: pairs of percent and nanoseconds. */
-    public static Map<String, List<List<Double>>> percentiles(RunRecord run, int variant) {
-        Map<String, List<List<Double>>> byKind = new LinkedHashMap<>();
-        run.variants().get(variant).latencies().forEach((kind, histogram) -> {
-            if (histogram.getTotalCount() > 0) {
-                byKind.put(
-                        kind,
-                        Curves.percentiles(histogram).stream()
-                                .map(point -> List.of(point.percentile(), point.nanos()))
-                                .toList());
-            }
-        });
-        return byKind;
-    }
-
-    /** Load of the servers under a variant, by service: means over the trials with a recorded course. */
-    public static Map<String, Object> loads(RunRecord run, int variant) {
-        Map<String, Object> byService = new LinkedHashMap<>();
-        ServerLoads.of(run.variants().get(variant)).forEach(loads -> byService.put(loads.service(), loads.json()));
-        return byService;
+    private static Optional<String> given(String name) {
+        return name.isEmpty() ? Optional.empty() : Optional.of(name);
     }
 }

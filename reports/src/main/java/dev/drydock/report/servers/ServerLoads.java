@@ -1,9 +1,9 @@
 package dev.drydock.report.servers;
 
+import dev.drydock.record.Json;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.text.JsonMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,11 +21,12 @@ public record ServerLoads(String service, int trials, List<Mean> servers) {
      *
      * @param requests accepted per trial
      */
-    record Mean(String server, double requests, double utilisation, double inSystem) {
-        private Map<String, Object> json() {
-            return JsonMap.of("server", server, "requests", requests, "utilisation", utilisation, "inSystem", inSystem);
-        }
-    }
+    @Json("Means of one server over the trials.")
+    public record Mean(
+            String server,
+            @Json("Accepted per trial.") double requests,
+            double utilisation,
+            @Json("Requests that it held.") double inSystem) {}
 
     /** Loads of all services that list their servers. */
     public static List<ServerLoads> of(VariantRecord variant) {
@@ -47,11 +48,6 @@ public record ServerLoads(String service, int trials, List<Mean> servers) {
                     servers.values().stream().map(ServerLoads::mean).toList()));
         });
         return all;
-    }
-
-    /** Returns the servers as maps for JSON. */
-    public List<Map<String, Object>> json() {
-        return servers.stream().map(Mean::json).toList();
     }
 
     private static Mean mean(List<ServerLoad> loads) {

@@ -1,67 +1,41 @@
 package dev.drydock.cli;
 
-import dev.drydock.cli.bench.BenchCommand;
-import dev.drydock.cli.check.CheckCommand;
-import dev.drydock.cli.live.CompareLiveCommand;
-import dev.drydock.cli.manifest.ImportCommand;
-import dev.drydock.cli.rollout.RolloutCommand;
-import dev.drydock.manifest.lint.LintText;
-import dev.drydock.manifest.place.Placements;
+import dev.drydock.cli.bench.BenchHistoryJson;
+import dev.drydock.cli.check.CheckJson;
+import dev.drydock.cli.manifest.ImportJson;
+import dev.drydock.cli.rollout.PlacedJson;
+import dev.drydock.manifest.lint.LintJson;
+import dev.drydock.manifest.place.PlaceJson;
+import dev.drydock.manifest.rollout.ChangeJson;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.LiveComparison;
+import dev.drydock.regression.history.ResultJson;
 import dev.drydock.report.JsonReport;
+import dev.drydock.report.json.JsonSchema;
 import dev.drydock.scenario.text.Nearest;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.json.JsonMapper;
 
-/**
- * JSON Schemas of what commands print with {@code --json}. Beside the class that writes the JSON, a file such as {@code
- * results.schema.json} has the definitions.
- */
+/** JSON Schemas of what commands print with {@code --json}, derived from the records that they print. */
 final class OutputSchemas {
-    private static final File RESULTS = new File(JsonReport.class, "results");
-    private static final File ROLLOUT = new File(RolloutCommand.class, "rollout");
-    private static final Output RUN = new Output(List.of(RESULTS), List.of("results"));
-
-    private static final Map<String, Output> OUTPUTS = outputs();
-
     private OutputSchemas() {}
 
-    /** A file of definitions. */
-    private record File(Class<?> beside, String name) {
-        Map<String, Object> definitions() {
-            try (InputStream in = beside.getResourceAsStream(name + ".schema.json")) {
-                return JsonMapper.shared().readValue(in, new TypeReference<LinkedHashMap<String, Object>>() {});
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
-    /** What a command prints: a document, or lines, of one of these definitions. */
-    private record Output(List<File> files, List<String> kinds) {}
-
-    private static Map<String, Output> outputs() {
-        Map<String, Output> all = new LinkedHashMap<>();
-        all.put("run", RUN);
-        all.put("compare", RUN);
-        all.put("live", new Output(List.of(RESULTS, ROLLOUT), List.of("results", "placed")));
-        all.put(
-                "compare-live",
-                new Output(List.of(new File(CompareLiveCommand.class, "compare-live")), List.of("accuracy")));
-        all.put("rollout", new Output(List.of(RESULTS, ROLLOUT), List.of("results", "changes", "placed")));
-        all.put("report", RUN);
-        all.put("check", new Output(List.of(new File(CheckCommand.class, "check")), List.of("history")));
-        all.put("bench", new Output(List.of(new File(BenchCommand.class, "bench")), List.of("benchmark", "step")));
-        all.put("place", new Output(List.of(new File(Placements.class, "place")), List.of("placements")));
-        all.put("import", new Output(List.of(new File(ImportCommand.class, "import")), List.of("imported")));
-        all.put("lint", new Output(List.of(new File(LintText.class, "lint")), List.of("problems", "rules")));
+    /** What each command prints: a document, or lines, of one of these types. */
+    private static Map<String, List<Class<?>>> outputs() {
+        Map<String, List<Class<?>>> all = new LinkedHashMap<>();
+        all.put("run", List.of(JsonReport.class));
+        all.put("compare", List.of(JsonReport.class));
+        all.put("live", List.of(JsonReport.class, PlacedJson.class));
+        all.put("compare-live", List.of(LiveComparison.class));
+        all.put("rollout", List.of(JsonReport.class, ChangeJson.class, PlacedJson.class));
+        all.put("report", List.of(JsonReport.class));
+        all.put("check", List.of(CheckJson.class));
+        all.put("bench", List.of(ResultJson.Line.class, BenchHistoryJson.class));
+        all.put("place", List.of(PlaceJson.class));
+        all.put("import", List.of(ImportJson.class));
+        all.put("lint", List.of(LintJson.Problems.class, LintJson.Rules.class));
         return all;
     }
 
@@ -69,7 +43,7 @@ final class OutputSchemas {
     static final class Commands implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return OUTPUTS.keySet().iterator();
+            return outputs().keySet().iterator();
         }
     }
 
@@ -79,23 +53,16 @@ final class OutputSchemas {
      * @throws InputException if it has none
      */
     static Map<String, Object> of(String command) {
-        Output output = OUTPUTS.get(command);
-        if (output == null) {
+        Map<String, List<Class<?>>> outputs = outputs();
+        if (!outputs.containsKey(command)) {
             throw new InputException(
-                    "no command '" + command + "' prints JSON" + Nearest.hint(command, List.copyOf(OUTPUTS.keySet())));
+                    "no command '" + command + "' prints JSON" + Nearest.hint(command, List.copyOf(outputs.keySet())));
         }
-        Map<String, Object> definitions = new LinkedHashMap<>();
-        output.files().forEach(file -> definitions.putAll(file.definitions()));
         Map<String, Object> schema = new LinkedHashMap<>();
         schema.put("$schema", "http://json-schema.org/draft-07/schema#");
         schema.put("$id", "urn:drydock:output:" + command);
         schema.put("title", "Output of drydock " + command + " --json");
-        schema.put(
-                "anyOf",
-                output.kinds().stream()
-                        .map(kind -> Map.of("$ref", "#/definitions/" + kind))
-                        .toList());
-        schema.put("definitions", definitions);
+        schema.putAll(JsonSchema.of(outputs.get(command)));
         return schema;
     }
 }

@@ -21,7 +21,7 @@ public final class PrintedJson {
     public static void assertMatchesSchema(String command, String json) {
         assertThat(schema(command).validate(JsonMapper.shared().readTree(json)).stream()
                         .limit(9))
-                .as("drydock " + command + " --json against its .schema.json, which is beside the class that writes it")
+                .as("drydock " + command + " --json against drydock schema " + command)
                 .isEmpty();
     }
 

@@ -3,6 +3,7 @@ package dev.drydock.regression.history;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.drydock.record.Json;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
@@ -25,6 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
  * builds are mandatory, so that later versions can add keys and older files remain readable.
  */
 public final class ResultJson {
+    static final String INTERVAL = "Lower and upper end.";
+    static final String CLOCK = "Processor time, or wall time.";
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -36,46 +39,95 @@ public final class ResultJson {
 
     private ResultJson() {}
 
-    /** Keys in their order. */
+    /** A line of a result file, and of the output. Jackson writes and reads it, and leaves out what is null. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    private record Line(
+    @Json(
+            name = "benchmark",
+            value = "A benchmark in two builds, one line of output each. Changes are shares: 0.11 is 11 % slower.")
+    public record Line(
             String benchmark,
-            String mode,
+            @Json("JMH's mode.") String mode,
             SortedMap<String, String> params,
+
+            @Json(
+                    value = "Of the score and its parts together; see drydock bench --help.",
+                    oneOf = {"slower", "faster", "no difference", "unclear", "other work", "not checked"})
             String verdict,
-            Double change,
-            List<Double> interval,
+
+            @Json(omitEmpty = true) Double change,
+            @Json(value = INTERVAL, omitEmpty = true) List<Double> interval,
+
+            @Json(value = "Level of the interval.", omitEmpty = true)
             Double level,
+
+            @Json(value = "Smaller differences are ignored.", omitEmpty = true)
             Double margin,
+
+            @Json(
+                    value = CLOCK,
+                    oneOf = {"cpu", "wall"},
+                    omitEmpty = true)
             String clock,
+
+            @Json(value = "Pairs of processes.", omitEmpty = true)
             Integer pairs,
+
+            @Json(value = "Change in each pair.", omitEmpty = true)
             List<Double> pairValues,
+
+            @Json(value = "Further pairs that would probably decide; 0 once decided.", omitEmpty = true)
             Integer morePairs,
+
+            @Json(value = "The result by the other clock, if it differs.", omitEmpty = true)
             Other otherClock,
+
+            @Json(
+                    value = "The result of a typical turn, if change is that of the totals of all turns.",
+                    omitEmpty = true)
             Other typical,
+
+            @Json(value = "The verdict about change alone, if there are parts.", omitEmpty = true)
             String scoreVerdict,
+
+            @Json(value = "The methods of a group, and p99 of sampled times.", omitEmpty = true)
             SortedMap<String, Other> parts,
-            Double seconds,
+
+            @Json("How long it took.") Double seconds,
+
+            @Json(value = "Allocated bytes of an operation.", omitEmpty = true)
             Sides bytes,
+
+            @Json(value = "Other exact counts of an operation.", omitEmpty = true)
             SortedMap<String, Sides> counts,
-            String old,
-            @JsonProperty("new") String newer,
-            String at,
+
+            @Json("The older build.") String old,
+
+            @Json(name = "new", value = "The newer build.") @JsonProperty("new")
+            String newer,
+
+            @Json("When, in UTC.") String at,
             String machine) {}
 
-    /** Another result of the same pairs. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    private record Other(
+    @Json(name = "further", value = "Another result of the same pairs.")
+    record Other(
+            @Json(
+                    value = CLOCK,
+                    oneOf = {"cpu", "wall"})
             String clock,
+
             String verdict,
             double change,
-            List<Double> interval,
+            @Json(INTERVAL) List<Double> interval,
             double level,
             List<Double> pairValues,
             int morePairs,
-            Double margin) {}
+            @Json(omitEmpty = true) Double margin) {}
 
-    private record Sides(double old, @JsonProperty("new") double newer) {}
+    @Json(name = "sides", value = "A count in both builds.")
+    record Sides(
+            double old,
+            @Json(name = "new") @JsonProperty("new") double newer) {}
 
     /** Returns the line, without a line break. */
     public static String write(ComparedBenchmark result) {

@@ -1,44 +1,53 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.record.Json;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.ResultHistory;
+import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.text.JsonText;
 import dev.drydock.stats.Steps.Step;
+import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Steps of a history as JSON, one line each. */
-final class BenchHistoryJson {
-    private static final JsonMapper MAPPER = JsonMapper.builder().build();
+/** A step of a history as a line of JSON. */
+@Json(name = "step", value = "A build that changed a benchmark, one line of output each, with --history.")
+public record BenchHistoryJson(
+        String benchmark,
+        @Json("JMH's mode.") String mode,
+        Map<String, String> params,
+        @Json("time, the time of a part, or a count.") String quantity,
+        @Json("As a share; missing after 0.") OptionalDouble change,
+        @Json("First build with the new level.") String since,
+        @Json("When it was measured, in UTC.") String at,
+        String buildBefore,
+        double levelBefore,
+        @Json("Relative to reference.") double level,
+        @Json("The build that all are compared with.") String reference) {
 
-    private BenchHistoryJson() {}
-
+    /** Returns a line for each step. */
     static String of(ResultHistory history) {
         return history.curves().stream()
                 .flatMap(curve -> curve.steps().stream().map(step -> line(curve, step)))
-                .map(line -> MAPPER.writeValueAsString(line) + "\n")
+                .map(line -> JsonText.line(JsonTree.of(line)) + "\n")
                 .collect(Collectors.joining());
     }
 
-    private static ObjectNode line(Curve curve, Step step) {
+    private static BenchHistoryJson line(Curve curve, Step step) {
         Benchmark benchmark = curve.benchmark();
-        ObjectNode line = MAPPER.createObjectNode();
-        line.put("benchmark", benchmark.name());
-        line.put("mode", benchmark.mode());
-        ObjectNode params = line.putObject("params");
-        benchmark.params().forEach(params::put);
-        line.put("quantity", curve.quantity());
-        if (step.before() != 0) {
-            line.put("change", rounded(step.change()));
-        }
-        line.put("since", curve.since(step).build());
-        line.put("at", curve.since(step).at());
-        line.put("buildBefore", curve.before(step).build());
-        line.put("levelBefore", rounded(step.before()));
-        line.put("level", rounded(step.after()));
-        line.put("reference", curve.reference());
-        return line;
+        return new BenchHistoryJson(
+                benchmark.name(),
+                benchmark.mode(),
+                benchmark.params(),
+                curve.quantity(),
+                step.before() == 0 ? OptionalDouble.empty() : OptionalDouble.of(rounded(step.change())),
+                curve.since(step).build(),
+                curve.since(step).at(),
+                curve.before(step).build(),
+                rounded(step.before()),
+                rounded(step.after()),
+                curve.reference());
     }
 
     private static double rounded(double value) {

@@ -11,6 +11,7 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.files.PendingFile;
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -169,7 +170,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
         }
         Optional<Explained> why = history.history().explain(verdict, deadline.toExplain());
         if (json) {
-            out.print(new CheckJson(decision).text(why));
+            out.print(JsonTree.text(CheckJson.of(decision, why)) + "\n");
         } else if (why.isPresent()) {
             boolean wrong = verdict instanceof HistoryVerdict.NotLinearizable;
             out.print(wrong ? text.explanation(why.get()) : text.otherReading(why.get()));

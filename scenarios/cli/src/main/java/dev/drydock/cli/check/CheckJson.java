@@ -3,82 +3,157 @@ package dev.drydock.cli.check;
 import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.OperationText;
 import dev.drydock.record.ClientOperation;
+import dev.drydock.record.Json;
+import dev.drydock.record.Outcome;
 import dev.drydock.record.edn.OperationLines;
-import dev.drydock.report.text.PrettyJson;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** JSON output of {@link CheckCommand}. */
-record CheckJson(Decision decision) {
-    /** Returns the result as JSON, which ends with a line break. */
-    String text(Optional<Explained> why) {
-        Map<String, Object> node = new LinkedHashMap<>();
-        node.put("history", decision.file().name());
-        node.put("model", decision.history().model());
-        node.put("operations", decision.history().operations().size());
-        switch (decision.verdict()) {
+@Json(name = "history", value = "Whether a history is linearizable.")
+public record CheckJson(
+        @Json("The file.") String history,
+
+        @Json("The object that it was checked against, such as cas-register or queue.")
+        String model,
+
+        @Json("Number of operations.") int operations,
+        @Json("The exit status is 0, 1 or 3.") Answer verdict,
+        @Json(inline = true) Optional<Passed> passed,
+
+        @Json("If not linearizable or undecided: the object.")
+        Optional<String> key,
+
+        @Json(inline = true) Optional<Explanation> explanation,
+
+        @Json("If undecided: what ran out, or that no operation succeeded.")
+        Optional<String> reason,
+
+        @Json(value = "How the file was read, and what was ignored or assumed.", omitEmpty = true)
+        List<String> notes) {
+
+    enum Answer {
+        LINEARIZABLE,
+        NOT_LINEARIZABLE,
+        UNDECIDED
+    }
+
+    record Passed(
+            @Json("If linearizable: number of objects.") int objects,
+
+            @Json("If linearizable only because failed compare-and-sets prove nothing: the violation otherwise.")
+            Optional<Violation> ifFailedCasObserved) {}
+
+    @Json(name = "violation", value = "Why the operations cannot be ordered.")
+    record Violation(
+            @Json("The object with the violation.") String key,
+            @Json(inline = true) Explanation explanation) {}
+
+    record Explanation(
+            @Json("The reason.") Cause cause,
+
+            @Json("Whether the cause was found in time; for registers, core is then minimal.")
+            boolean explanationFinished,
+
+            @Json("The operation that fits nowhere.") Operation culprit,
+            @Json("Operations that conflict.") List<Operation> core,
+
+            @Json("A valid order up to the culprit; for other objects than registers, its end.")
+            List<Operation> order) {
+        static Explanation of(Decision decision, Explained why) {
+            return new Explanation(
+                    new Cause(
+                            why.kind(),
+                            why.title(),
+                            why.sentence(),
+                            why.remedy(),
+                            Operation.all(decision, why.named())),
+                    why.finished(),
+                    Operation.of(decision, why.culprit()),
+                    Operation.all(decision, why.core()),
+                    Operation.all(decision, why.order()));
+        }
+    }
+
+    record Cause(
+            @Json("Such as stale-read.") String kind,
+            String title,
+            String sentence,
+
+            @Json("A change that would make the history linearizable.")
+            Optional<String> remedy,
+
+            List<Operation> operations) {}
+
+    @Json(name = "operation", value = "An operation of a client.")
+    record Operation(
+            int process,
+
+            @Json("If the file names the process; its number is then negative.")
+            Optional<String> processName,
+
+            @Json("Such as read -> 1.") String operation,
+            @Json("How it ended.") Outcome outcome,
+            @Json("Time in the file, or position.") long invoked,
+            @Json("Missing if it never ended.") OptionalLong completed,
+            int invokedLine,
+            OptionalInt completedLine,
+            OptionalLong index,
+            Optional<String> error) {
+        static List<Operation> all(Decision decision, List<ClientOperation> operations) {
+            return operations.stream().map(each -> of(decision, each)).toList();
+        }
+
+        static Operation of(Decision decision, ClientOperation operation) {
+            OperationLines origin = decision.history().source().origin(operation);
+            long completed = operation.completedNanos();
+            return new Operation(
+                    operation.process(),
+                    decision.history().source().processName(operation),
+                    OperationText.of(operation),
+                    operation.outcome(),
+                    operation.invokedNanos(),
+                    completed == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(completed),
+                    origin.invokedLine(),
+                    origin.completedLine(),
+                    origin.index(),
+                    origin.error());
+        }
+    }
+
+    static CheckJson of(Decision decision, Optional<Explained> why) {
+        Optional<Violation> violation = why.map(found -> new Violation(found.key(), Explanation.of(decision, found)));
+        Optional<Passed> passed = Optional.empty();
+        Optional<String> key = Optional.empty();
+        Optional<Explanation> explanation = Optional.empty();
+        Optional<String> reason = Optional.empty();
+        Answer answer = switch (decision.verdict()) {
             case HistoryVerdict.Linearizable yes -> {
-                node.put("verdict", "linearizable");
-                node.put("objects", yes.keys());
-                why.ifPresent(found -> {
-                    Map<String, Object> observed = new LinkedHashMap<>();
-                    explain(found, observed);
-                    node.put("ifFailedCasObserved", observed);
-                });
+                passed = Optional.of(new Passed(yes.keys(), violation));
+                yield Answer.LINEARIZABLE;
             }
             case HistoryVerdict.NotLinearizable no -> {
-                node.put("verdict", "not-linearizable");
-                why.ifPresent(found -> explain(found, node));
+                key = violation.map(Violation::key);
+                explanation = violation.map(Violation::explanation);
+                yield Answer.NOT_LINEARIZABLE;
             }
             case HistoryVerdict.Undecided open -> {
-                node.put("verdict", "undecided");
-                node.put("key", open.key());
-                node.put("reason", open.reason());
+                key = Optional.of(open.key());
+                reason = Optional.of(open.reason());
+                yield Answer.UNDECIDED;
             }
-        }
-        if (!decision.notes().isEmpty()) {
-            node.put("notes", decision.notes());
-        }
-        return PrettyJson.of(node) + "\n";
-    }
-
-    private void explain(Explained why, Map<String, Object> node) {
-        node.put("key", why.key());
-        Map<String, Object> cause = new LinkedHashMap<>();
-        node.put("cause", cause);
-        cause.put("kind", why.kind());
-        cause.put("title", why.title());
-        cause.put("sentence", why.sentence());
-        why.remedy().ifPresent(remedy -> cause.put("remedy", remedy));
-        cause.put("operations", operations(why.named()));
-        node.put("explanationFinished", why.finished());
-        node.put("culprit", operation(why.culprit()));
-        node.put("core", operations(why.core()));
-        node.put("order", operations(why.order()));
-    }
-
-    private List<Map<String, Object>> operations(List<ClientOperation> operations) {
-        return operations.stream().map(this::operation).toList();
-    }
-
-    private Map<String, Object> operation(ClientOperation operation) {
-        Map<String, Object> node = new LinkedHashMap<>();
-        node.put("process", operation.process());
-        decision.history().source().processName(operation).ifPresent(name -> node.put("processName", name));
-        node.put("operation", OperationText.of(operation));
-        node.put("outcome", operation.outcome().name().toLowerCase(Locale.ROOT));
-        node.put("invoked", operation.invokedNanos());
-        if (operation.completedNanos() != Long.MAX_VALUE) {
-            node.put("completed", operation.completedNanos());
-        }
-        OperationLines origin = decision.history().source().origin(operation);
-        node.put("invokedLine", origin.invokedLine());
-        origin.completedLine().ifPresent(line -> node.put("completedLine", line));
-        origin.index().ifPresent(index -> node.put("index", index));
-        origin.error().ifPresent(error -> node.put("error", error));
-        return node;
+        };
+        return new CheckJson(
+                decision.file().name(),
+                decision.history().model(),
+                decision.history().operations().size(),
+                answer,
+                passed,
+                key,
+                explanation,
+                reason,
+                decision.notes());
     }
 }

@@ -7,6 +7,7 @@ import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.scenario.ImportedScenario;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.NewFiles;
+import dev.drydock.report.json.JsonTree;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -61,7 +62,7 @@ public final class ImportCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         if (json) {
-            out.print(ImportJson.of(imported) + "\n");
+            out.print(JsonTree.text(ImportJson.of(imported)) + "\n");
         } else {
             if (imported.isAccepted() || !imported.workloads().isEmpty()) {
                 out.print(ImportText.of(imported, files));

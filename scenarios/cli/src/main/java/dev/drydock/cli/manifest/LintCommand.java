@@ -6,12 +6,13 @@ import dev.drydock.cli.terminal.Exit;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Target;
+import dev.drydock.manifest.lint.LintJson;
 import dev.drydock.manifest.lint.LintText;
 import dev.drydock.manifest.lint.LintedFiles;
 import dev.drydock.manifest.lint.Linter;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.placement.MachineSpec;
-import dev.drydock.report.text.PrettyJson;
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.scenario.keys.MachineText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ public final class LintCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         if (rules) {
-            out.print(json ? PrettyJson.of(LintText.tree(Linter.rules())) + "\n" : LintText.of(Linter.rules()));
+            out.print(json ? JsonTree.text(LintJson.of(Linter.rules())) + "\n" : LintText.of(Linter.rules()));
             out.flush();
             return Exit.OK;
         }
@@ -102,7 +103,7 @@ public final class LintCommand implements Callable<Integer> {
         }
         out.print(
                 json
-                        ? PrettyJson.of(LintText.tree(linted)) + "\n"
+                        ? JsonTree.text(LintJson.of(linted)) + "\n"
                         : LintText.of(linted, Console.wraps() ? Console.width() : Integer.MAX_VALUE));
         out.flush();
         junit.write(() -> LintTests.of(files, linted));

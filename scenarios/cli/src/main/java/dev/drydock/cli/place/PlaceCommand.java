@@ -9,9 +9,10 @@ import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.manifest.place.AssumedNeeds;
 import dev.drydock.manifest.place.PlaceChoices;
 import dev.drydock.manifest.place.PlaceInput;
+import dev.drydock.manifest.place.PlaceJson;
 import dev.drydock.manifest.place.Placements;
 import dev.drydock.protocol.InputException;
-import dev.drydock.report.text.PrettyJson;
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.keys.MachineText;
 import dev.drydock.scenario.run.PolicyList;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -154,18 +154,18 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
                 seed,
                 compose.chosen());
         PrintWriter out = spec.commandLine().getOut();
-        List<Object> all = new ArrayList<>();
+        List<PlaceJson.Input> all = new ArrayList<>();
         for (PlaceInput input :
                 PlaceInput.read(files.stream().map(Library::find).toList(), choices, protocols)) {
             Placements placements = Placements.of(input, choices, protocols);
             if (json) {
-                all.add(placements.tree());
+                all.add(placements.json());
             } else {
                 out.print(placements.text(Console.width(), Console.wraps()));
             }
         }
         if (json) {
-            out.println(PrettyJson.of(Map.of("inputs", all)));
+            out.println(JsonTree.text(new PlaceJson(all)));
         }
         out.flush();
         return Exit.OK;

@@ -4,6 +4,7 @@ import dev.drydock.cli.terminal.Exit;
 import dev.drydock.live.orchestration.docker.DockerPlacement;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.protocol.InputException;
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
@@ -84,7 +85,7 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
         };
         try (DockerPlacement engine = DockerPlacement.connect(run.toLowerCase(Locale.ROOT), progress)) {
             PlacedOutcome outcome = new PlacedRun(engine, placement, progress).run(seed, trials);
-            out.print(json ? PlacedJson.of(outcome) + "\n" : PlacedText.render(title, outcome));
+            out.print(json ? JsonTree.text(PlacedJson.of(outcome)) + "\n" : PlacedText.render(title, outcome));
             out.flush();
             return outcome.holds() ? Exit.OK : Exit.FAILED;
         }

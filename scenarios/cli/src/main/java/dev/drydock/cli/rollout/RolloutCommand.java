@@ -8,6 +8,7 @@ import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.rollout.ChangeForecast;
+import dev.drydock.manifest.rollout.ChangeJson;
 import dev.drydock.manifest.rollout.ChangedFiles;
 import dev.drydock.manifest.rollout.RolloutScenario;
 import dev.drydock.manifest.rollout.UpdatedFiles;
@@ -17,7 +18,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.RolloutText;
-import dev.drydock.report.text.PrettyJson;
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
@@ -234,7 +235,7 @@ public final class RolloutCommand implements Callable<Integer> {
                                 .orElseThrow(() -> new InputException("no trial finished; shorten them with --for")))
                 .between(before, after, Optional.ofNullable(orchestrators));
         PrintWriter out = spec.commandLine().getOut();
-        out.print(json ? PrettyJson.of(ChangeForecast.tree(all)) + "\n" : ChangeForecast.text(all, Console.style()));
+        out.print(json ? JsonTree.text(ChangeJson.of(all)) + "\n" : ChangeForecast.text(all, Console.style()));
         if (!json && orchestrators == null && all.size() == 1 && all.getFirst().target() == Target.COMPOSE) {
             out.println("docker stack deploy does not accept these files: drydock lint "
                     + CommandLineText.quoted(after.getFirst().toString()) + " --target swarm explains why.");

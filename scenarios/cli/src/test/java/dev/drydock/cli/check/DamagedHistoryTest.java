@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.edn.HistoryFormatException;
+import dev.drydock.report.json.JsonTree;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -85,7 +86,7 @@ class DamagedHistoryTest {
                 Deadline deadline = Deadline.in(Duration.ofMinutes(5));
                 Decision decision = Decision.of(new HistoryFile("h", history, List.of()), deadline);
                 Optional<Explained> why = history.explain(decision.verdict(), deadline);
-                assertThat(new CheckText(decision, 80, true).verdict() + new CheckJson(decision).text(why))
+                assertThat(new CheckText(decision, 80, true).verdict() + JsonTree.text(CheckJson.of(decision, why)))
                         .contains("h");
                 why.ifPresent(new CheckText(decision, 80, true)::explanation);
                 verdicts++;

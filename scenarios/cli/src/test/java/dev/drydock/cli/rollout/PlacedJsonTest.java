@@ -7,6 +7,7 @@ import dev.drydock.live.orchestration.PlacementEngine.Capacity;
 import dev.drydock.live.orchestration.StartCosts;
 import dev.drydock.live.orchestration.TimelineComparison;
 import dev.drydock.live.orchestration.UpdateProgress;
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.scenario.placed.LivePlacement;
 import dev.drydock.scenario.placed.PlacedOutcome;
 import java.util.List;
@@ -24,13 +25,13 @@ class PlacedJsonTest {
         List<TimelineComparison> services = List.of(
                 TimelineComparison.of("web", List.of(timeline), timeline),
                 TimelineComparison.of("web", List.of(nothing), timeline));
-        String json = PlacedJson.of(new PlacedOutcome(
+        String json = JsonTree.text(PlacedJson.of(new PlacedOutcome(
                 new LivePlacement(null, true, List.of(), null, List.of("A note.")),
                 new Capacity("Docker 27", 4000, 1 << 30),
                 new StartCosts(List.of(1L), List.of(2L), List.of(3L), List.of(4L)),
                 7,
                 List.of(new PlacedOutcome.Part("the start", services)),
-                List.of(timeline)));
+                List.of(timeline))));
 
         PrintedJson.assertMatchesSchema("rollout", json);
         PrintedJson.assertMatchesSchema("live", json);

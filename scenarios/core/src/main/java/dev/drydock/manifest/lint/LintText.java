@@ -5,12 +5,10 @@ import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.text.Visible;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
-/** Output of lint as text and as trees for JSON. */
+/** Output of lint for people. */
 public final class LintText {
     /** The answer about files without workloads. */
     public static final String NOTHING_CHECKED = "nothing was checked: the files contain no workloads";
@@ -94,40 +92,6 @@ public final class LintText {
                 .map(rule -> item(rule.name(), rule.level(), rule.advice(), "source: " + rule.source()))
                 .toList();
         return BlockText.of(items, "", new TextStyle(false, true, Integer.MAX_VALUE));
-    }
-
-    public static Map<String, Object> tree(LintedFiles files) {
-        List<Map<String, Object>> found = new ArrayList<>();
-        for (LintProblem problem : files.problems()) {
-            Map<String, Object> tree = new LinkedHashMap<>();
-            tree.put("rule", problem.rule());
-            tree.put("level", word(problem.level()));
-            tree.put("file", problem.file());
-            tree.put("line", problem.line());
-            tree.put("column", problem.column());
-            tree.put("workload", problem.workload());
-            tree.put("sentence", problem.sentence());
-            tree.put("instead", problem.instead());
-            found.add(tree);
-        }
-        Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("found", found);
-        tree.put("checked", files.imported().workloads().size());
-        tree.put("warnings", files.warnings());
-        return tree;
-    }
-
-    public static Map<String, Object> tree(List<LintRule> rules) {
-        List<Map<String, Object>> all = new ArrayList<>();
-        for (LintRule rule : rules) {
-            Map<String, Object> tree = new LinkedHashMap<>();
-            tree.put("rule", rule.name());
-            tree.put("level", word(rule.level()));
-            tree.put("advice", rule.advice());
-            tree.put("source", rule.source());
-            all.add(tree);
-        }
-        return Map.of("rules", all);
     }
 
     private static String word(Level level) {

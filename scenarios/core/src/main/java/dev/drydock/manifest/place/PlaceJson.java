@@ -1,112 +1,180 @@
 package dev.drydock.manifest.place;
 
 import dev.drydock.orchestrator.placement.Packing;
-import dev.drydock.record.Estimate;
+import dev.drydock.record.Json;
+import dev.drydock.report.json.EstimateJson;
 import dev.drydock.sim.orchestration.Decision;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
-/** Placements as JSON. Shares are between 0 and 1, times in seconds. */
-final class PlaceJson {
-    private PlaceJson() {}
+/** Placements as JSON. */
+@Json(name = "placements", value = "Placements of containers. Shares are between 0 and 1, times in seconds.")
+public record PlaceJson(List<Input> inputs) {
 
-    static Map<String, Object> of(PlaceResult result) {
-        Packing packing = result.packing();
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("policy", result.policy());
-        json.put("placed", packing.placed());
-        json.put("pending", packing.pending());
-        json.put("machines", packing.machines());
-        json.put("used", packing.machinesUsed());
-        json.put("needed", result.needed().isPresent() ? result.needed().getAsInt() : null);
-        json.put("lowerBound", result.lowerBound());
-        json.put("cpu", packing.cpuUse());
-        json.put("memory", packing.memoryUse());
-        json.put("fragmentation", packing.fragmentation());
-        json.put("imbalance", packing.imbalance());
-        json.put("costPerHour", packing.costPerHour());
-        List<Object> containers = new ArrayList<>();
-        result.layout().replicas().forEach(replica -> {
-            Map<String, Object> each = new LinkedHashMap<>();
-            each.put("workload", replica.demand().group());
-            each.put("replica", replica.demand().replica() + 1);
-            each.put("machine", replica.isPending() ? null : name(result, replica.machine()));
-            containers.add(each);
-        });
-        json.put("containers", containers);
-        if (!result.decisions().isEmpty()) {
-            json.put(
-                    "decisions",
+    /** The placements of one input. */
+    @Json("A scenario, or files that belong together.")
+    public record Input(
+            String name,
+
+            @Json("Workloads that state no needs, so that any number fits.")
+            List<String> unknownNeeds,
+
+            List<String> notes,
+
+            @Json("What is ignored in the files although it can change the answer; whole sentences.")
+            List<String> warnings,
+
+            List<Placement> placements) {}
+
+    @Json(name = "placement", value = "Placement by one policy.")
+    record Placement(
+            String policy,
+            @Json("Containers with a machine.") int placed,
+            @Json("Containers without one.") int pending,
+            @Json("Number of machines.") int machines,
+            @Json("Machines with a container.") int used,
+
+            @Json(
+                    value = "Fewest machines on which this policy places everything; null if there are none.",
+                    nullable = true)
+            OptionalInt needed,
+
+            @Json("Fewest machines that any policy could need.")
+            int lowerBound,
+
+            @Json("Share requested.") double cpu,
+            @Json("Share requested.") double memory,
+            double fragmentation,
+            double imbalance,
+            double costPerHour,
+            List<Container> containers,
+
+            @Json(value = "With --explain.", omitEmpty = true)
+            List<Choice> decisions,
+
+            @Json("With --blast.") Optional<List<Loss>> blast) {
+        /** @param blasts empty if they were not asked for */
+        static Placement of(PlaceResult result, Optional<List<Blast>> blasts) {
+            Packing packing = result.packing();
+            return new Placement(
+                    result.policy(),
+                    packing.placed(),
+                    packing.pending(),
+                    packing.machines(),
+                    packing.machinesUsed(),
+                    result.needed(),
+                    result.lowerBound(),
+                    packing.cpuUse(),
+                    packing.memoryUse(),
+                    packing.fragmentation(),
+                    packing.imbalance(),
+                    packing.costPerHour(),
+                    result.layout().replicas().stream()
+                            .map(replica -> new Container(
+                                    replica.demand().group(),
+                                    replica.demand().replica() + 1,
+                                    replica.isPending() ? null : machineName(result, replica.machine())))
+                            .toList(),
                     result.decisions().stream()
-                            .map(decision -> decision(result, decision))
-                            .toList());
+                            .map(each -> Choice.of(result, each))
+                            .toList(),
+                    blasts.map(all -> all.stream().map(Loss::of).toList()));
         }
-        return json;
     }
 
-    private static String name(PlaceResult result, int machine) {
+    @Json("A container.")
+    record Container(
+            String workload,
+            @Json("From 1.") int replica,
+
+            @Json(value = "null if pending.", nullable = true)
+            String machine) {}
+
+    @Json(name = "decision", value = "How a machine was chosen.")
+    record Choice(
+            @Json("Such as web.1.") String replica,
+
+            @Json(value = "null if none was suitable.", nullable = true)
+            String machine,
+
+            String text,
+            List<Look> looks) {
+        static Choice of(PlaceResult result, Decision decision) {
+            return new Choice(
+                    decision.replica(),
+                    decision.machine().isPresent()
+                            ? machineName(result, decision.machine().getAsInt())
+                            : null,
+                    decision.text(),
+                    decision.looks().stream().map(look -> Look.of(result, look)).toList());
+        }
+    }
+
+    @Json("A machine that was considered.")
+    record Look(
+            String machine,
+            @Json(inline = true) Optional<Score> score,
+
+            @Json(value = "The rule that excluded it.", omitEmpty = true)
+            String refusedBy) {
+        static Look of(PlaceResult result, Decision.Look look) {
+            return new Look(
+                    machineName(result, look.machine()),
+                    look.refusedBy().isEmpty() ? Optional.of(new Score(look.scores(), look.total())) : Optional.empty(),
+                    look.refusedBy());
+        }
+    }
+
+    record Score(@Json("By rule.") Map<String, Double> scores, double total) {}
+
+    @Json(name = "loss", value = "What the loss of a machine, rack, zone or region takes down.")
+    record Loss(
+            @Json("machine, rack, zone or region.") String kind,
+            String name,
+            @Json("Share of all CPU.") double cpu,
+            @Json("Share of all memory.") double memory,
+            @Json("Replicas lost, by workload.") Map<String, Integer> lost,
+            @Json("Workloads without a replica.") List<String> allGone,
+            @Json("Groups without a majority.") List<String> quorumLost,
+            @Json("Replicas that fit nowhere else.") int noRoom,
+
+            @Json(value = "Shortest and longest time until all replicas serve again.", nullable = true)
+            Optional<List<Double>> predicted,
+
+            @Json("Workloads that stay down until the machine is back.")
+            List<String> untilBack,
+
+            @Json("Simulated trials.") int trials,
+            @Json("Trials in which it was never repaired.") int never,
+
+            @Json(value = "Time until all replicas serve again.", nullable = true)
+            Optional<EstimateJson> simulated,
+
+            @Json(value = "Time without a majority.", nullable = true)
+            Optional<EstimateJson> quorum) {
+        static Loss of(Blast blast) {
+            return new Loss(
+                    blast.loss().domain().kind().name().toLowerCase(Locale.ROOT),
+                    blast.loss().domain().name(),
+                    blast.loss().cpuShare(),
+                    blast.loss().memoryShare(),
+                    blast.loss().lost(),
+                    blast.loss().down(),
+                    blast.loss().quorumLost(),
+                    blast.loss().unplaceable(),
+                    blast.predicted().map(span -> List.of(span.lowNanos() / 1e9, span.highNanos() / 1e9)),
+                    blast.stays(),
+                    blast.trials(),
+                    blast.never(),
+                    blast.simulated().map(EstimateJson::of),
+                    blast.quorum().map(EstimateJson::of));
+        }
+    }
+
+    private static String machineName(PlaceResult result, int machine) {
         return result.layout().machines().get(machine).name();
-    }
-
-    private static Map<String, Object> decision(PlaceResult result, Decision decision) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("replica", decision.replica());
-        json.put(
-                "machine",
-                decision.machine().isPresent() ? name(result, decision.machine().getAsInt()) : null);
-        json.put("text", decision.text());
-        List<Object> looks = new ArrayList<>();
-        decision.looks().forEach(look -> {
-            Map<String, Object> each = new LinkedHashMap<>();
-            each.put("machine", name(result, look.machine()));
-            if (look.refusedBy().isEmpty()) {
-                each.put("scores", look.scores());
-                each.put("total", look.total());
-            } else {
-                each.put("refusedBy", look.refusedBy());
-            }
-            looks.add(each);
-        });
-        json.put("looks", looks);
-        return json;
-    }
-
-    static Map<String, Object> of(Blast blast) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("kind", blast.loss().domain().kind().name().toLowerCase(Locale.ROOT));
-        json.put("name", blast.loss().domain().name());
-        json.put("cpu", blast.loss().cpuShare());
-        json.put("memory", blast.loss().memoryShare());
-        json.put("lost", blast.loss().lost());
-        json.put("allGone", blast.loss().down());
-        json.put("quorumLost", blast.loss().quorumLost());
-        json.put("noRoom", blast.loss().unplaceable());
-        json.put(
-                "predicted",
-                blast.predicted()
-                        .map(span -> List.of(span.lowNanos() / 1e9, span.highNanos() / 1e9))
-                        .orElse(null));
-        json.put("untilBack", blast.stays());
-        json.put("trials", blast.trials());
-        json.put("never", blast.never());
-        json.put("simulated", estimate(blast.simulated()));
-        json.put("quorum", estimate(blast.quorum()));
-        return json;
-    }
-
-    private static Map<String, Object> estimate(Optional<Estimate> estimate) {
-        if (estimate.isEmpty()) {
-            return null;
-        }
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("value", estimate.get().value());
-        json.put("low", estimate.get().low());
-        json.put("high", estimate.get().high());
-        json.put("confidence", estimate.get().confidence());
-        return json;
     }
 }

@@ -7,9 +7,8 @@ import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /** Placements of the same containers under each orchestrator or policy. */
 public final class Placements {
@@ -138,22 +137,16 @@ public final class Placements {
         return blocks;
     }
 
-    /** Returns the placements as a tree for JSON. */
-    public Map<String, Object> tree() {
-        List<Object> placements = new ArrayList<>();
-        for (Placed each : all) {
-            Map<String, Object> placement = PlaceJson.of(each.result());
-            if (choices.blast()) {
-                placement.put("blast", each.blasts().stream().map(PlaceJson::of).toList());
-            }
-            placements.add(placement);
-        }
-        Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("name", input.name());
-        tree.put("unknownNeeds", input.lacking());
-        tree.put("notes", PlaceNotes.of(input, choices.needs()));
-        tree.put("warnings", warnings(results()));
-        tree.put("placements", placements);
-        return tree;
+    /** Returns the placements for JSON. */
+    public PlaceJson.Input json() {
+        return new PlaceJson.Input(
+                input.name(),
+                input.lacking(),
+                PlaceNotes.of(input, choices.needs()),
+                warnings(results()),
+                all.stream()
+                        .map(each -> PlaceJson.Placement.of(
+                                each.result(), choices.blast() ? Optional.of(each.blasts()) : Optional.empty()))
+                        .toList());
     }
 }

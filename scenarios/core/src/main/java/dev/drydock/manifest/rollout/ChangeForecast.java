@@ -4,12 +4,9 @@ import dev.drydock.manifest.Target;
 import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.JsonReport;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.text.TextStyle;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -101,35 +98,5 @@ public record ChangeForecast(
 
     private static String padded(String text, int width) {
         return text + " ".repeat(width - text.length());
-    }
-
-    /** Returns the predictions as a tree for JSON. */
-    public static Map<String, Object> tree(List<ChangeForecast> all) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("format", 1);
-        json.put("targets", all.stream().map(ChangeForecast::tree).toList());
-        return json;
-    }
-
-    private Map<String, Object> tree() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("command", target.command());
-        json.put("workloads", consequences.stream().map(ChangeForecast::tree).toList());
-        if (!warnings.isEmpty()) {
-            json.put("warnings", warnings);
-        }
-        run.ifPresent(record -> json.put("updates", JsonReport.tree(record, null)));
-        return json;
-    }
-
-    private static Map<String, Object> tree(Consequence each) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("name", each.workload());
-        json.put("effect", each.effect().text());
-        json.put("keys", each.keys());
-        if (!each.note().isEmpty()) {
-            json.put("note", each.note());
-        }
-        return json;
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.lab.json.JsonObject;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.files.Manifests;
+import dev.drydock.manifest.lint.LintJson;
 import dev.drydock.manifest.lint.LintText;
 import dev.drydock.manifest.lint.LintedFiles;
 import dev.drydock.manifest.place.PlaceChoices;
@@ -15,6 +16,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.block.BlockHtml;
+import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.report.text.TextStyle;
@@ -24,7 +26,6 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -92,7 +93,7 @@ public final class Containers {
                     files.read(),
                     ImportOptions.DEFAULT,
                     choices.machines().orElse(List.of()));
-            Map<String, Object> answer = new LinkedHashMap<>(LintText.tree(linted));
+            Map<String, Object> answer = JsonTree.of(LintJson.of(linted));
             answer.put("text", LintText.of(linted, TextStyle.PLAIN.width()));
             answer.put("html", new BlockHtml().of(LintText.blocks(linted)).render());
             return answer;
@@ -121,7 +122,7 @@ public final class Containers {
             PlaceChoices asked = choices.forPlacing();
             PlaceInput input = PlaceInput.read(files.read(), asked, protocols).getFirst();
             Placements placements = Placements.of(input, asked, protocols);
-            Map<String, Object> answer = placements.tree();
+            Map<String, Object> answer = JsonTree.of(placements.json());
             answer.put("notes", placements.notes().stream().map(Choices::named).toList());
             answer.put("text", placements.text(TextStyle.PLAIN.width(), false));
             answer.put("html", new BlockHtml().of(placements.blocks()).render());

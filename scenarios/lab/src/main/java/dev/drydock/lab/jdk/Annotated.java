@@ -2,6 +2,7 @@ package dev.drydock.lab.jdk;
 
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Range;
+import dev.drydock.record.Json;
 import java.lang.annotation.Annotation;
 
 /** Annotations of a type or a record component, read from a row of {@link Records}. */
@@ -11,6 +12,7 @@ public final class Annotated {
 
     private static final int ABOUT = 2;
     private static final int RANGE = 7;
+    private static final int JSON = 8;
 
     private Annotated() {}
 
@@ -25,8 +27,23 @@ public final class Annotated {
                     end(ends[1], Double.POSITIVE_INFINITY),
                     end(ends[2], Double.NEGATIVE_INFINITY),
                     end(ends[3], Double.POSITIVE_INFINITY));
+        } else if (type == Json.class && !row[JSON].isEmpty()) {
+            String[] parts = row[JSON].split(",", -1);
+            return new Written(
+                    parts[0],
+                    parts[1],
+                    Boolean.parseBoolean(parts[2]),
+                    Boolean.parseBoolean(parts[3]),
+                    Boolean.parseBoolean(parts[4]),
+                    Json.Spelling.valueOf(parts[5]));
         }
         return null;
+    }
+
+    /** Returns the values of the annotation that change what is written. */
+    static String cell(Json json) {
+        return json.name() + "," + json.tag() + "," + json.omitEmpty() + "," + json.nullable() + "," + json.inline()
+                + "," + json.spelling();
     }
 
     private static double end(String text, double unlimited) {
@@ -45,6 +62,31 @@ public final class Annotated {
         @Override
         public Class<? extends Annotation> annotationType() {
             return Range.class;
+        }
+    }
+
+    /** Has the defaults for what only schemas need, because the page makes none. */
+    private record Written(
+            String name, String tag, boolean omitEmpty, boolean nullable, boolean inline, Json.Spelling spelling)
+            implements Json {
+        @Override
+        public String value() {
+            return "";
+        }
+
+        @Override
+        public boolean required() {
+            return true;
+        }
+
+        @Override
+        public String[] oneOf() {
+            return new String[0];
+        }
+
+        @Override
+        public Class<? extends Annotation> annotationType() {
+            return Json.class;
         }
     }
 }

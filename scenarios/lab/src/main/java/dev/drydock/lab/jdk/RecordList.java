@@ -1,7 +1,11 @@
 package dev.drydock.lab.jdk;
 
+import dev.drydock.manifest.lint.LintJson;
+import dev.drydock.manifest.place.PlaceJson;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Range;
+import dev.drydock.record.Json;
+import dev.drydock.report.JsonReport;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.trial.TrialSpec;
@@ -14,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -23,16 +28,16 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
 /**
- * Writes the file that {@link Records} reads: every record, enum and sealed type that scenario files describe, and what they
- * consist of.
+ * Writes the file that {@link Records} reads: every record, enum and sealed type that scenario files describe or that
+ * the page writes as JSON, and what they consist of.
  *
- * <p>Below the line of a record are those of its components: name, type, and the values of {@link About} and {@link Range}.
- * The annotation of a type has a line of the same form.
+ * <p>Below the line of a record are those of its components: name, type, and the values of {@link About}, {@link
+ * Range} and {@link Json}. The annotations of a type have a line of the same form.
  */
 public final class RecordList {
     private final Deque<Class<?>> open = new ArrayDeque<>();
     private final Set<String> seen = new TreeSet<>();
-    private final StringBuilder text = new StringBuilder();
+    private final List<String> rows = new ArrayList<>();
 
     private RecordList() {}
 
@@ -47,6 +52,8 @@ public final class RecordList {
         list.visit(Scenario.class);
         // What a trial is made of; queueing theory looks for features that it does not cover.
         list.visit(TrialSpec.class);
+        List.of(JsonReport.class, LintJson.Problems.class, PlaceJson.Input.class)
+                .forEach(list::visit);
         Protocols all = Protocols.builtIn();
         all.byName().values().forEach(each -> list.visit(each.defaults().getClass()));
         all.policies().values().forEach(each -> list.visit(each.defaults().getClass()));
@@ -62,7 +69,7 @@ public final class RecordList {
         while (!list.open.isEmpty()) {
             list.describe(list.open.remove());
         }
-        ClassPath.write(classes, Records.FILE, list.text.toString().stripTrailing());
+        ClassPath.write(classes, Records.FILE, String.join("\n", list.rows));
     }
 
     private static Class<?> named(String name) {
@@ -87,7 +94,7 @@ public final class RecordList {
     }
 
     private void describe(Class<?> type) {
-        if (type.isAnnotationPresent(About.class)) {
+        if (type.isAnnotationPresent(About.class) || type.isAnnotationPresent(Json.class)) {
             row(Records.ABOUT, type.getName(), type);
         }
         for (Class<?> kind : type.getInterfaces()) {
@@ -115,6 +122,7 @@ public final class RecordList {
     private void row(String name, String type, AnnotatedElement element) {
         About about = element.getAnnotation(About.class);
         Range range = element.getAnnotation(Range.class);
+        Json json = element.getAnnotation(Json.class);
         row(
                 name,
                 type,
@@ -127,13 +135,11 @@ public final class RecordList {
                         ? ""
                         : DoubleStream.of(range.min(), range.max(), range.above(), range.below())
                                 .mapToObj(end -> Double.isInfinite(end) ? Annotated.UNLIMITED : Double.toString(end))
-                                .collect(Collectors.joining(",")));
+                                .collect(Collectors.joining(",")),
+                json == null ? "" : Annotated.cell(json));
     }
 
     private void row(String... cells) {
-        text.append(Arrays.stream(cells)
-                        .map(cell -> cell.replaceAll("\\s+", " "))
-                        .collect(Collectors.joining("\t")))
-                .append('\n');
+        rows.add(Arrays.stream(cells).map(cell -> cell.replaceAll("\\s+", " ")).collect(Collectors.joining("\t")));
     }
 }

@@ -5,7 +5,7 @@ import dev.drydock.lab.jdk.Records;
 import java.lang.annotation.Annotation;
 import java.util.List;
 
-/** A component of a record, as far as scenario files need it. */
+/** A component of a record, as far as scenario files and JSON need it. */
 public final class TRecordComponent {
     private final String[] row;
     private final TMethod accessor;
