@@ -9,11 +9,13 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.answer.FailureAnswer;
+import dev.drydock.report.block.SectionJson;
 import dev.drydock.report.comparison.ComparisonJson;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.Variants;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +84,12 @@ public record JsonReport(
         @Json("Rankings, one for each combination of the other swept settings.")
         Optional<List<ComparisonJson>> comparisons,
 
-        List<VariantJson> variants) {
+        List<VariantJson> variants,
+
+        @Json(
+                value = "Sections of the report that are made of tables and figures, including those of plug-ins.",
+                omitEmpty = true)
+        List<SectionJson> sections) {
 
     record AllTrials(long done, long planned) {
         static AllTrials of(RunRecord record) {
@@ -168,6 +175,9 @@ public record JsonReport(
                 Optional.ofNullable(record.comparing()).map(any -> ComparisonJson.of(record)),
                 record.variants().stream()
                         .map(each -> VariantJson.of(each, record.comparing() != null))
+                        .toList(),
+                Sections.of(Variants.begun(record)).stream()
+                        .map(SectionJson::of)
                         .toList());
     }
 }

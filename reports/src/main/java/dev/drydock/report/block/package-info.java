@@ -1,2 +1,2 @@
-/** Renders {@link dev.drydock.record.Block}s for terminals and pages. */
+/** Renders {@link dev.drydock.record.Block}s for terminals, pages and JSON. */
 package dev.drydock.report.block;

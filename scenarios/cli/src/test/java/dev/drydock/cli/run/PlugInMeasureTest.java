@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
+import dev.drydock.scenario.run.SmallPlugIns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,16 @@ class PlugInMeasureTest {
                         + " requests</option>");
         assertThat(live.status()).isEqualTo(2);
         assertThat(live.err()).contains("live runs do not support scraper");
+    }
+
+    @Test
+    void aSectionIsInTheSchemaAndStaysWithoutItsJar() throws IOException {
+        Path plugin = PlugIns.folder(folder, SmallPlugIns.Busiest.class);
+
+        Answered run = Answered.by(folder, "run", SERVICE.formatted("random"), "--plugin", plugin);
+
+        assertThat(run.json().path("sections").findValuesAsString("title")).contains("The busiest server");
+        assertThat(run.text()).contains("The busiest server");
     }
 
     @Test
