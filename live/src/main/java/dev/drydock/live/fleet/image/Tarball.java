@@ -35,7 +35,8 @@ public final class Tarball implements AutoCloseable {
     public Tarball(OutputStream out, Instant time) {
         this.time = time;
         this.out = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name());
-        this.out.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        // dpkg refuses the POSIX form of long names.
+        this.out.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
     }
 
     /** Adds a folder, and its parents with owner root. */
