@@ -3,6 +3,7 @@ package dev.drydock.cli.create;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.scenario.Protocols;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -27,6 +28,14 @@ enum Kind {
     /** Returns the command that shows what it can do. */
     String command() {
         return command;
+    }
+
+    /** Returns the templates of its Java files. */
+    List<String> sources() {
+        return switch (this) {
+            case PROTOCOL -> List.of("MyName.java", "MyNameDisplay.java", "MyNameProvider.java", "MyNameTest.java");
+            case POLICY -> List.of("MyName.java", "MyNameProvider.java", "MyNameTest.java");
+        };
     }
 
     /** Returns the names that are taken. */

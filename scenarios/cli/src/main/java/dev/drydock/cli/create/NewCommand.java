@@ -2,9 +2,7 @@ package dev.drydock.cli.create;
 
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.scenario.run.DrydockVersion;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -50,24 +48,16 @@ public final class NewCommand implements Callable<Integer> {
     public Integer call() {
         ProjectName names = ProjectName.of(name, ofPackage, kind);
         Path folder = out == null ? Path.of(names.inScenarios()) : out;
-        new Project(kind, names).write(folder);
+        Artifacts artifacts = Artifacts.here();
+        new Project(kind, names, artifacts).write(folder);
         PrintWriter text = spec.commandLine().getOut();
         text.println("Made a project in " + folder + ". To build and run it:");
+        artifacts.commands().forEach(command -> text.println("  " + command));
         text.println("  cd " + CommandLineText.quoted(folder.toString()));
         text.println("  mvn package");
         text.println("  drydock " + kind.command() + " scenario.yaml --plugin target/" + names.inScenarios() + ".jar");
-        if (!Files.exists(artifacts())) {
-            text.println(
-                    "If Maven does not find dev.drydock:drydock-bom, first run ./mvnw install -DskipTests in a clone of"
-                            + " Drydock.");
-        }
+        artifacts.remarks().forEach(text::println);
         text.flush();
         return Exit.OK;
-    }
-
-    /** Where Maven usually keeps what a clone has installed. */
-    private static Path artifacts() {
-        return Path.of(
-                System.getProperty("user.home"), ".m2/repository/dev/drydock/drydock-bom", DrydockVersion.number());
     }
 }

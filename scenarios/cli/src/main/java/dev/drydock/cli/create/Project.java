@@ -17,15 +17,13 @@ import java.util.regex.Pattern;
  * The files of a new project. They come from templates in which the protocol or policy is called {@code my-name}, its
  * class {@code MyName} and its package {@code mypackage}.
  */
-record Project(Kind kind, ProjectName name) {
-    /** Java files by the kind of source, main or test. */
-    private static final Map<String, String> SOURCES =
-            Map.of("MyName.java", "main", "MyNameProvider.java", "main", "MyNameTest.java", "test");
+record Project(Kind kind, ProjectName name, Artifacts artifacts) {
+    private static final String BUILD = "  <build>";
 
     /** Returns true if a template uses the name of a class, so that another class with this name would hide it. */
     static boolean uses(Kind kind, String ofClass) {
         Pattern word = Pattern.compile("\\b" + ofClass + "\\b");
-        return SOURCES.keySet().stream()
+        return kind.sources().stream()
                 .anyMatch(source -> word.matcher(template(kind + "/" + source)).find());
     }
 
@@ -42,6 +40,7 @@ record Project(Kind kind, ProjectName name) {
         }
         Map<String, String> files = files();
         files.replaceAll((path, template) -> name.in(template));
+        files.put("pom.xml", files.get("pom.xml").replace(BUILD, artifacts.inPom() + BUILD));
         try {
             NewFiles.folder(folder, files);
         } catch (IOException e) {
@@ -58,8 +57,10 @@ record Project(Kind kind, ProjectName name) {
         files.put("scenario.yaml", template(kind + "/scenario.yaml"));
         files.put("src/main/resources/META-INF/services/" + kind.provider().getName(), "mypackage.MyNameProvider\n");
         String folder = name.ofPackage().replace('.', '/');
-        SOURCES.forEach((source, part) ->
-                files.put("src/" + part + "/java/" + folder + "/" + name.in(source), template(kind + "/" + source)));
+        for (String source : kind.sources()) {
+            String part = source.endsWith("Test.java") ? "test" : "main";
+            files.put("src/" + part + "/java/" + folder + "/" + name.in(source), template(kind + "/" + source));
+        }
         return files;
     }
 

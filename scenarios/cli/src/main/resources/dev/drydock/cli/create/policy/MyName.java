@@ -9,16 +9,18 @@ import java.util.Arrays;
 
 /**
  * An example to start from: looks at a few servers in a row, beginning with a random one, and chooses the one with the
- * fewest requests of this balancer.
+ * fewest requests.
  */
 final class MyName implements Policy {
     private final int choices;
+    private final boolean allBalancers;
     private Servers servers = Servers.alike(0);
     /** Number of this balancer's requests at each server, by the server's number. */
     private int[] underWay = new int[0];
 
     MyName(MyNameProvider.Options options) {
         choices = options.choices();
+        allBalancers = options.allBalancers();
     }
 
     @Override
@@ -34,6 +36,7 @@ final class MyName implements Policy {
         }
         int first = context.random().nextInt(servers.count());
         int best = NOBODY;
+        int fewest = Integer.MAX_VALUE;
         int seen = 0;
         for (int i = 0; i < servers.count() && seen < choices; i++) {
             int server = servers.at((first + i) % servers.count());
@@ -41,11 +44,22 @@ final class MyName implements Policy {
                 continue;
             }
             seen++;
-            if (best == NOBODY || underWay[server] < underWay[best]) {
+            int requests = requestsAt(server, context);
+            if (requests < fewest) {
                 best = server;
+                fewest = requests;
             }
         }
+        context.explain(() -> "took the one with the fewest requests");
         return best == NOBODY ? servers.at(first) : best;
+    }
+
+    private int requestsAt(int server, Context context) {
+        if (allBalancers) {
+            return context.requestsAt(server); // Allowed because the provider's hears lists REQUESTS.
+        }
+        context.looksAt(server, underWay[server], "of its own requests"); // For the player, as is explain.
+        return underWay[server];
     }
 
     @Override

@@ -12,7 +12,10 @@ public final class MyNameProvider implements PolicyProvider<MyNameProvider.Optio
     /** The options; in a scenario file, {@code policy: { my-name: { choices: 3 } }}. */
     public record Options(
             @About("Number of servers to look at for each request.")
-            int choices) {
+            int choices,
+
+            @About("Whether to count the requests of all balancers, as servers report them, or only this balancer's.")
+            boolean allBalancers) {
         public Options {
             if (choices < 1) {
                 throw new IllegalArgumentException("choices must be at least 1, not " + choices);
@@ -37,17 +40,16 @@ public final class MyNameProvider implements PolicyProvider<MyNameProvider.Optio
 
     @Override
     public Options defaults() {
-        return new Options(2);
+        return new Options(2, false);
     }
 
     /**
      * Lists what the policy needs to know besides its own attempts: REQUESTS for Context.requestsAt, WORK for
-     * Context.workAt, PROBES for Context.probe, LOAD for Policy.reported and IDLENESS for Policy.idle. This one only
-     * counts its own requests.
+     * Context.workAt, PROBES for Context.probe, LOAD for Policy.reported and IDLENESS for Policy.idle.
      */
     @Override
     public List<Policy.Hears> hears(Options options) {
-        return List.of();
+        return options.allBalancers() ? List.of(Policy.Hears.REQUESTS) : List.of();
     }
 
     @Override

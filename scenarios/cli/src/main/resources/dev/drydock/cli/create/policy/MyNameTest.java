@@ -8,6 +8,7 @@ import dev.drydock.junit.ScenarioResult;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 class MyNameTest {
@@ -16,6 +17,14 @@ class MyNameTest {
     Stream<DynamicTest> keepsTheContract() {
         return new PolicyContract<>(new MyNameProvider())
                 .checks().stream().map(check -> DynamicTest.dynamicTest(check.name(), check::run));
+    }
+
+    /** With this option the contract fails unless the provider's hears lists what the policy asks for. */
+    @Test
+    void declaresWhatItHears() {
+        new PolicyContract<>(new MyNameProvider())
+                .withOptions(new MyNameProvider.Options(2, true))
+                .run();
     }
 
     /** A service in the simulator. The scenario's own expectations are checked too. */

@@ -49,6 +49,24 @@
     <finalName>my-name</finalName>
     <plugins>
       <plugin>
+        <!-- Finds a newer JDK on the machine if Maven runs with an older one. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <version>3.3.0</version>
+        <executions>
+          <execution>
+            <!-- The id is what Maven prints when it finds none. -->
+            <id>This project needs a JDK 21 or newer: install one, or set JAVA_HOME to it</id>
+            <goals>
+              <goal>select-jdk-toolchain</goal>
+            </goals>
+            <configuration>
+              <version>[21,)</version>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>

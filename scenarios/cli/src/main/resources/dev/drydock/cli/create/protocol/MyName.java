@@ -98,6 +98,8 @@ final class MyName implements Protocol<MyName.State, MyName.MyMessage> {
         } else if (state.leads()) {
             effects.note(new Note.RoleChanged(Role.LEADER, 1));
             effects.setTimer(Timer.REPEAT, repeatNanos, repeatNanos);
+        } else {
+            effects.note(new Note.RoleChanged(Role.FOLLOWER, 1));
         }
         return state.with(start.self(), log.size());
     }
@@ -124,6 +126,7 @@ final class MyName implements Protocol<MyName.State, MyName.MyMessage> {
             return state;
         }
         if (!state.leads()) {
+            effects.explain(() -> "sends the client to " + LEADER + ": only the leader adds to the log");
             effects.reply(request.id(), new Reply.NotLeader(Optional.of(LEADER)));
             return state;
         }
@@ -171,6 +174,11 @@ final class MyName implements Protocol<MyName.State, MyName.MyMessage> {
         int committed = state.committed();
         while (committed < state.log().size() && isOnMajority(state, committed + 1)) {
             committed++;
+        }
+        if (committed > state.committed()) {
+            int last = committed;
+            // For the player, which puts the node's name before it. It is only composed when somebody watches.
+            effects.explain(() -> "commits up to entry " + last + ": it is durable on a majority");
         }
         return apply(state, committed, effects);
     }

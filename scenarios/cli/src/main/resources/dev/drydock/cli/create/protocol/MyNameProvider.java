@@ -1,6 +1,7 @@
 package mypackage;
 
 import dev.drydock.protocol.About;
+import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
@@ -67,6 +68,11 @@ public final class MyNameProvider implements ProtocolProvider<MyName.State, MyNa
     @Override
     public List<Class<? extends JournalRecord>> records() {
         return List.of(MyName.Entry.class);
+    }
+
+    @Override
+    public Display<MyName.State, MyName.MyMessage> display() {
+        return new MyNameDisplay();
     }
 
     @Override

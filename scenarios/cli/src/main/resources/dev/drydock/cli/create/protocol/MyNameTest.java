@@ -35,6 +35,7 @@ class MyNameTest {
         var effects = new RecordedEffects<MyName.MyMessage>();
         var start = new Start(N2, List.of(N1, N2), List.of(), Start.Condition.INTACT);
         MyName.State state = protocol.start(start, effects);
+        effects.take(); // Those of the start.
 
         protocol.step(state, new Input.Receive<>(N1, new MyName.Copy(0, List.of(), 0)), effects);
 
