@@ -491,7 +491,8 @@
               <option>-J-XX:TieredStopAtLevel=1</option>
               <option>-J-XX:+UseSerialGC</option>
             </additionalJOptions>
-            <!-- What users write or call, before what Drydock is made of. -->
+            <!-- What users write or call, before what Drydock is made of. The Javadoc in the packages has the same groups,
+                 with only the classes that are public API. -->
             <groups>
               <group>
                 <title>Public API: write a protocol or a policy</title>
@@ -499,11 +500,15 @@
               </group>
               <group>
                 <title>Public API: test and check</title>
-                <packages>dev.drydock.check:dev.drydock.check.schedule:dev.drydock.check.schedule.contract:dev.drydock.junit</packages>
+                <packages>dev.drydock.check:dev.drydock.check.model:dev.drydock.check.schedule:dev.drydock.check.schedule.contract:dev.drydock.engine.node:dev.drydock.junit</packages>
+              </group>
+              <group>
+                <title>Public API: run a scenario</title>
+                <packages>dev.drydock.scenario:dev.drydock.scenario.load:dev.drydock.scenario.run:dev.drydock.scenario.text:dev.drydock.report.comparison</packages>
               </group>
               <group>
                 <title>Public API: simulate, and read the results</title>
-                <packages>dev.drydock.record:dev.drydock.record.course:dev.drydock.sim:dev.drydock.sim.cluster:dev.drydock.sim.container:dev.drydock.sim.disk:dev.drydock.sim.fault:dev.drydock.sim.machine:dev.drydock.sim.measure:dev.drydock.sim.network:dev.drydock.sim.node:dev.drydock.sim.operator:dev.drydock.sim.orchestration:dev.drydock.sim.random:dev.drydock.sim.trace:dev.drydock.sim.workload:dev.drydock.raft*</packages>
+                <packages>dev.drydock.engine:dev.drydock.record:dev.drydock.record.course:dev.drydock.record.files:dev.drydock.sim:dev.drydock.sim.cluster:dev.drydock.sim.container:dev.drydock.sim.disk:dev.drydock.sim.fault:dev.drydock.sim.machine:dev.drydock.sim.measure:dev.drydock.sim.network:dev.drydock.sim.node:dev.drydock.sim.operator:dev.drydock.sim.orchestration:dev.drydock.sim.random:dev.drydock.sim.trace:dev.drydock.sim.workload:dev.drydock.trial:dev.drydock.raft*</packages>
               </group>
               <group>
                 <title>Inside Drydock: may change in any version</title>

@@ -7,11 +7,10 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,22 +22,7 @@ import org.junit.jupiter.api.Test;
  * class public API, add a line with its kind and name first.
  */
 class PublicApiTest {
-    private static final Path FILE = Path.of("src/test/resources/api.txt");
-    private static final String INDENT = "  ";
-
-    /** Lines that are written down, by the heading of their class. */
-    private static Map<String, Set<String>> recorded() throws IOException {
-        Map<String, Set<String>> classes = new LinkedHashMap<>();
-        Set<String> lines = new TreeSet<>();
-        for (String line : Files.readAllLines(FILE)) {
-            if (line.startsWith(INDENT)) {
-                lines.add(line.strip());
-            } else if (!line.isBlank()) {
-                lines = classes.computeIfAbsent(line.strip(), heading -> new TreeSet<>());
-            }
-        }
-        return classes;
-    }
+    private static final Pattern PUBLIC_GROUP = Pattern.compile("<title>Public API.*\\s*<packages>(.*)</packages>");
 
     /** Returns the class of a heading if it is still there, public and of the same kind. */
     private static Class<?> find(String heading) {
@@ -55,7 +39,7 @@ class PublicApiTest {
     @Test
     void nothingIsRemovedOrChanged() throws IOException {
         List<String> missing = new ArrayList<>();
-        recorded().forEach((heading, lines) -> {
+        ApiFile.recorded().forEach((heading, lines) -> {
             Class<?> type = find(heading);
             if (type == null) {
                 missing.add(heading);
@@ -69,7 +53,7 @@ class PublicApiTest {
         assertThat(missing)
                 .as("Programs that use these parts of the public API would no longer work. Keep what was there, beside"
                         + " the new if need be: an overload, or a constructor with the former parameters. Only to break"
-                        + " the API on purpose, delete the lines from scenarios/guards/" + FILE)
+                        + " the API on purpose, delete the lines from scenarios/guards/" + ApiFile.PATH)
                 .isEmpty();
         if (System.getProperty("rewrite") != null) {
             rewrite();
@@ -79,7 +63,7 @@ class PublicApiTest {
     @Test
     void implementationsOfUsersNeedNothingNew() throws IOException {
         List<String> required = new ArrayList<>();
-        recorded().forEach((heading, lines) -> {
+        ApiFile.recorded().forEach((heading, lines) -> {
             Class<?> type = find(heading);
             if (type != null && !lines.isEmpty()) {
                 Signatures.required(type).stream()
@@ -92,14 +76,30 @@ class PublicApiTest {
                 .isEmpty();
     }
 
+    @Test
+    void javadocShowsEveryPackageAsPublicApi() throws IOException {
+        String patterns = PUBLIC_GROUP
+                .matcher(Files.readString(Path.of("../../pom.xml")))
+                .results()
+                .map(group ->
+                        group.group(1).replace(".", "\\.").replace("*", ".*").replace(':', '|'))
+                .collect(Collectors.joining("|"));
+        assertThat(ApiFile.classes().stream()
+                        .map(name -> name.substring(0, name.lastIndexOf('.')))
+                        .distinct()
+                        .filter(name -> !name.matches(patterns)))
+                .as("Add these packages to a group of the Javadoc in pom.xml")
+                .isEmpty();
+    }
+
     /** Adds what is new, and keeps the order of the classes. */
     private static void rewrite() throws IOException {
         StringBuilder text = new StringBuilder();
-        recorded().forEach((heading, lines) -> {
+        ApiFile.recorded().forEach((heading, lines) -> {
             lines.addAll(Signatures.declared(find(heading)));
             text.append(heading).append('\n');
-            lines.forEach(line -> text.append(INDENT).append(line).append('\n'));
+            lines.forEach(line -> text.append(ApiFile.INDENT).append(line).append('\n'));
         });
-        Files.writeString(FILE, text);
+        Files.writeString(ApiFile.PATH, text);
     }
 }
