@@ -31,6 +31,17 @@
       <artifactId>drydock-build</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- For the Maven repository in the packages. -->
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-junit</artifactId>
+    </dependency>
+    <!-- Javadoc reads sources, which have these annotations. -->
+    <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -101,6 +112,8 @@
                   <arguments>
                     <!-- Times in a zip file are local. -->
                     <argument>-Duser.timezone=UTC</argument>
+                    <!-- Javadoc speaks the language of the machine. -->
+                    <argument>-Duser.language=en</argument>
                     <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>-classpath</argument>
                     <classpath/>

@@ -1,29 +1,42 @@
 #!/usr/bin/env bash
-# Uses Drydock's artifacts as other projects do, outside the checkout: new projects for a protocol and a policy, the former
-# names, and the snippets of docs/java.md as they are. The artifacts go to a Maven repository of its own.
-set -euo pipefail
-cd "$(dirname "$0")/../../../../.."
-top=$PWD
-# shellcheck source=.mvn/jdk.sh
-. .mvn/jdk.sh
-drydock_find_jdk
-export JAVA_HOME
-# Each build here is over in seconds.
-export MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}"
+# Uses Drydock's artifacts as other projects do: from the Maven repository of an unpacked package, and then from this clone. Maven
+# gets a local repository without dev.drydock, which shares all other libraries with the user's.
+#
+#   ./mvnw package -Ppackages -Dmaven.test.skip
+#   scenarios/guards/src/test/sh/library-test.sh
+usual_java=${JAVA_HOME-}
+# shellcheck source=scenarios/guards/src/test/sh/shipped.sh
+. "$(dirname "$0")/shipped.sh"
+export JAVA_HOME LC_ALL=C.UTF-8
 
-work=$(mktemp -d "${TMPDIR:-/tmp}/drydock library.XXXXXX")
-trap 'rm -rf "$work"' EXIT
+mv "$package" "$work/größer & 100% gedacht"
+package="$work/größer & 100% gedacht"
+PATH=$package/bin:$PATH
+# Without an archive of classes, which would take longer to make than it saves here.
+release=$(cksum <"$JAVA_HOME/release")
+: >"$package/lib/classes-$(cat "$package/lib/built")-${release%% *}.jsa"
+version=$(basename "$package"/repository/dev/drydock/drydock-bom/*)
+url=file://$work/größer%20%26%20100%25%20gedacht/repository
+
+kept=$work/local/dev/drydock
+mkdir -p "$work/local/dev"
+for each in "$HOME"/.m2/repository/* "$HOME"/.m2/repository/dev/*; do
+  [[ $each == */dev || $each == */dev/drydock || ! -e $each ]] || ln -s "$each" "$work/local/${each#"$HOME"/.m2/repository/}"
+done
+# Each build here is over in seconds.
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-} -Dmaven.repo.local=$work/local"
 
 maven() {
-  "$top/mvnw" -B -ntp -q "-Dmaven.repo.local=$work/repository" "-Dmaven.repo.local.tail=$HOME/.m2/repository" "$@" >"$work/log" 2>&1 || {
-    cat "$work/log" >&2
-    echo "failed in $PWD: mvn $*" >&2
-    return 1
-  }
+  "$top/mvnw" -B -ntp --strict-checksums "$@"
 }
 
-passed() {
-  printf 'ok  %s (after %d s)\n' "$1" $SECONDS
+# The machine's own Maven with the machine's own Java, which may be too old for the project.
+usual_maven() {
+  if command -v mvn >/dev/null; then
+    JAVA_HOME=$usual_java mvn -B -ntp --strict-checksums "$@"
+  else
+    maven "$@"
+  fi
 }
 
 # A project whose dependencies come from standard input.
@@ -70,41 +83,109 @@ blocks() {
     $0 == "```" language { inside = 1; text = ""; file = "" }' "$2"
 }
 
-# As ./drydock builds, so that what it has compiled is used again.
-maven install -Dmaven.test.skip -Dskip.products=true -Pjavadoc -pl '!benchmarks,!scenarios/lab'
-[ -n "$(find "$work/repository" -name 'drydock-sim-core-*-javadoc.jar')" ]
-passed "installed the artifacts, with their Javadoc"
+# The start of the pom in docs/java.md, with this package's repository.
+as_in_the_manual() {
+  blocks xml "$top/docs/java.md" | sed "s|<url>.*</url>|<url>$url</url>|"
+}
 
-cd "$work"
-"$top/drydock" new protocol chain-replication >/dev/null
-"$top/drydock" new policy least-busy >/dev/null
-for name in chain-replication least-busy; do
-  cd "$work/$name"
-  maven package
-  "$top/drydock" run scenario.yaml --plugin "target/$name.jar" --trials 1 --no-report --quiet
-  passed "drydock new: $name passes its tests and runs as a plug-in"
+# Writes the jars of a scope into the file class-path.
+class_path() {
+  ends 0 maven org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath -Dmdep.outputFile=class-path -DincludeScope="$1" "${@:2}"
+}
+
+echo "a new protocol, after Maven has looked for the package in vain"
+ends 0 drydock new protocol chain-replication
+! grep -q 'delete\|install' "$work/out" || fail "a package needs no further step"
+cd chain-replication
+mv "$package" "$work/moved"
+ends 1 usual_maven validate
+prints 'Could not find artifact dev.drydock:drydock-bom.* in drydock .file:'
+# Maven 3.8 makes the folder that it misses.
+rm -rf "$package"
+mv "$work/moved" "$package"
+ends 0 usual_maven package
+prints 'Tests run: [1-9][0-9]+, Failures: 0, Errors: 0, Skipped: 0$'
+ends 0 drydock run scenario.yaml --plugin target/chain-replication.jar --trials 1 --no-report --quiet
+printf '%s\n' 'write n1 x=1' deliver 'entry 1' >"$work/play"
+ends 0 drydock play chain-replication --plugin target/chain-replication.jar <"$work/play"
+prints 'Copy after=0 commands=1 committed=0' 'n1 commits up to entry 1: it is durable on a majority' 'n1 applies x=1'
+sed -i 's/\[21,)/[999,)/' pom.xml
+ends 1 usual_maven validate
+prints 'ERROR.*This project needs a JDK 21 or newer'
+
+echo "a new policy, and the libraries of its tests"
+cd ..
+ends 0 drydock new policy least-busy
+! grep -q delete "$work/out" || fail "the local repository has the same build"
+cd least-busy
+class_path test package
+prints 'Tests run: [1-9][0-9]*, Failures: 0, Errors: 0, Skipped: 0$'
+ends 0 drydock run scenario.yaml --plugin target/least-busy.jar --trials 1 --no-report --quiet
+tr : '\n' <class-path >"$work/out"
+prints drydock-junit drydock-scenarios-core
+# Jackson 3 uses the annotations of Jackson 2.
+! grep -v jackson-annotations "$work/out" | grep -E 'netty|docker-java|guava|bouncycastle|picocli|com/fasterxml' ||
+  fail "drydock-junit must not bring these"
+echo "       drydock-junit with all its libraries and JUnit: $(tr '\n' '\0' <"$work/out" | xargs -0 cat | wc -c | awk '{ printf "%.1f", $1 / 1e6 }') MB"
+for kind in sources:java javadoc:html; do
+  ends 0 unzip -l "$package/repository/dev/drydock/drydock-sim-core/$version/drydock-sim-core-$version-${kind%:*}.jar"
+  prints "dev/drydock/protocol/Effects.${kind#*:}"
 done
 
-project former-names <<POM
-  <dependencies>
-    <dependency>
-      <groupId>dev.drydock</groupId>
-      <artifactId>raft</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
-    </dependency>
-  </dependencies>
-POM
-cat >src/main/java/Name.java <<JAVA
-class Name {
-    static final String OF_RAFT = new dev.drydock.raft.RaftProvider().name();
-}
-JAVA
-maven compile
-passed "the former names of the artifacts"
-
-project snippets < <(blocks xml "$top/docs/java.md")
+echo "the programs of docs/java.md"
+project snippets < <(as_in_the_manual)
 blocks java "$top/docs/java.md" src/main/java
 mv src/main/java/*Test.java src/test/java
-maven test
-grep -q 'tests="2" errors="0" skipped="0" failures="0"' target/surefire-reports/TEST-LeaderCrashTest.xml
-passed "the snippets of docs/java.md"
+ends 0 maven test
+prints 'Tests run: 2, Failures: 0, Errors: 0, Skipped: 0$'
+
+echo "a project that was written for 0.3.0"
+project released < <(as_in_the_manual | sed 's/drydock-scenarios-core/drydock-scenarios/')
+cp "$top"/scenarios/guards/src/test/resources/manual-0.3.0/*.java src/main/java
+class_path runtime compile
+java=("$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "target/classes:$(cat class-path)")
+program() {
+  "${java[@]}" "$@"
+}
+scenario=$package/scenarios/library/raft/leader-partition.yaml
+for each in 'Simulate:seed 3: .*HELD' Check:BROKEN 'Search:^Election Safety' 'Compare:two-choices +p99' 'Scenarios:[0-9] ms$' Trace:n1; do
+  ends 0 program "${each%%:*}" "$scenario"
+  prints "${each#*:}"
+done
+ends 0 program dev.drydock.cli.Drydock run "$scenario" --trials 1 --no-report
+prints linearizable
+
+echo "the former names of the artifacts"
+project former-names < <(
+  as_in_the_manual | sed '/<.repositories>/q'
+  echo '<dependencies>'
+  for each in "$top"/scenarios/packages/former-names/*.xml; do
+    echo "<dependency><groupId>dev.drydock</groupId><artifactId>$(basename "$each" .xml)</artifactId><version>0.1.0-SNAPSHOT</version></dependency>"
+  done
+  echo '</dependencies>'
+)
+echo 'class Names { Object raft = new dev.drydock.raft.RaftProvider(); Class<?> main = dev.drydock.cli.Drydock.class; }' >src/main/java/Names.java
+ends 0 maven compile
+
+echo "another build in the local repository"
+cd "$work"
+echo other >>"$kept/drydock-sim-core/$version/drydock-sim-core-$version.jar"
+ends 0 drydock new policy after-another
+prints "First delete the folder $kept:"
+
+echo "a new policy from this clone, by the commands that it prints"
+rm -r "$kept"
+ends 0 "$top/drydock" new policy from-clone
+install=$(grep -m 1 '^  ' "$work/out")
+grep -qF -- "./mvnw -q ${install#* -q }" "$top/docs/java.md" || fail "docs/java.md must have the same command"
+ends 0 sh -c "$install"
+cd from-clone
+ends 0 maven test-compile
+
+echo "the profile that adds Javadoc for a public repository, in the smallest module"
+cd "$top"
+rm -f benchmarks/turns/target/quick/*-javadoc.jar
+ends 0 maven package -Dmaven.test.skip -Pjavadoc -pl benchmarks/turns
+[ -s "benchmarks/turns/target/quick/drydock-turns-$version-javadoc.jar" ] || fail "it must write a jar"
+
+echo "library: all is well"

@@ -80,6 +80,27 @@ has_all() {
   done
 }
 
+# for_projects FOLDER DRYDOCK: new projects get the Maven repository of this installation. library-test.sh builds them.
+for_projects() {
+  local url
+  rm -rf "$place/mine"
+  as_user "$2" new protocol mine >"$work/out" 2>&1 || fail "$2 new: $(cat "$work/out")"
+  url=$(sed -n 's|.*<url>file://\(.*\)</url>|\1|p' "$place/mine/pom.xml")
+  [ "${url//%20/ }" -ef "$1/repository" ] || fail "a new project names $1/repository, not $url"
+  [ -s "$1/repository/dev/drydock/drydock-junit/$version/drydock-junit-$version-sources.jar" ] || fail "$1 has the artifacts"
+  grep -q jQuery "$1/THIRD-PARTY.txt" || fail "$1 lists the scripts of the Javadoc"
+}
+
+# has_javadoc FOLDER: the manual in this folder leads to the Javadoc.
+has_javadoc() {
+  local name
+  grep -q 'Public API: write a protocol' "$1/api/index.html" || fail "$1 has the Javadoc"
+  for name in api/dev/drydock/protocol/{Effects,Input,Start}.html; do
+    grep -qF "($name)" "$1/testing.md" || fail "testing.md links to $name"
+    grep -q '</html>' "$1/$name" || fail "$1 has $name"
+  done
+}
+
 echo "the archive for an installed Java"
 archive=$(one "$dist"/drydock-*.zip)
 version=${archive##*/drydock-}
@@ -90,6 +111,8 @@ drydock=$(one "$work/größer als gedacht"/drydock-*/bin/drydock)
 has_all "${drydock%/bin/*}"
 chmod -R a-w "$work/größer als gedacht"
 main_job "$drydock" 'mit Java'
+for_projects "${drydock%/bin/*}" "$drydock"
+has_javadoc "${drydock%/bin/*}/docs"
 if command -v unzip >/dev/null; then
   unzip -q "$archive" -d "$work/zip"
   [ -x "$work/zip/drydock-$version/bin/drydock" ] || fail "the launcher in the zip file can be executed"
@@ -105,12 +128,14 @@ ln -s "$work/own/drydock-$version/bin/drydock" "$work/drydock"
 as_user JAVA_HOME=/nowhere "$work/drydock" --version >"$work/out" 2>"$work/err" || fail "its own Java: $(cat "$work/err")"
 grep -q "^drydock $version" "$work/out" || fail "--version: $(cat "$work/out")"
 [ ! -s "$work/err" ] || fail "the first start has nothing to prepare, but said: $(cat "$work/err")"
+for_projects "$work/own/drydock-$version" "$work/drydock"
 
 echo "the Debian package"
 if command -v dpkg-deb >/dev/null; then
   package=$(one "$dist"/drydock_*.deb)
   if [ "$(id -u)" = 0 ]; then
-    ! dpkg --status drydock >/dev/null 2>&1 || fail "a package drydock is installed already: remove it first"
+    # dpkg also lists a package whose installation it has undone.
+    ! dpkg --status drydock 2>/dev/null | grep '^Status:' | grep -qv not-installed || fail "a package drydock is installed already: remove it first"
     installed=yes
     dpkg --install "$package" >"$work/out" 2>&1 || fail "dpkg --install: $(cat "$work/out")"
     [ -s "$(dpkg-query --control-path drydock md5sums)" ] || fail "the package has checksums"
@@ -130,7 +155,9 @@ if command -v dpkg-deb >/dev/null; then
   grep -q '^Copyright 20' "$share/doc/drydock/copyright" || fail "the package has a copyright notice"
   if [ -f "$share/doc/drydock/README.md" ]; then
     zgrep -qF "drydock ($version)" "$share/doc/drydock/changelog.gz" || fail "the package has a changelog"
+    has_javadoc "$share/doc/drydock/docs"
   fi
+  for_projects "$share/../lib/drydock" "$drydock"
   main_job "$drydock" debian
   as_user "$drydock" check debian/history.edn >"$work/out" 2>&1 || fail "drydock check: $(cat "$work/out")"
   as_user "$drydock" report debian >"$work/out" 2>&1 || fail "drydock report: $(cat "$work/out")"

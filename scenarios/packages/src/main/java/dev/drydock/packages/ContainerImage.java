@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * An image from scratch for {@code docker load}: Drydock, its Java and the system libraries that this needs. There is no
- * shell, so it starts Java directly.
+ * shell, so it starts Java directly. It has no Maven repository, which a Maven outside the container could not read.
  *
  * @param installation with its own Java
  * @param classes the archive of loaded classes

@@ -73,7 +73,7 @@ record DebianPackage(Installation installation, List<SystemPackage> system, URI 
     private void writeFiles(Tarball tar) throws IOException {
         Path folder = installation.folder();
         tar.link("./usr/bin/drydock", "../lib/drydock/bin/drydock");
-        for (String part : List.of("bin", "lib", "runtime", "scenarios")) {
+        for (String part : List.of("bin", "lib", "repository", "runtime", "scenarios")) {
             tar.tree(HOME + "/" + part, folder.resolve(part));
         }
         Path share = folder.resolve("share");

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * The checkout's documentation for people without the checkout: {@code drydock} is on their PATH, and links to sources
- * become text.
+ * lead to their Javadoc or become text.
  */
 record Documentation(Path checkout, Path folder) {
     private static final List<String> PAGES = List.of("README.md", "CHANGELOG.md", "LICENSE", "docs");
@@ -37,8 +37,17 @@ record Documentation(Path checkout, Path folder) {
         }
     }
 
-    private static String target(Path page, MatchResult link) {
-        Path linked = page.resolveSibling(link.group(2)).normalize();
-        return Matcher.quoteReplacement(Files.exists(linked) ? link.group() : link.group(1));
+    private String target(Path page, MatchResult link) {
+        if (Files.exists(page.resolveSibling(link.group(2)).normalize())) {
+            return Matcher.quoteReplacement(link.group());
+        }
+        Path javadoc = folder.resolve(Javadoc.FOLDER)
+                .resolve(link.group(2).replaceFirst(".*/src/main/java/(.*)\\.java$", "$1.html"))
+                .normalize();
+        String path = page.getParent().relativize(javadoc).toString().replace('\\', '/');
+        return Matcher.quoteReplacement(
+                path.endsWith(".html") && Files.exists(javadoc)
+                        ? "[" + link.group(1) + "](" + path + ")"
+                        : link.group(1));
     }
 }

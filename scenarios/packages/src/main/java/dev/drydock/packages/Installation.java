@@ -3,7 +3,6 @@ package dev.drydock.packages;
 import dev.drydock.cli.Drydock;
 import dev.drydock.cli.terminal.Commit;
 import dev.drydock.live.fleet.image.ContentDigest;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,7 +19,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
- * The folder that people unpack: launchers, jars, the lab page, ready-made scenarios, completion, manual pages and documentation.
+ * The folder that people unpack: launchers, jars, the lab page, ready-made scenarios, completion, manual pages, documentation
+ * and a Maven repository.
  *
  * @param date of all files
  */
@@ -47,8 +47,13 @@ record Installation(Path folder, String version, Instant date) {
         }
     }
 
-    /** Writes all files but the lab page and the list of licences. The jars are those of the class path, as the build of {@code scenarios} prepared them. */
-    void write(Path checkout) throws IOException {
+    /**
+     * Writes all files but the lab page and the list of licences. The jars are those of the class path, as the build of
+     * {@code scenarios} prepared them.
+     *
+     * @param forProjects a folder with the Javadoc and the Maven repository, which are made once for all installations
+     */
+    void write(Path checkout, Path forProjects) throws IOException {
         Path sources = checkout.resolve("scenarios");
         copyTree(sources.resolve("packages/src/main/bin"), folder.resolve("bin"));
         // Windows finds labels only in files with its own line ends.
@@ -64,12 +69,10 @@ record Installation(Path folder, String version, Instant date) {
         }
         copy(sources.resolve("cli/src/main/sh/start.sh"), library().resolve("start.sh"));
         copy(checkout.resolve(".mvn/jdk.sh"), library().resolve("jdk.sh"));
-        Path application = classPath().stream()
-                .filter(jar -> jar.endsWith("drydock-scenarios-" + version + ".jar"))
-                .findFirst()
+        Path application = ClassPath.jar("drydock-scenarios-" + version + ".jar")
                 .orElseThrow()
                 .resolveSibling("application");
-        for (Path jar : classPath()) {
+        for (Path jar : ClassPath.entries()) {
             Path prepared = application.resolve(jar.getFileName());
             // Other jars are tools of this build.
             if (Files.isRegularFile(prepared)) {
@@ -78,23 +81,10 @@ record Installation(Path folder, String version, Instant date) {
         }
         write("lib/built", build() + "\n");
         write(Commit.FILE, Commit.of(checkout) + "\n");
+        copyTree(forProjects, folder);
         new Documentation(checkout, folder).write();
         writeHelp();
         setDates();
-    }
-
-    private static List<Path> classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(Path::of)
-                .toList();
-    }
-
-    /** Returns the jar in Maven's repository of which a jar of an installation is a copy. */
-    static Path published(Path jar) {
-        return classPath().stream()
-                .filter(each -> each.endsWith(jar.getFileName()))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Returns the name of this build, so that an archive of loaded classes is never used with other jars. */

@@ -64,8 +64,12 @@ public final class Packages {
             Files.delete(earlier);
         }
         emptied(work);
-        plain.write(checkout);
-        withJava.write(checkout);
+        Path forProjects = work.resolve("for-projects");
+        Path javadoc = forProjects.resolve(Javadoc.FOLDER);
+        new Javadoc(checkout, plain.version()).write(javadoc);
+        new MavenRepository(checkout, forProjects.resolve("repository"), javadoc, plain.date()).write();
+        plain.write(checkout, forProjects);
+        withJava.write(checkout, forProjects);
         Path linked = work.resolve("runtime");
         PackagedJava.write(linked, fonts);
         Path java = Files.move(linked, withJava.folder().resolve("runtime"));
@@ -80,8 +84,12 @@ public final class Packages {
         }
         ThirdParty libraries = ThirdParty.of(plain, checkout);
         ThirdParty andJava = libraries.withJava(withJava.folder().resolve("runtime"));
-        Files.writeString(plain.folder().resolve(ThirdPartyList.FILE), libraries.text());
-        Files.writeString(withJava.folder().resolve(ThirdPartyList.FILE), andJava.text());
+        Files.writeString(
+                plain.folder().resolve(ThirdPartyList.FILE),
+                libraries.withJavadoc(plain).text());
+        Files.writeString(
+                withJava.folder().resolve(ThirdPartyList.FILE),
+                andJava.withJavadoc(withJava).text());
         List<Step> steps = new ArrayList<>();
         steps.add(() -> Archives.tarGz(plain.folder(), plain.date(), dist.resolve(name + ".tar.gz")));
         steps.add(() -> Archives.zip(plain.folder(), plain.date(), dist.resolve(name + ".zip")));

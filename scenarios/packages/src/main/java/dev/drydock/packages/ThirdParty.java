@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The third-party software in a package.
@@ -25,7 +26,8 @@ record ThirdParty(List<Component> components, String ofPage) {
         components.add(libraries.echarts(System.getProperty("echarts.version")));
         for (Path jar : installation.jars()) {
             if (!jar.getFileName().toString().startsWith("drydock-")) {
-                components.add(libraries.of(Installation.published(jar), jar));
+                components.add(
+                        libraries.of(ClassPath.jar(jar.getFileName().toString()).orElseThrow(), jar));
             }
         }
         return new ThirdParty(
@@ -56,6 +58,20 @@ record ThirdParty(List<Component> components, String ofPage) {
                 .remark("The folder runtime/lib/fonts.")
                 .text("LICENSE", Files.readString(runtime.resolve("lib/fonts/LICENSE")));
         return with(List.of(java, fonts));
+    }
+
+    /** Adds what the JDK's javadoc has put beside the pages of an installation. */
+    ThirdParty withJavadoc(Installation installation) throws IOException {
+        Component javadoc = new Component(
+                        "Scripts and styles of OpenJDK's javadoc, with jQuery and jQuery UI",
+                        "GPL-2.0-only WITH Classpath-exception-2.0; MIT")
+                .remark("In the folder " + Javadoc.FOLDER + ".");
+        try (Stream<Path> files = Files.list(installation.folder().resolve(Javadoc.FOLDER + "/legal"))) {
+            for (Path file : files.sorted().toList()) {
+                javadoc.text(file.getFileName().toString(), Files.readString(file));
+            }
+        }
+        return with(List.of(javadoc));
     }
 
     /** Adds libraries of the system. */
