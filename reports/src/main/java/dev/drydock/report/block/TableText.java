@@ -87,12 +87,12 @@ final class TableText {
                 .toList());
         while (length(kept) > room && !spare.isEmpty()) {
             int over = length(kept) - room;
-            Integer gone = spare.reversed().stream()
+            int gone = spare.reversed().stream()
                     .filter(column -> widths[column] + GAP >= over)
                     .findFirst()
                     .orElse(spare.getLast());
-            spare.remove(gone);
-            kept.remove(gone);
+            spare.removeIf(column -> column == gone);
+            kept.removeIf(column -> column == gone);
         }
         return kept;
     }
