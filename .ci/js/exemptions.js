@@ -10,6 +10,15 @@ export const ORIGINAL = '4af3edd5dc3051ca14998d68b2e1e84e0bac7433e24085883e57062
 
 const GONE = 'gone ';
 
+/**
+ * Returns where a file of the list is today. The list has the lab page in its former folder.
+ *
+ * @param {string} path
+ */
+function current(path) {
+  return path.replace(/^reports\/lab\//, 'scenarios/lab/');
+}
+
 /** @param {string[]} paths */
 export function checksum(paths) {
   return createHash('sha256').update(paths.map(path => `${path}\n`).join('')).digest('hex');
@@ -30,7 +39,7 @@ export function exemptions(text, original, files) {
     .map(({ content, line }) => content.startsWith(GONE)
       ? { path: content.slice(GONE.length), line, gone: true }
       : { path: content, line, gone: false });
-  const exempt = entries.filter(entry => !entry.gone);
+  const exempt = entries.filter(entry => !entry.gone).map(entry => ({ ...entry, path: current(entry.path) }));
   const problems = exempt.filter(entry => !files.includes(entry.path)).map(({ path, line }) => ({
     file: LIST,
     line,
