@@ -7,7 +7,8 @@ const ninesLabel = position => (position === 0 ? '0' : position === 1 ? '90' : '
 function whiskers(spreads, hue, name) {
   return {
     name, type: 'custom', encode: { x: 0, y: [1, 2, 3] }, z: 5, tooltip: { show: false },
-    data: spreads.map(([percentile, ...mean]) => [nines(percentile), ...mean]),
+    // A logarithmic axis has no place for 0, which is the usual wait under a light load.
+    data: spreads.filter(([, ...mean]) => mean.every(nanos => nanos > 0)).map(([percentile, ...mean]) => [nines(percentile), ...mean]),
     renderItem: (params, api) => {
       const at = [1, 2, 3].map(dimension => api.coord([api.value(0), api.value(dimension)]));
       const line = (x1, y1, x2, y2) => ({ type: 'line', shape: { x1, y1, x2, y2 }, style: { stroke: hue, lineWidth: 1.8 } });

@@ -40,9 +40,18 @@ public final class Assembly {
     static TrialRun of(TrialSpec spec, Simulation simulation, Tracing tracing) {
         Assembly trial = new Assembly(spec, simulation, tracing);
         spec.parts().forEach(part -> trial.parts.add(part.create(trial)));
+        List<Part> further = List.copyOf(
+                trial.parts.subList(trial.parts.size() - spec.further().size(), trial.parts.size()));
         DeploymentKind.connect(spec, trial);
         trial.parts.sort(Comparator.comparing(part -> !(part instanceof ClusterRun)));
-        return new TrialRun(simulation, tracing, spec.measure(), trial.parts);
+        return new TrialRun(simulation, tracing, spec.measure(), trial.parts, (part, measures) -> {
+            int at = further.indexOf(part);
+            if (at < 0) {
+                part.measure(measures);
+            } else {
+                DeclaredValues.add(spec.further().get(at).kind(), part, measures);
+            }
+        });
     }
 
     /** Returns the simulation, which is at time 0. */
@@ -55,7 +64,8 @@ public final class Assembly {
         return spec.measure();
     }
 
-    /** Returns the part of a class, if it has been created. */
+    /** Returns the part of a class, such as that of another provider, if it has been created. The classes of Drydock's own
+     * parts, such as {@code sim.service.Services}, can be asked for too, but may change in any version. */
     public <P> Optional<P> part(Class<P> type) {
         return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
     }

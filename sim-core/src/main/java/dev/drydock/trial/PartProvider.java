@@ -2,7 +2,8 @@ package dev.drydock.trial;
 
 /**
  * Makes a further kind of part available in scenario files, under a top-level key. Providers are found
- * through {@link java.util.ServiceLoader}. Their parts are created and started after Drydock's own, in order of keys.
+ * through {@link java.util.ServiceLoader}. Their parts are created and started after Drydock's own, in order of keys. A
+ * scenario still needs nodes or services.
  *
  * @param <O> the options: a record with components as in {@link dev.drydock.protocol.ProtocolProvider}
  */

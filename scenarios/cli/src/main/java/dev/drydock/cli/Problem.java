@@ -4,9 +4,14 @@ import dev.drydock.cli.terminal.Exit;
 import dev.drydock.live.conduct.ProcessErrorException;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.Mistakes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The exception that ended a command, as the user sees it.
@@ -15,6 +20,7 @@ import java.io.UncheckedIOException;
  * @param isWhole true if the text is printed without the prefix {@code drydock:}
  */
 record Problem(int exitStatus, String text, boolean isWhole) {
+    private static final int MAX_CAUSES = 20;
 
     static Problem of(Throwable thrown) {
         return switch (thrown) {
@@ -29,8 +35,28 @@ record Problem(int exitStatus, String text, boolean isWhole) {
                         + " input");
             case IllegalStateException ofTrial
             when ofTrial.getCause() instanceof ProcessErrorException live -> of(live);
-            default -> internal("internal error in Drydock or a plug-in, not caused by your input: " + thrown);
+            default ->
+                inPlugIn(thrown)
+                        .map(frame -> new Problem(
+                                Exit.FAULT,
+                                "error in a plug-in, at " + frame.getClassName() + "." + frame.getMethodName() + " ("
+                                        + frame.getFileName() + ":" + frame.getLineNumber() + "): " + thrown
+                                        + ". For the stack trace, run the same command with DRYDOCK_DEBUG=1 in front",
+                                false))
+                        .orElseGet(() -> internal(
+                                "internal error in Drydock or a plug-in, not caused by your input: " + thrown));
         };
+    }
+
+    /** Returns the innermost call in a plug-in that led to an exception. */
+    private static Optional<StackTraceElement> inPlugIn(Throwable thrown) {
+        List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
+        return causes.reversed().stream()
+                .flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .filter(frame -> Protocols.PLUG_INS.equals(frame.getClassLoaderName()))
+                .findFirst();
     }
 
     private static Problem internal(String text) {

@@ -48,6 +48,9 @@ public record Protocols(
         MeasureCatalogue measures,
         SortedMap<String, SectionProvider> sections,
         List<Path> jars) {
+    /** The name of the class loader of plug-ins, by which stack traces show whose code failed. */
+    public static final String PLUG_INS = "plug-ins";
+
     /** Creates a set of providers without further parts or measures. */
     public Protocols(
             SortedMap<String, ProtocolProvider<?, ?, ?>> byName,
@@ -80,7 +83,7 @@ public record Protocols(
         try {
             return of(loader, List.of());
         } catch (ServiceConfigurationError | LinkageError e) {
-            throw new InputException("a protocol or policy on the class path cannot be used: " + e.getMessage(), e);
+            throw new InputException("a provider on the class path cannot be used: " + e.getMessage(), e);
         }
     }
 
@@ -106,7 +109,10 @@ public record Protocols(
             }
             return all;
         } catch (ServiceConfigurationError | LinkageError e) {
-            throw new InputException("a protocol in " + jars.get(0) + " cannot be used: " + e.getMessage(), e);
+            throw new InputException(
+                    "a provider in " + (jars.size() == 1 ? jars.getFirst() : "one of " + jars) + " cannot be used: "
+                            + e.getMessage(),
+                    e);
         }
     }
 
@@ -116,7 +122,8 @@ public record Protocols(
      * @throws InputException if a jar cannot be read
      */
     public static ClassLoader loader(List<Path> jars) {
-        return new URLClassLoader(jars.stream().map(Protocols::url).toArray(URL[]::new), OwnJars.classLoader());
+        return new URLClassLoader(
+                PLUG_INS, jars.stream().map(Protocols::url).toArray(URL[]::new), OwnJars.classLoader());
     }
 
     private static URL url(Path jar) {

@@ -26,7 +26,7 @@ public interface Part {
     /** Marks the end of the warm-up. */
     default void markWarmup() {}
 
-    /** Marks the end of the load. */
+    /** Marks the end of the load. The trial goes on, and timers fire, as long as any part {@linkplain #isBusy is busy}. */
     void markEnd();
 
     /** True if a trial that lasts {@linkplain MeasureSpec#untilLeader until there is a leader} is over. */

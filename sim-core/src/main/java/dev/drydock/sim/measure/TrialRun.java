@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
@@ -36,6 +37,7 @@ public final class TrialRun {
     private final Tracing tracing;
     private final MeasureSpec measure;
     private final List<Part> parts;
+    private final BiConsumer<Part, Map<String, Double>> measuring;
     private Map<String, Long> counts = Collections.emptySortedMap();
     private Stage stage = Stage.NEW;
 
@@ -54,6 +56,21 @@ public final class TrialRun {
      * @param parts in the order in which they start
      */
     public TrialRun(Simulation simulation, Tracing tracing, MeasureSpec measure, List<Part> parts) {
+        this(simulation, tracing, measure, parts, Part::measure);
+    }
+
+    /**
+     * Prepares a trial whose measures are checked.
+     *
+     * @param measuring calls {@link Part#measure}
+     */
+    public TrialRun(
+            Simulation simulation,
+            Tracing tracing,
+            MeasureSpec measure,
+            List<Part> parts,
+            BiConsumer<Part, Map<String, Double>> measuring) {
+        this.measuring = measuring;
         this.simulation = simulation;
         this.tracing = tracing;
         this.measure = measure;
@@ -201,7 +218,7 @@ public final class TrialRun {
         List<Operation> operations = new ArrayList<>();
         Recording recording = new Recording();
         for (Part part : parts) {
-            part.measure(measures);
+            measuring.accept(part, measures);
             part.latencies(latencies);
             verdicts.addAll(part.verdicts());
             timeline.addAll(part.timeline());

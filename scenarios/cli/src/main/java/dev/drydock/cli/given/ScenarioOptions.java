@@ -26,7 +26,7 @@ public final class ScenarioOptions {
     @Option(
             names = "--plugin",
             paramLabel = "JAR",
-            description = "Add the protocols and policies from this jar; may be repeated.")
+            description = "Add the protocols, policies and other providers of this jar; may be repeated.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(

@@ -4,6 +4,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.TrialId;
 import dev.drydock.record.TrialOrder;
+import dev.drydock.record.TrialRecord;
 import dev.drydock.record.TrialResult;
 import dev.drydock.scenario.text.Setting;
 import java.util.List;
@@ -18,13 +19,9 @@ final class OrderedTrials implements Runner.Finishing {
     OrderedTrials(ScenarioRun run, TrialSource source) {
         this.run = run;
         this.source = source;
-        this.fingerprint = fingerprint(run);
+        this.fingerprint =
+                RunPrint.of(run, ProviderCode.digest(run.protocols())).toString();
         this.settings = run.settings().stream().map(Setting::text).toList();
-    }
-
-    /** Returns what names a run in the ids of its trials. What is ranked changes no trial, so it is left out. */
-    static String fingerprint(ScenarioRun run) {
-        return RunIdentity.of("", RunIdentity.parts(run.ranking(null))).fingerprint();
     }
 
     @Override
@@ -36,6 +33,11 @@ final class OrderedTrials implements Runner.Finishing {
         if (result == null || !result.id().equals(id)) {
             throw new InputException(
                     "the source of trials must return " + id + ", not " + (result == null ? "null" : result.id()));
+        }
+        TrialRecord record = result.trial().record();
+        if (record.number() != trial.number() || record.seed() != trial.seed()) {
+            throw new InputException("the result of " + id + " must hold that trial, not trial " + record.number()
+                    + " with seed " + record.seed());
         }
         return result.trial();
     }

@@ -39,17 +39,24 @@ public record RunIdentity(String name, String fingerprint) {
 
     /** Everything that affects the results of a scenario. */
     public static List<String> parts(ScenarioRun run) {
-        Loaded loaded = run.loaded();
         List<String> parts = new ArrayList<>();
         parts.add(run.resolved());
         parts.add(String.valueOf(run.comparing().orElse(null)));
         run.protocols().jars().forEach(jar -> parts.add(ofJar(jar)));
-        Stream.concat(Stream.of(loaded.scenario()), loaded.variants().stream().map(Variant::scenario))
+        parts.addAll(manifests(run));
+        return parts;
+    }
+
+    /** Returns the content of each manifest of a run. */
+    static List<String> manifests(ScenarioRun run) {
+        Loaded loaded = run.loaded();
+        return Stream.concat(
+                        Stream.of(loaded.scenario()), loaded.variants().stream().map(Variant::scenario))
                 .flatMap(RunIdentity::files)
                 .distinct()
                 .sorted()
-                .forEach(file -> parts.add(ofFile(file)));
-        return parts;
+                .map(RunIdentity::ofFile)
+                .toList();
     }
 
     /** Manifests that a scenario refers to; the resolved scenario contains all other files. */

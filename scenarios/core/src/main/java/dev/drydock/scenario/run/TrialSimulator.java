@@ -18,6 +18,7 @@ import java.util.List;
 /** Simulates the trials that a run has ordered, usually in another process. Safe for use by several threads. */
 public final class TrialSimulator implements TrialSource {
     private final Protocols protocols;
+    private final String code;
     private String lastRun = "";
     private List<Variant> lastVariants;
 
@@ -28,6 +29,7 @@ public final class TrialSimulator implements TrialSource {
      */
     public TrialSimulator(List<Path> plugins) {
         this.protocols = Protocols.with(plugins);
+        this.code = ProviderCode.digest(protocols);
     }
 
     /**
@@ -58,18 +60,38 @@ public final class TrialSimulator implements TrialSource {
     /** Keeps the last scenario, because reading a large sweep takes longer than a trial. */
     private synchronized List<Variant> variants(TrialOrder order) {
         if (!order.id().run().equals(lastRun)) {
+            RunPrint wanted = RunPrint.parse(order.id().run());
+            checkCode(wanted, order);
             ScenarioRun run = ScenarioRun.of(
                     new ScenarioText(order.file(), order.text()),
                     order.settings().stream().map(Setting::parse).toList(),
                     protocols);
-            if (!OrderedTrials.fingerprint(run).equals(order.id().run())) {
-                throw new InputException("cannot simulate " + order.id() + ": the version of Drydock (here "
-                        + DrydockVersion.number() + "), the plug-ins and the files that " + order.file()
-                        + " names must be the same as where the run was started");
+            if (!RunPrint.of(run, code).equals(wanted)) {
+                throw refusal(
+                        order,
+                        "the files that " + order.file() + " names must be the same as where the run was started");
             }
             lastRun = order.id().run();
             lastVariants = run.loaded().variants();
         }
         return lastVariants;
+    }
+
+    private void checkCode(RunPrint wanted, TrialOrder order) {
+        if (!wanted.version().equals(DrydockVersion.number())) {
+            throw refusal(order, "it needs Drydock " + wanted.version() + ", not " + DrydockVersion.number());
+        }
+        if (!ProviderCode.digest(protocols).equals(code)) {
+            throw refusal(order, "a plug-in has changed since this simulator loaded it; start the process again");
+        }
+        if (!wanted.code().equals(code)) {
+            throw refusal(
+                    order,
+                    "the plug-ins, the providers on the class path and the build of Drydock must be the same as where the run was started");
+        }
+    }
+
+    private static InputException refusal(TrialOrder order, String why) {
+        return new InputException("cannot simulate " + order.id() + ": " + why);
     }
 }

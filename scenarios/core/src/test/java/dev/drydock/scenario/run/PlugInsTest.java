@@ -3,7 +3,9 @@ package dev.drydock.scenario.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Track;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.HtmlReport;
@@ -11,9 +13,12 @@ import dev.drydock.report.JsonReport;
 import dev.drydock.report.Reports;
 import dev.drydock.report.TextReport;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -71,6 +76,44 @@ class PlugInsTest {
         assertThatThrownBy(() -> with(plugin, "metronome.evry=1s"))
                 .isInstanceOfSatisfying(
                         Mistakes.class, e -> assertThat(e.text()).contains("did you mean 'every'"));
+    }
+
+    @Test
+    void aPartSetsOnlyItsOwnMeasuresToPossibleValues() {
+        List<Class<?>> plugin = List.of(SmallPlugIns.Metronome.class);
+
+        assertThatThrownBy(() -> with(plugin, "metronome.measure=sojourn.p99").run())
+                .hasMessageContaining(
+                        "may set only the measures that its provider declares in measures(), not sojourn.p99");
+        assertThatThrownBy(() -> with(plugin, "metronome.worth=0").run())
+                .hasMessageContaining("the measure ticks must be finite and at least 0, but the part metronome");
+        assertThatThrownBy(() -> new Track("t", "T", Measure.Unit.COUNT, "", 1, List.of(Double.NaN)))
+                .hasMessageContaining("each value of the track t must be finite");
+    }
+
+    @Test
+    void aTrialIsNotSimulatedWithOtherCode() throws IOException {
+        ScenarioRun run = with(List.of(SmallPlugIns.Metronome.class), "metronome.every=1s");
+        List<Path> plugin = run.protocols().jars();
+        TrialSimulator old = new TrialSimulator(plugin);
+        Files.writeString(plugin.getFirst().resolve("Rebuilt.class"), "new code");
+
+        assertThatThrownBy(() -> run.run(old, 1)).hasMessageContaining("a plug-in has changed since this simulator");
+        assertThatThrownBy(() -> run.run(new TrialSimulator(List.of()), 1)).hasMessageContaining("the plug-ins");
+        assertThat(run.run(new TrialSimulator(plugin), 1).variants())
+                .isEqualTo(run.run().variants());
+    }
+
+    /** Providers on the class path have no name in a command, but are code of the run all the same. */
+    @Test
+    void aProviderOnTheClassPathIsPartOfATrialsName() throws IOException {
+        Path plugin =
+                with(List.of(SmallPlugIns.Metronome.class)).protocols().jars().getFirst();
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {plugin.toUri().toURL()})) {
+            assertThat(ProviderCode.digest(Protocols.in(loader)))
+                    .isNotEqualTo(ProviderCode.digest(Protocols.builtIn()));
+        }
     }
 
     @Test

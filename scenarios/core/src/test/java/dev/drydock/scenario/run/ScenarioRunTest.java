@@ -154,6 +154,8 @@ class ScenarioRunTest {
         assertThatThrownBy(() -> read(SERVICE).run(order -> other, 1))
                 .isInstanceOf(InputException.class)
                 .hasMessageContaining("must return trial 1 of variant 1");
+        assertThatThrownBy(() -> read(SERVICE).run(order -> new TrialResult(order.id(), other.trial()), 1))
+                .hasMessageContaining("must hold that trial");
         assertThatThrownBy(() -> read(SERVICE).run(order -> null, 1)).hasMessageEndingWith("not null");
     }
 

@@ -24,7 +24,10 @@ import java.util.Map;
 public final class SmallPlugIns {
     private SmallPlugIns() {}
 
-    public record Ticking(@About("Time between two ticks.") Duration every) {}
+    public record Ticking(
+            @About("Time between two ticks.") Duration every,
+            @About("Name of its measure.") String measure,
+            @About("Value of each tick.") double worth) {}
 
     /** A block of scenario files, its part of a trial, a measure, and a curve over time. */
     public static final class Metronome implements PartProvider<Ticking> {
@@ -40,7 +43,7 @@ public final class SmallPlugIns {
 
         @Override
         public Ticking defaults() {
-            return new Ticking(Duration.ofSeconds(1));
+            return new Ticking(Duration.ofSeconds(1), "ticks", 1);
         }
 
         @Override
@@ -72,7 +75,8 @@ public final class SmallPlugIns {
 
                 @Override
                 public void measure(Map<String, Double> measures) {
-                    measures.put("ticks", (double) counts.size());
+                    measures.put(
+                            options.measure(), options.worth() == 0 ? Double.NaN : options.worth() * counts.size());
                 }
 
                 @Override
