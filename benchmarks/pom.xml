@@ -44,9 +44,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- With the command line, through which drydock bench runs scenarios in benchmarks.jar. -->
     <dependency>
       <groupId>dev.drydock</groupId>
-      <artifactId>drydock-scenarios-core</artifactId>
+      <artifactId>drydock-scenarios</artifactId>
+      <exclusions>
+        <!-- The peers bring a logger of their own. -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-nop</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
