@@ -109,7 +109,7 @@ const blocks = ({ html }) => make('div', { className: 'blocks', innerHTML: html 
 function placements({ placements: all, notes, warnings, html }) {
   const machineOf = each => each.machine ?? 'pending';
   const machines = [...new Set(all.flatMap(each => each.containers.map(machineOf)))]
-    .sort((a, b) => (a === 'pending') - (b === 'pending') || a.localeCompare(b, 'en', { numeric: true }));
+    .sort((a, b) => (b === 'pending') - (a === 'pending') || a.localeCompare(b, 'en', { numeric: true }));
   const percent = share => `${Math.round(share * 100)} %`;
   const cell = (containers, machine) => make('td', {}, ...Object.entries(
     Object.groupBy(containers.filter(each => machineOf(each) === machine), each => each.workload))

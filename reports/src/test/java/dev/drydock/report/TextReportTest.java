@@ -36,8 +36,8 @@ class TextReportTest {
         assertThat(text.lines())
                 .containsSubsequence(
                         "Requests accepted by server, in %",
-                        "server          s1    s2    s3    s4     s5     s6     s7     s8     s9    s10",
-                        "all requests   9.8   9.8   9.9   9.9   10.0   10.0   10.1   10.1   10.2   10.2");
+                        "service    s1    s2    s3    s4     s5     s6     s7     s8     s9    s10",
+                        "api       9.8   9.8   9.9   9.9   10.0   10.0   10.1   10.1   10.2   10.2");
         assertThat(TextReport.render(SampleRuns.leaderCrash(), TextStyle.PLAIN)).doesNotContain("accepted by server");
     }
 

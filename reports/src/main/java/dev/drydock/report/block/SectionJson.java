@@ -43,7 +43,9 @@ public record SectionJson(
 
     record CellJson(
             @Json("As a report shows it.") String text,
-            @Json("The number, if the cell is about one.") OptionalDouble value,
+
+            @Json("The number, if the cell is about one. Only the text says if it is a lower bound.")
+            OptionalDouble value,
 
             @Json("Of the value: nanoseconds, share, count, per_second or bytes.")
             Optional<String> unit,
@@ -52,7 +54,10 @@ public record SectionJson(
             String detail,
 
             @Json(value = "Present and true if reports highlight it.", omitEmpty = true)
-            boolean marked) {}
+            boolean marked,
+
+            @Json(value = "What a page draws beside the text; heights are from 0 to 1.", omitEmpty = true)
+            List<Cell.Bar> bars) {}
 
     record Figure(Axis x, Axis y, List<Curve> curves) implements Piece {}
 
@@ -98,7 +103,8 @@ public record SectionJson(
                 cell.value(),
                 cell.value().isPresent() ? Optional.of(word(cell.unit())) : Optional.empty(),
                 cell.detail(),
-                cell.marked());
+                cell.marked(),
+                cell.bars());
     }
 
     private static Axis axis(Block.Figure.Axis axis) {

@@ -8,6 +8,7 @@ import dev.drydock.report.text.TextTable;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -60,6 +61,16 @@ final class TableText {
 
     String fitted() {
         List<Integer> kept = withoutSpare();
+        String gone = IntStream.range(0, widths.length)
+                .filter(column -> !kept.contains(column))
+                .mapToObj(column -> table.columns().get(column).heading())
+                .filter(heading -> !heading.isEmpty())
+                .collect(Collectors.joining(", "));
+        String note = TextStyle.wrap(style.shown("A wider terminal also shows: " + gone + "."), room, indent);
+        return fitted(kept) + (gone.isEmpty() ? "" : indent + style.faint(note) + "\n");
+    }
+
+    private String fitted(List<Integer> kept) {
         if (fitsWrapped(kept, NARROWEST_WRAPPED)) {
             return part(kept).render(indent, style.width());
         }

@@ -57,7 +57,7 @@ public final class LoadSection implements SectionProvider {
             if (byService.size() > 1) {
                 drawn.add(new Block.Heading("Service " + service));
             }
-            drawn.add(bars(lines));
+            drawn.add(bars(run, lines));
             shares(run, lines).ifPresent(table -> {
                 String of = byService.size() == 1 ? "" : " of " + service;
                 shares.addAll(List.of(new Block.Heading("Requests accepted by server" + of + ", in %"), table));
@@ -77,7 +77,7 @@ public final class LoadSection implements SectionProvider {
             for (ServerLoads loads : ServerLoads.of(run.variants().get(i))) {
                 byService
                         .computeIfAbsent(loads.service(), name -> new ArrayList<>())
-                        .add(new Line(labels.size() == 1 ? "all requests" : labels.get(i), loads));
+                        .add(new Line(labels.size() == 1 ? loads.service() : labels.get(i), loads));
             }
         }
         return byService;
@@ -92,14 +92,18 @@ public final class LoadSection implements SectionProvider {
                 + "; point at a bar for details.");
     }
 
-    private static Block bars(List<Line> lines) {
+    private static String rowName(RunRecord run) {
+        return run.variants().size() == 1 ? "service" : "variant";
+    }
+
+    private static Block bars(RunRecord run, List<Line> lines) {
         double most = lines.stream()
                 .mapToDouble(line -> line.loads().mostInSystem())
                 .max()
                 .orElse(1);
         return new Block.Table(
                 List.of(
-                        Column.text("variant"),
+                        Column.text(rowName(run)),
                         Column.number("utilisation"),
                         Column.number("requests held" + (most > MAX_LINEAR ? " (logarithmic)" : "")),
                         Column.number("requests per trial")),
@@ -152,8 +156,7 @@ public final class LoadSection implements SectionProvider {
         if (used.size() < 2 || used.size() > MAX_COLUMNS || run.variants().size() > MAX_ROWS) {
             return Optional.empty();
         }
-        List<Column> columns =
-                new ArrayList<>(List.of(Column.text(run.variants().size() == 1 ? "server" : "variant")));
+        List<Column> columns = new ArrayList<>(List.of(Column.text(rowName(run))));
         used.forEach(server -> columns.add(Column.numberOf(server)));
         return Optional.of(new Block.Table(
                 columns, lines.stream().map(line -> shares(line, used)).toList()));

@@ -60,7 +60,15 @@ public final class MachinesSection implements SectionProvider {
         all.forEach(each -> byWorkload
                 .computeIfAbsent(each.workload(), name -> new ArrayList<>())
                 .add(each));
-        return List.of(machines.size() > MAX_MACHINES ? summary(byWorkload) : table(byWorkload, machines));
+        if (machines.size() > MAX_MACHINES) {
+            return List.of(summary(byWorkload));
+        }
+        Block table = table(byWorkload, machines);
+        return all.stream().allMatch(each -> each.before() == each.after())
+                ? List.of(table)
+                : List.of(
+                        table,
+                        new Block.Note("Of two numbers, the first is before the first change, the second at the end."));
     }
 
     private static Block table(Map<String, List<MachineReplicas>> byWorkload, List<String> machines) {

@@ -19,7 +19,7 @@ public final class WorkloadsSection implements SectionProvider {
     private static final List<Column> COLUMNS = List.of(
             Column.text("workload"),
             Column.number("all serving after"),
-            Column.number("replicas").ifItFits(),
+            Column.number("mean serving").ifItFits(),
             Column.number("min. serving"),
             Column.number("longest degraded").ifItFits(),
             Column.number("update time"));

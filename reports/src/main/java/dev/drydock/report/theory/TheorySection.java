@@ -41,11 +41,12 @@ public final class TheorySection implements SectionProvider {
             columns.add(Column.text("model").ifItFits());
         }
         List<Block> blocks = new ArrayList<>();
-        blocks.add(new Block.More(List.of(new Block.Note("This queue has an exact solution. z: how far the simulated"
-                + " mean lies above it, in standard errors; between -2 and 2 in nineteen of twenty cases."))));
         blocks.add(new Block.Table(
                 columns,
                 lines.stream().map(line -> row(line).subList(0, columns.size())).toList()));
+        blocks.add(new Block.Note(
+                "z: how far the simulated mean lies above the exact value, in standard errors; between -2"
+                        + " and 2 in nineteen of twenty cases."));
         blocks.add(new Block.Note("Models: " + Theories.models(run) + "."));
         Theories.notes(run).forEach(note -> blocks.add(new Block.Note(note)));
         blocks.add(new Block.More(lines.stream()

@@ -62,7 +62,9 @@ class BlocksTest {
                 List.of(List.of(Cell.of("a"), Cell.of(2e6, Unit.NANOSECONDS), Cell.of(Double.NaN, Unit.COUNT))));
 
         assertThat(text(80, table)).isEqualTo("name    median   max\na      2.00 ms     –\n");
-        assertThat(text(15, table)).isEqualTo("name   max\na        –\n");
+        assertThat(text(15, table))
+                .startsWith("name   max\na        –\nA wider")
+                .endsWith("median.\n");
     }
 
     @Property(tries = 200)

@@ -66,6 +66,19 @@ class IgnoredBesideTheAnswerTest {
     }
 
     @Test
+    void aNamedVolumeOfComposeMattersWhenMachinesFail() throws IOException {
+        Path file = files.write("compose.yaml", """
+            services:
+              db: { image: db:1, volumes: [ "data:/var/lib/db" ] }
+              web: { image: web:1, volumes: [ "./site:/srv:ro", /tmp ] }
+            volumes: { data: {} }
+            """);
+        assertThat(said(0, "place", file, "--policy", "swarm", "--blast", "--trials", "0"))
+                .contains("This ignores the named volumes of db, which may leave");
+        assertThat(said(0, "place", file, "--policy", "swarm")).doesNotContain("ignores");
+    }
+
+    @Test
     void onlyTheAnswersThatItCanChangeNameIt() throws IOException {
         String hook = "lifecycle: { postStart: { exec: { command: [ warm-up ] } } }";
         Path file = files.write("a.yaml", web("", "", hook));

@@ -80,13 +80,20 @@ final class Ignored {
                         entry.key(),
                         below,
                         below.equals("version") ? "'version' is obsolete: remove it" : "'" + key + "' is not simulated",
-                        omission(key, path));
+                        omission(key, entry.value(), path));
             }
         });
     }
 
-    private Optional<Omission> omission(String key, String path) {
+    private Optional<Omission> omission(String key, Tree value, String path) {
         String service = path.startsWith("services.") ? serviceAt(path) : "";
+        if (key.equals("volumes") && !service.isEmpty() && hasNamedVolume(value)) {
+            return Optional.of(new Omission(
+                    "the named volumes",
+                    "leave a replica on another machine without its data",
+                    Concern.MACHINES,
+                    service));
+        }
         if (HARMLESS.contains(key) || (path.startsWith("services.") && service.isEmpty())) {
             return Optional.empty();
         }
@@ -99,6 +106,15 @@ final class Ignored {
                         new Omission(what, "slow down requests", Concern.REQUESTS, service);
                     default -> new Omission(what, "change what runs", Concern.PODS, service);
                 });
+    }
+
+    private boolean hasNamedVolume(Tree mounts) {
+        return new Part(findings, mounts.spot(), "", Optional.of(mounts))
+                .elements().stream()
+                        .anyMatch(mount -> mount.text()
+                                .map(text -> text.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]+:.*"))
+                                .orElseGet(() -> mount.at("type").word().equals(Optional.of("volume"))
+                                        && mount.at("source").word().isPresent()));
     }
 
     /** The active service that a path belongs to, whose name may contain dots; empty if it is not active. */

@@ -43,10 +43,10 @@ final class BlastText {
                     simulated(blast)));
         }
         int more = blasts.size() - most;
-        Block table = new Block.Table(COLUMNS, rows);
-        return more > 0
-                ? List.of(table, new Block.Note("And " + more + " with smaller losses (--json lists all)."))
-                : List.of(table);
+        return List.of(
+                new Block.Table(COLUMNS, rows),
+                new Block.Note("Predicted and simulated are the times until the lost replicas serve again."
+                        + (more > 0 ? " There are " + more + " more with smaller losses (--json lists all)." : "")));
     }
 
     private static String words(List<String> words) {
@@ -61,7 +61,9 @@ final class BlastText {
 
     private static String predicted(Blast blast) {
         List<String> parts = new ArrayList<>();
-        blast.predicted().ifPresent(span -> parts.add(span(span)));
+        blast.predicted()
+                .ifPresent(
+                        span -> parts.add(span(span) + (blast.loss().unplaceable() > 0 ? " if there is space" : "")));
         if (!blast.stays().isEmpty()) {
             parts.add(String.join(", ", blast.stays()) + " until it returns");
         }

@@ -135,7 +135,9 @@ final class PlaceText {
         if (plugins.size() > 1) {
             columns.add(Column.number("total"));
         }
-        columns.add(Column.text("rejected by"));
+        if (decision.looks().stream().anyMatch(look -> !look.refusedBy().isEmpty())) {
+            columns.add(Column.text("rejected by"));
+        }
         List<List<Cell>> rows = new ArrayList<>();
         List<Look> ordered = new ArrayList<>(decision.looks());
         ordered.sort(Comparator.comparing((Look look) -> !look.refusedBy().isEmpty())
@@ -148,7 +150,7 @@ final class PlaceText {
                 row.add(look.refusedBy().isEmpty() ? number(look.total()) : "");
             }
             row.add(look.refusedBy());
-            rows.add(cells(row.toArray(String[]::new)));
+            rows.add(cells(row.toArray(String[]::new)).subList(0, columns.size()));
         }
         int more = ordered.size() - MAX_LOOKS;
         Block table = new Block.Table(columns, rows);

@@ -75,6 +75,9 @@ public final class Remarks {
                 .forEach((key, values) ->
                         values.forEach(value -> unclear.computeIfAbsent(key, each -> new LinkedHashSet<>())
                                 .add(new Remark(key, value.meaning(), value.clearer()))));
+        ScaledProfiles.remarks(variant)
+                .forEach(remark -> unclear.computeIfAbsent(remark.key(), each -> new LinkedHashSet<>())
+                        .add(remark));
         if (common != null && common.isEmpty() && refusals.isEmpty()) {
             return;
         }

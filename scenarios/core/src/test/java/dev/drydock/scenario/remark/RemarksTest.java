@@ -30,6 +30,17 @@ class RemarksTest {
         return "nodes: { group: { protocol: raft, count: 3 } }\n" + more;
     }
 
+    @Test
+    void aLoadThatScalesASpikeIsExplained() {
+        String spiked = "services: { api: { servers: { count: 2 }, balancer: { policy: random }, traffic: { load: 50%%,"
+                + " arrivals: { spike: { rate: 9/s, peak: 99/s, at: %s, for: 10s } } } } }";
+
+        assertThat(remarks(spiked.formatted("5s")))
+                .extracting(Remark::key)
+                .containsExactly("services.api.traffic.load");
+        assertThat(remarks(spiked.formatted("50s"))).isEmpty();
+    }
+
     private static String service(String parts) {
         return "services: { api: { traffic: { arrivals: { poisson: 9/s } }, " + parts + " } }\n";
     }

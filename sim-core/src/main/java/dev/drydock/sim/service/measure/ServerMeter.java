@@ -125,7 +125,7 @@ public final class ServerMeter {
                     ServerSpec.name(number),
                     count.taken,
                     containers ? share(count.busy, count.up) : busyness.utilisation(number),
-                    count.present / span));
+                    count.present / (containers ? count.up : span)));
         }
         return loads;
     }

@@ -19,7 +19,8 @@ public record TrafficSpec(
         ArrivalSpec arrivals,
 
         @About(
-                value = "Scales the rate of the arrivals so that their work is this share of the servers' capacity.",
+                value = "Scales the rate of the arrivals so that their work is this share of the servers' capacity."
+                        + " Of a spike or a profile, that is the mean until its last point.",
                 example = "90%",
                 unit = Unit.LOAD)
         @Range(above = 0, max = 100)
