@@ -2,8 +2,14 @@ package dev.drydock.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.Block.Figure;
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Section;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.report.browser.Browser;
+import dev.drydock.stats.Summaries;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,6 +94,41 @@ class HtmlReportBrowserTest {
         }
         open(SampleServices.compared());
         assertThat(shapes("track")).isGreaterThan(5);
+    }
+
+    @Test
+    void aFigureOfASectionIsDrawnAndDescribed() throws Exception {
+        Figure figure = new Figure(
+                new Figure.Axis("Load", Measure.Unit.SHARE),
+                new Figure.Axis("Queue", Measure.Unit.COUNT),
+                List.of(new Figure.Curve("<s1>", List.of(new Figure.Point(0.5, 1), new Figure.Point(0.9, 9)))));
+        open(SampleServices.single().withSections(List.of(new Section("a", "A", 1, List.of(figure)))));
+
+        assertThat(browser.problems()).isEmpty();
+        assertThat(shapes("figure-1")).isGreaterThan(5);
+        assertThat(browser.evaluate("document.getElementById('figure-1').ariaLabel")
+                        .asString())
+                .isEqualTo("Chart: Queue over Load. At the end: <s1> 9.");
+    }
+
+    /** Under a light load most requests do not wait, and the axis is logarithmic. */
+    @Test
+    void aPercentileOfZeroLeavesTheLatencyChartWhole() throws Exception {
+        RunRecord run = SampleServices.single();
+        VariantRecord variant = run.variants().getFirst();
+        List<MeasureSummary> summary = variant.summary().stream()
+                .map(each -> each.measure().name().equals("sojourn.p50")
+                        ? Summaries.summarise(each.measure(), List.of(0.0, 0.0, 0.0), 0.95)
+                        : each)
+                .toList();
+        open(run.withVariants(List.of(new VariantRecord(
+                variant.settings(), "", 3, summary, List.of(), List.of(), variant.trials(), variant.latencies()))));
+
+        assertThat(summary).isNotEqualTo(variant.summary());
+        assertThat(browser.evaluate("document.querySelector('#latency svg').outerHTML")
+                        .asString())
+                .doesNotContain("Infinity", "NaN")
+                .contains(" ms<");
     }
 
     @Test

@@ -95,7 +95,7 @@ public final class BlockHtml {
     }
 
     private static String heading(Column column) {
-        String heading = column.heading();
+        String heading = column.heading().equals("cpu") ? "CPU" : column.heading();
         return heading.length() < 2 || column.kind() == Column.Kind.NUMBER_OF
                 ? heading
                 : heading.substring(0, 1).toUpperCase(Locale.ROOT) + heading.substring(1);

@@ -54,6 +54,18 @@ class LabPageBrowserTest {
     }
 
     @Test
+    void problemsAndPlacementsOfContainersAreShown() throws Exception {
+        browser.evaluate("document.getElementById('container-example').click()");
+        await("document.querySelector('#container-answer .item')");
+        assertThat(text("container-answer")).contains("latest-tag (warning)", "instead: image: postgres:VERSION");
+
+        browser.evaluate("document.querySelector('[data-ask=place]').click()");
+        await("document.querySelector('#container-answer .blocks table')");
+        assertThat(text("container-answer")).contains("Where the containers run", "Fragmented");
+        assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
     void aScenarioIsRunReadAndShared() throws Exception {
         browser.evaluate("document.getElementById('trials').value = 1; document.getElementById('run').click()");
         await("!document.getElementById('report').hidden && document.getElementById('progress').hidden");
