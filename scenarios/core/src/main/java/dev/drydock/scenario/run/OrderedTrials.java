@@ -8,6 +8,9 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.TrialResult;
 import dev.drydock.scenario.text.Setting;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 
 /** Orders the trials of a run from a source, and accepts only the results that it has ordered. */
 final class OrderedTrials implements Runner.Finishing {
@@ -39,6 +42,13 @@ final class OrderedTrials implements Runner.Finishing {
             throw new InputException("the result of " + id + " must hold that trial, not trial " + record.number()
                     + " with seed " + record.seed());
         }
-        return result.trial();
+        return withOwnHistograms(result.trial());
+    }
+
+    /** A run adds other trials to the histograms that it gets, and the source may keep those of its result. */
+    private static CheckedTrial withOwnHistograms(CheckedTrial trial) {
+        SortedMap<String, Histogram> copies = new TreeMap<>();
+        trial.latencies().forEach((kind, histogram) -> copies.put(kind, histogram.copy()));
+        return new CheckedTrial(trial.record(), trial.history(), copies, trial.withUnanswered());
     }
 }

@@ -40,6 +40,9 @@ public final class ScenarioRun {
     private final Loaded loaded;
     private final Labels labels;
 
+    /** Printed when it is first needed, which takes as much memory as a short trial. */
+    private volatile String resolved;
+
     /**
      * What the record says about the run; none of it changes a trial.
      *
@@ -225,7 +228,10 @@ public final class ScenarioRun {
 
     /** Returns the scenario as YAML, with the settings applied and every default filled in. */
     public String resolved() {
-        return new ScenarioLoader(protocols).print(loaded.scenario());
+        if (resolved == null) {
+            resolved = new ScenarioLoader(protocols).print(loaded.scenario());
+        }
+        return resolved;
     }
 
     /** Returns what is ranked; empty if nothing is. */

@@ -74,7 +74,7 @@ final class VariantTally {
         hashes.add(record.traceHash());
         samples.add(record.measures(), record.censored());
         withUnanswered.add(bounded(trial), Map.of());
-        trial.latencies().forEach(this::addLatencies);
+        trial.latencies().forEach((kind, histogram) -> latencies.merge(kind, histogram, VariantTally::sum));
         verdicts.add(record);
         if (trials == 1) {
             firstHistory = trial.history();
@@ -109,14 +109,9 @@ final class VariantTally {
         return isFirst ? record : record.withConflict(null);
     }
 
-    /** Leaves the trial's histogram as it is, because its source may keep it. */
-    private void addLatencies(String kind, Histogram more) {
-        Histogram sum = latencies.get(kind);
-        if (sum == null) {
-            latencies.put(kind, more.copy());
-        } else {
-            sum.add(more);
-        }
+    private static Histogram sum(Histogram into, Histogram more) {
+        into.add(more);
+        return into;
     }
 
     int trials() {
