@@ -15,10 +15,10 @@ import dev.drydock.sim.fault.NodeSelector;
 import dev.drydock.sim.fault.RandomFault;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.Distribution;
-import dev.drydock.sim.registry.Directory;
-import dev.drydock.sim.registry.DiscoverySpec;
-import dev.drydock.sim.registry.DiscoverySpec.Reading;
 import dev.drydock.sim.registry.RegisteredService;
+import dev.drydock.sim.registry.lease.LeaseDirectory;
+import dev.drydock.sim.registry.lease.LeaseSpec;
+import dev.drydock.sim.registry.lease.LeaseSpec.Reading;
 import dev.drydock.sim.trace.Tracing;
 import java.time.Duration;
 import java.util.List;
@@ -41,13 +41,13 @@ class RegistrySimulationTest {
     /** A group, five servers, one of which (s5) is down at first, and a balancer that reads the registry. */
     private static final class World {
         final Simulation simulation;
-        final Directory directory;
+        final LeaseDirectory directory;
         final ClusterRun<?, ?> cluster;
         int[] list = {};
 
-        World(long seed, DiscoverySpec spec, FaultSpec... faults) {
+        World(long seed, LeaseSpec spec, FaultSpec... faults) {
             simulation = new Simulation(seed);
-            directory = new Directory(simulation, List.of(new RegisteredService("api", 5, 1, spec)), 3);
+            directory = new LeaseDirectory(simulation, List.of(new RegisteredService("api", 5, 1, spec)), 3);
             ClusterSpec group = ClusterSpec.of(
                             RaftClusters.group(OPTIONS, 3),
                             RaftClusters.network(Distribution.uniform(MILLI, 2 * MILLI)),
@@ -115,8 +115,8 @@ class RegistrySimulationTest {
 
     @Test
     void aListThatIsTooOldIsDroppedWhereThatIsAsked() {
-        DiscoverySpec keeps = spec(Reading.POLL, SECOND);
-        DiscoverySpec drops = new DiscoverySpec(
+        LeaseSpec keeps = spec(Reading.POLL, SECOND);
+        LeaseSpec drops = new LeaseSpec(
                 keeps.ttlNanos(), keeps.heartbeatNanos(), Reading.POLL, SECOND, SECOND, OptionalLong.of(4 * SECOND));
         World world = new World(3, drops, apart(6, 20));
         world.simulation.runUntil(9 * SECOND);
@@ -162,8 +162,8 @@ class RegistrySimulationTest {
         }
     }
 
-    private static DiscoverySpec spec(Reading reading, long every) {
-        return new DiscoverySpec(TTL, SECOND, reading, every, SECOND, OptionalLong.empty());
+    private static LeaseSpec spec(Reading reading, long every) {
+        return new LeaseSpec(TTL, SECOND, reading, every, SECOND, OptionalLong.empty());
     }
 
     /** Cuts all links between nodes from one second to another. */

@@ -30,10 +30,13 @@ public final class Assembly {
                 spec.services().map(ServicesSpec::registered).orElse(List.of());
         this.directory = registered.isEmpty()
                 ? null
-                : new Directory(
-                        simulation,
-                        registered,
-                        spec.cluster().orElseThrow().group().count());
+                : registered
+                        .getFirst()
+                        .discovery()
+                        .directory(
+                                simulation,
+                                registered,
+                                spec.cluster().orElseThrow().group().count());
     }
 
     /** Creates and connects all parts. The order of their creation and of their start is part of the trace. */

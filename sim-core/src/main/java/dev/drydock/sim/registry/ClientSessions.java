@@ -6,7 +6,7 @@ import dev.drydock.sim.random.RandomStream;
  * The sessions of all clients of a registry: numbers from -2 down, spaced so that all sessions of one client are at the
  * same site of the network.
  */
-final class ClientSessions {
+public final class ClientSessions {
     private static final long HIGHEST = -2;
 
     private final RandomStream random;
@@ -17,28 +17,28 @@ final class ClientSessions {
      *
      * @param sites number of sites for registry clients in the network
      */
-    ClientSessions(RandomStream random, int clients, int sites) {
+    public ClientSessions(RandomStream random, int clients, int sites) {
         this.random = random;
         this.stride = Math.ceilDiv(clients, sites) * sites;
     }
 
     /** Returns the first session of a client. */
-    long first(int client) {
+    public long first(int client) {
         return HIGHEST - client;
     }
 
     /** Returns the session of the same client after this one. */
-    long next(long session) {
+    public long next(long session) {
         return session - stride;
     }
 
     /** Returns the client of a session. */
-    int client(long session) {
+    public int client(long session) {
         return (int) ((HIGHEST - session) % stride);
     }
 
     /** Returns the random stream that all clients share. */
-    RandomStream random() {
+    public RandomStream random() {
         return random;
     }
 }

@@ -1,5 +1,9 @@
 package dev.drydock.sim.registry;
 
+import dev.drydock.engine.server.Condition;
+import dev.drydock.protocol.balance.Ended;
+import java.util.function.Consumer;
+
 /** Service discovery: servers register here, and balancers get the list of servers. */
 public interface Discovery {
 
@@ -13,6 +17,25 @@ public interface Discovery {
          */
         void listed(int[] servers);
     }
+
+    /** Sends health checks to the servers of a service. They wait in a server's queue, as requests do. */
+    interface Checks {
+
+        /**
+         * Sends a check.
+         *
+         * @param costNanos time that a core of speed 1 needs for it
+         * @param answered is called in a later event, or never; with {@code UNROUTED} if the connection fails
+         * @return gives the check up, after which its answer is ignored
+         */
+        Runnable send(int server, long costNanos, Consumer<Ended> answered);
+    }
+
+    /** Sets the way in which the registry can check a service's servers. */
+    default void checks(String service, Checks checks) {}
+
+    /** Called when the faults of a server have changed, before the methods that say what follows from that. */
+    default void became(String service, int server, Condition condition) {}
 
     /** Sets the receiver of a balancer's list. */
     void subscribe(String service, int balancer, Subscriber subscriber);

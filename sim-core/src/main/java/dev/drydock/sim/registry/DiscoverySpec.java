@@ -1,58 +1,35 @@
 package dev.drydock.sim.registry;
 
-import dev.drydock.protocol.About;
-import dev.drydock.protocol.Bounds;
-import dev.drydock.protocol.Range;
-import java.util.OptionalLong;
+import dev.drydock.protocol.TimeRange;
+import dev.drydock.sim.Simulation;
+import java.util.List;
+import java.util.Optional;
 
-/** How a service's servers are listed in the registry, and how its balancers read the list. */
-public record DiscoverySpec(
-        @About("How long after its last heartbeat the registry removes a server from the list.")
-        long ttlNanos,
+/** A kind of registry, with the settings of one service's servers and balancers. */
+public interface DiscoverySpec {
 
-        @About("Time between two heartbeats of a server; each is a write to the registry.") @Range(above = 0)
-        long heartbeatNanos,
+    /**
+     * The settings that give a Raft group the elections of a system.
+     *
+     * @param heartbeatNanos below the shortest election timeout
+     */
+    record Elections(TimeRange electionTimeout, long heartbeatNanos, boolean preVote, boolean checkQuorum) {}
 
-        @About(
-                value =
-                        "How balancers learn of changes: with poll, they ask the group periodically; with watch, one node"
-                                + " reports the changes that it applies.",
-                key = "read")
-        Reading reading,
+    /** Returns the name of the registry in sentences, such as {@code ZooKeeper}. */
+    String system();
 
-        @About("Time between two polls, or between two signs of life of the watched node.") @Range(above = 0)
-        long everyNanos,
-
-        @About("How long a node may take to answer a heartbeat or a poll; then another node is asked.")
-        @Range(above = 0)
-        long timeoutNanos,
-
-        @About(value = "Age at which a list is dropped if it was not renewed. Default: never.", example = "1m")
-        OptionalLong dropAfterNanos) {
-
-    /** The ways in which a balancer learns of changes. */
-    public enum Reading {
-        /**
-         * The balancer periodically asks the group, through the protocol: the list is as recent as the question, or
-         * more.
-         */
-        POLL,
-        /** The balancer is connected to one node, which reports each change when that node applies it. */
-        WATCH
+    /** Returns the settings of the registry's own nodes, which must be equal for all services that use them. */
+    default List<Object> shared() {
+        return List.of();
     }
 
-    /** Leases of three seconds, heartbeats and polls every second, lists that are never dropped. */
-    public static final DiscoverySpec DEFAULTS = new DiscoverySpec(
-            3_000_000_000L, 1_000_000_000L, Reading.POLL, 1_000_000_000L, 1_000_000_000L, OptionalLong.empty());
+    /** Returns how the system elects its leader; empty if the scenario must describe the group. */
+    Optional<Elections> elections();
 
-    public DiscoverySpec {
-        Bounds.check(DiscoverySpec.class, ttlNanos, heartbeatNanos, reading, everyNanos, timeoutNanos, dropAfterNanos);
-        if (ttlNanos <= heartbeatNanos) {
-            throw new IllegalArgumentException("a lease must outlive a heartbeat: ttl must be above heartbeat");
-        }
-        if (dropAfterNanos.isPresent() && dropAfterNanos.getAsLong() <= everyNanos) {
-            throw new IllegalArgumentException(
-                    "a list must be renewed before it is dropped: dropAfter must be above every");
-        }
-    }
+    /**
+     * Creates the registry on a group with this number of nodes.
+     *
+     * @param services all that use it, each with a specification of this class
+     */
+    Directory directory(Simulation simulation, List<RegisteredService> services, int nodes);
 }

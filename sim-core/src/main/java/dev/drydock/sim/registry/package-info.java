@@ -1,6 +1,6 @@
 /**
- * Service discovery by a registry that a consensus group replicates: servers keep leases alive with heartbeats, the
- * leader expires the leases of silent servers, and balancers read the list. Servers and balancers are clients of the
- * group, over its network.
+ * Service discovery: how servers get on the list of a balancer, and off it. This package has the contracts, and each
+ * kind of registry has a subpackage. A registry runs on the nodes of a consensus group, and servers and balancers are
+ * its clients.
  */
 package dev.drydock.sim.registry;

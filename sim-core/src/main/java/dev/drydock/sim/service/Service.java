@@ -2,6 +2,7 @@ package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.record.course.CallStats;
+import dev.drydock.record.course.ListStats;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
@@ -13,8 +14,10 @@ import dev.drydock.sim.service.call.Calls.Callee;
 import dev.drydock.sim.service.call.FanOut;
 import dev.drydock.sim.service.information.ServerReports;
 import dev.drydock.sim.service.measure.BalancerMeter;
+import dev.drydock.sim.service.measure.MeteredDiscovery;
 import dev.drydock.sim.service.measure.ServerMeter;
 import dev.drydock.sim.service.measure.ServiceLaws;
+import dev.drydock.sim.service.server.DirectChecks;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -32,6 +35,9 @@ final class Service {
     final ServerMeter serverMeter;
     /** Null if all servers exist from the start. */
     final ServerPool pool;
+
+    /** Null if its servers are in no registry. */
+    final ListStats lists;
 
     private final Simulation simulation;
     private final ServerReports reports;
@@ -60,11 +66,17 @@ final class Service {
         this.pool = spec.servers().containers().isPresent()
                 ? new ServerPool(simulation, spec.servers().servers().getFirst(), servers, reports, balancers)
                 : null;
-        this.discovery = directory == null ? new KnownServers(servers.count()) : directory;
+        MeteredDiscovery metered = directory == null ? null : new MeteredDiscovery(simulation, spec, window, directory);
+        this.discovery = metered == null ? new KnownServers(servers.count()) : metered;
+        this.lists = metered == null ? null : metered.lists();
+        balancers.lists(lists);
+        if (metered != null) {
+            metered.checks(spec.name(), new DirectChecks(servers));
+        }
         this.serverMeter = new ServerMeter(simulation, spec, servers);
         DoubleSupplier known = pool == null ? null : pool::staleNanos;
-        DoubleSupplier stale = directory == null ? known : () -> directory.staleNanos(spec.name());
-        this.balancerMeter = new BalancerMeter(simulation, spec, stats, balancers, directory, stale);
+        DoubleSupplier stale = metered == null ? known : metered::staleNanos;
+        this.balancerMeter = new BalancerMeter(simulation, spec, stats, balancers, metered, stale);
     }
 
     /** Returns the target of requests. */
@@ -127,6 +139,9 @@ final class Service {
         }
         serverMeter.markEnd();
         balancerMeter.markEnd();
+        if (lists != null) {
+            lists.markEnd(simulation.now());
+        }
         balancers.keyMoves().markEnd();
     }
 
@@ -139,6 +154,9 @@ final class Service {
         }
         serverMeter.measure(prefix, measures);
         balancerMeter.measure(prefix, measures);
+        if (lists != null) {
+            lists.measure(prefix, measures);
+        }
         balancers.keyMoves().measure(prefix, measures);
     }
 

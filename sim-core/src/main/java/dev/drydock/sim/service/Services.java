@@ -10,6 +10,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.CallStats;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.record.course.ListStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
@@ -62,7 +63,7 @@ public final class Services implements Part {
         this.spec = spec;
         long end = spec.measure().durationNanos();
         for (ServiceSpec each : spec.services()) {
-            boolean listed = directory != null && directory.covers(each.name());
+            boolean listed = directory != null && each.balancer().discovery().isPresent();
             Service service = new Service(simulation, each, spec.measure().window(), listed ? directory : null);
             services.add(service);
             if (each.traffic().isPresent()) {
@@ -174,7 +175,19 @@ public final class Services implements Part {
     public void record(Recording recording) {
         for (int i = 0; i < services.size(); i++) {
             Service service = services.get(i);
+            if (service.lists != null) {
+                service.lists.record(service.spec.name(), recording);
+            }
             service.stats.record(service.spec.name(), prefix(i), offered(service), recording);
+        }
+    }
+
+    @Override
+    public void censored(Map<String, Double> measures, Map<String, Double> times) {
+        for (int i = 0; i < services.size(); i++) {
+            if (services.get(i).lists != null) {
+                services.get(i).lists.censored(prefix(i), times);
+            }
         }
     }
 
@@ -294,6 +307,7 @@ public final class Services implements Part {
                         ServerMeter.measures(),
                         CallStats.measures(),
                         BalancerMeter.measures(),
+                        ListStats.measures(),
                         KeyMoves.measures(),
                         ServiceStats.latencyMeasures())
                 .flatMap(List::stream)

@@ -16,7 +16,7 @@ import dev.drydock.scenario.form.MapOf;
 import dev.drydock.scenario.form.OneOrMoreForm;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.sim.random.Distribution;
-import dev.drydock.sim.registry.DiscoverySpec;
+import dev.drydock.sim.registry.lease.LeaseSpec;
 import dev.drydock.sim.service.spec.Assignment;
 import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.CallsSpec;
@@ -207,7 +207,7 @@ final class ServiceKeys {
                         balancer -> balancer.health().map(HealthOptions.class::cast))
                 .optional(
                         "discovery",
-                        OptionKeys.of(DiscoverySpec.class),
+                        OptionKeys.of(LeaseSpec.class),
                         "Balancers learn the servers from a registry on the group of nodes. Default: they know them.",
                         "{ ttl: 3s, heartbeat: 1s }",
                         BalancerSpec::discovery)

@@ -25,7 +25,8 @@ class EveryKeyTest {
     private static final Path FOLDER = Path.of("src/test/resources/effects");
     private static final Pattern ONLY = Pattern.compile(System.getProperty("drydock.keys", ""));
     private static final String NO_EFFECT = "has no effect";
-    private static final List<KeyCase> CASES = Stream.of("group", "services", "containers")
+    private static final List<KeyCase> CASES = Stream.of(
+                    "group", "services", "containers", "discovery", "connections", "probes")
             .flatMap(name -> KeyCase.in(FOLDER.resolve(name + ".cases.yaml")).stream())
             .toList();
 

@@ -148,6 +148,9 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
             }
             all.keyMoves.sent(request.key(), server);
         }
+        if (all.lists != null && request.misled == null) {
+            request.misled = all.lists.misleads(server, simulation.now());
+        }
         if (watched != null) {
             watched.decided(request, server);
         }
@@ -313,6 +316,9 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
         }
         if (all.stats != null) {
             all.stats.ended(now, request.arrived, request.waited, ended);
+        }
+        if (request.misled != null && (ended.isOk() || ended == Ended.CANCELLED)) {
+            all.lists.spared(request.misled);
         }
         RequestOrigin origin = request.origin;
         request.origin = null;

@@ -5,6 +5,7 @@ import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.engine.balance.TimelineNotes;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.course.CallStats;
+import dev.drydock.record.course.ListStats;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
@@ -43,6 +44,9 @@ public final class Balancers implements RequestTarget {
     final AttemptWork attemptWork;
     /** Null if requests need not go to different servers. */
     final DistinctServers distinct;
+
+    /** Counts the requests that wrong lists cost; null if the servers are in no registry. */
+    ListStats lists;
 
     private final List<TimelineEvent> timeline = new ArrayList<>();
     private final List<Balancer> all;
@@ -85,6 +89,11 @@ public final class Balancers implements RequestTarget {
                 .mapToObj(number -> new Balancer(this, number))
                 .toList();
         reports.listeners(all);
+    }
+
+    /** Sets what counts the requests that wrong lists cost; null for nothing. */
+    public void lists(ListStats counting) {
+        lists = counting;
     }
 
     /** Starts the balancers, which learn their servers from this discovery. */

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.balancer;
 
 import dev.drydock.engine.balance.PendingRequest;
+import dev.drydock.record.course.ListStats;
 import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
 
@@ -20,6 +21,8 @@ public final class SimRequest extends PendingRequest {
     RequestOrigin origin;
 
     int tag;
+    /** The mistake of a list that misled one of its attempts; null if none did. */
+    ListStats.Mistake misled;
 
     SimRequest(int number) {
         super(number);
@@ -31,6 +34,7 @@ public final class SimRequest extends PendingRequest {
         work = demand.work;
         seed = demand.seed;
         waited = 0;
+        misled = null;
         balancer = at;
     }
 

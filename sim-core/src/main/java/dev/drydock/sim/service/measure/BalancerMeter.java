@@ -17,7 +17,6 @@ import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.service.balancer.Balancer;
 import dev.drydock.sim.service.balancer.Balancers;
 import dev.drydock.sim.service.spec.BalancerSpec;
@@ -36,7 +35,7 @@ public final class BalancerMeter {
     private final ServiceSpec spec;
     private final ServiceStats stats;
     private final Balancers balancers;
-    private final Directory directory;
+    private final MeteredDiscovery discovery;
     private final DoubleSupplier stale;
     private Map<Sum, Double> sums = new EnumMap<>(Sum.class);
 
@@ -57,7 +56,7 @@ public final class BalancerMeter {
     /**
      * Creates a meter.
      *
-     * @param directory in which the servers are listed; null if they are not listed anywhere
+     * @param discovery null if the servers are in no registry
      * @param stale returns the time during which balancers' lists were wrong; null if they are always right
      */
     public BalancerMeter(
@@ -65,13 +64,13 @@ public final class BalancerMeter {
             ServiceSpec spec,
             ServiceStats stats,
             Balancers balancers,
-            Directory directory,
+            MeteredDiscovery discovery,
             DoubleSupplier stale) {
         this.simulation = simulation;
         this.spec = spec;
         this.stats = stats;
         this.balancers = balancers;
-        this.directory = directory;
+        this.discovery = discovery;
         this.stale = stale;
     }
 
@@ -92,7 +91,7 @@ public final class BalancerMeter {
         now.put(TIME, (double) simulation.now());
         now.put(REQUESTS, (double) stats.begun());
         now.put(STALE, stale == null ? 0 : stale.getAsDouble());
-        now.put(EXPIRED, directory == null ? 0 : (double) directory.expired(spec.name()));
+        now.put(EXPIRED, discovery == null ? 0 : (double) discovery.expired());
         for (Balancer balancer : balancers.all()) {
             now.merge(PANIC, (double) balancer.roster().panicNanos(), Double::sum);
             now.merge(EJECTIONS, (double) balancer.roster().ejections(), Double::sum);
@@ -114,7 +113,7 @@ public final class BalancerMeter {
         if (stale != null) {
             measures.put(prefix + Measures.STALE, sums.get(STALE) / sums.get(TIME));
         }
-        if (directory != null) {
+        if (discovery != null) {
             measures.put(prefix + Measures.EXPIRED, sums.get(EXPIRED));
         }
         boolean probes = balancer.policy().hears().contains(Hears.PROBES) || sums.get(PROBES) > 0;
@@ -152,7 +151,10 @@ public final class BalancerMeter {
                                 "Share of time in which a balancer's list differed from the servers that were up.")
                         .phrased("share of time with a stale server list")
                         .ranked(200),
-                Measure.count(Measures.EXPIRED, "Expired leases", "Number of server leases that the registry ended.")
+                Measure.count(
+                                Measures.EXPIRED,
+                                "Expired leases",
+                                "Number of sessions or leases of servers that expired; with Consul, of checks that turned critical.")
                         .phrased("number of expired leases")
                         .preferring(Better.NEITHER),
                 Measure.count(

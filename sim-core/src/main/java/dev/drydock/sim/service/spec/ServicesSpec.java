@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.spec;
 
 import dev.drydock.sim.measure.MeasureSpec;
+import dev.drydock.sim.registry.DiscoverySpec;
 import dev.drydock.sim.registry.RegisteredService;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,6 +35,27 @@ public record ServicesSpec(List<ServiceSpec> services, MeasureSpec measure) {
             throw new IllegalArgumentException("at least one service needs traffic");
         }
         new CallGraph(services).check();
+        requireOneRegistry(services);
+    }
+
+    private static void requireOneRegistry(List<ServiceSpec> services) {
+        List<ServiceSpec> listed = services.stream()
+                .filter(service -> service.balancer().discovery().isPresent())
+                .toList();
+        for (ServiceSpec service : listed) {
+            DiscoverySpec first = listed.getFirst().balancer().discovery().orElseThrow();
+            DiscoverySpec own = service.balancer().discovery().orElseThrow();
+            String name = listed.getFirst().name();
+            if (!own.system().equals(first.system())) {
+                throw new IllegalArgumentException("all services must use the same registry, but " + name + " uses "
+                        + first.system() + " and " + service.name() + " uses " + own.system());
+            }
+            if (!own.shared().equals(first.shared())) {
+                throw new IllegalArgumentException(name + " and " + service.name() + " share the nodes of "
+                        + own.system() + ", so they must have the same settings for them, such as the timing of"
+                        + " elections; only those of servers and balancers may differ");
+            }
+        }
     }
 
     /** Returns the services whose servers are discovered through a registry. */

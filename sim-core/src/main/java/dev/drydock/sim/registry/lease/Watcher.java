@@ -1,9 +1,10 @@
-package dev.drydock.sim.registry;
+package dev.drydock.sim.registry.lease;
 
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.SimTimer;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.registry.RegisteredService;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -72,7 +73,7 @@ final class Watcher extends Entity {
         }
         count = 0;
         send(target, new WatchMessage.Watch(client, service.service(), ++watch));
-        silence.arm(service.discovery().timeoutNanos());
+        silence.arm(LeaseSpec.of(service).timeoutNanos());
     }
 
     /** Handles a list from a node. */
@@ -85,8 +86,8 @@ final class Watcher extends Entity {
             return;
         }
         count = event.count();
-        silence.arm(service.discovery().everyNanos() + service.discovery().timeoutNanos());
-        service.discovery().dropAfterNanos().ifPresent(drop::arm);
+        silence.arm(LeaseSpec.of(service).everyNanos() + LeaseSpec.of(service).timeoutNanos());
+        LeaseSpec.of(service).dropAfterNanos().ifPresent(drop::arm);
         listed.accept(event.servers());
     }
 

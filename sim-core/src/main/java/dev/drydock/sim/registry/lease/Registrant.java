@@ -1,9 +1,10 @@
-package dev.drydock.sim.registry;
+package dev.drydock.sim.registry.lease;
 
 import dev.drydock.protocol.registry.RegistryCommand;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.SimTimer;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.registry.RegisteredService;
 
 /** Registers one server when it comes up, and then keeps its lease alive with heartbeats. */
 final class Registrant extends Entity {
@@ -20,7 +21,7 @@ final class Registrant extends Entity {
         this.client = client;
         this.service = service.service();
         this.server = server;
-        this.everyNanos = service.discovery().heartbeatNanos();
+        this.everyNanos = LeaseSpec.of(service).heartbeatNanos();
         this.timer = simulation.timer(this, 0, 0);
     }
 

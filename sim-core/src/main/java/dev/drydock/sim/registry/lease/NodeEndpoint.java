@@ -1,4 +1,4 @@
-package dev.drydock.sim.registry;
+package dev.drydock.sim.registry.lease;
 
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.SimTimer;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 final class NodeEndpoint extends Entity implements Network.Receiver {
     private final Network network;
-    private final Directory directory;
+    private final LeaseDirectory directory;
     private final SimNode<?, ?> node;
     private final SimTimer life;
     private final SortedMap<Integer, Watched> watchers = new TreeMap<>();
@@ -31,7 +31,7 @@ final class NodeEndpoint extends Entity implements Network.Receiver {
         }
     }
 
-    NodeEndpoint(Simulation simulation, Network network, Directory directory, SimNode<?, ?> node) {
+    NodeEndpoint(Simulation simulation, Network network, LeaseDirectory directory, SimNode<?, ?> node) {
         super(simulation);
         this.network = network;
         this.directory = directory;

@@ -1,4 +1,4 @@
-package dev.drydock.sim.registry;
+package dev.drydock.sim.registry.lease;
 
 import dev.drydock.engine.client.Client;
 import dev.drydock.engine.client.LeaderSearch;
@@ -11,6 +11,7 @@ import dev.drydock.protocol.Sessions;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Surroundings;
+import dev.drydock.sim.registry.ClientSessions;
 import dev.drydock.sim.trace.Tracing;
 import java.util.function.Consumer;
 

@@ -1,4 +1,4 @@
-package dev.drydock.sim.registry;
+package dev.drydock.sim.registry.lease;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.drydock.sim.registry;
+package dev.drydock.sim.registry.lease;
 
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Role;
@@ -7,10 +7,10 @@ import dev.drydock.sim.node.NodeObserver;
 
 /** Informs a directory which nodes lead and which are down, and passes all events on to another observer. */
 final class DirectoryObserver<S> implements NodeObserver<S> {
-    private final Directory directory;
+    private final LeaseDirectory directory;
     private final NodeObserver<S> other;
 
-    DirectoryObserver(Directory directory, NodeObserver<S> other) {
+    DirectoryObserver(LeaseDirectory directory, NodeObserver<S> other) {
         this.directory = directory;
         this.other = other;
     }

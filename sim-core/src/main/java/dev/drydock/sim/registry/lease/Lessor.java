@@ -1,4 +1,4 @@
-package dev.drydock.sim.registry;
+package dev.drydock.sim.registry.lease;
 
 import dev.drydock.protocol.registry.Registry;
 import dev.drydock.protocol.registry.RegistryCommand;
@@ -24,7 +24,7 @@ final class Lessor extends Entity implements Registry.Listener {
     private record Lease(String service, String server) {}
 
     private final Simulation simulation;
-    private final Directory directory;
+    private final LeaseDirectory directory;
     private final int node;
     private final SimTimer timer;
     /** When leases expire; empty unless this node leads. */
@@ -33,7 +33,7 @@ final class Lessor extends Entity implements Registry.Listener {
     private Registry copy;
     private boolean leads;
 
-    Lessor(Simulation simulation, Directory directory, int node) {
+    Lessor(Simulation simulation, LeaseDirectory directory, int node) {
         super(simulation);
         this.simulation = simulation;
         this.directory = directory;

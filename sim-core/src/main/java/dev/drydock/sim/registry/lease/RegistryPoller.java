@@ -1,4 +1,4 @@
-package dev.drydock.sim.registry;
+package dev.drydock.sim.registry.lease;
 
 import dev.drydock.protocol.Result;
 import dev.drydock.protocol.registry.RegistryCommand;
@@ -6,6 +6,7 @@ import dev.drydock.protocol.registry.RegistryResult;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.SimTimer;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.registry.RegisteredService;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -44,14 +45,14 @@ final class RegistryPoller extends Entity {
             listed.accept(List.of());
             return;
         }
-        poll.arm(service.discovery().everyNanos());
+        poll.arm(LeaseSpec.of(service).everyNanos());
         if (!client.isAsking()) {
             client.ask(new RegistryCommand.Read(service.service()), this::answered);
         }
     }
 
     private void answered(Result result) {
-        service.discovery().dropAfterNanos().ifPresent(drop::arm);
+        LeaseSpec.of(service).dropAfterNanos().ifPresent(drop::arm);
         listed.accept(((RegistryResult.Listed) result).servers());
     }
 }

@@ -1,0 +1,299 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.Track;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Compares the balancers' lists with the servers that can answer: how long they were wrong, in which way, and how many
+ * requests that cost. Events must be reported in the order of time.
+ */
+public final class ListStats {
+    /** What a server can do. */
+    public enum State {
+        ANSWERS,
+        /** It answers no request with success: it is down, frozen, a black hole or a sinkhole. */
+        DEAD,
+        /** It answers, but has asked to be taken off the list. No list is wrong about it. */
+        LEAVING
+    }
+
+    /** The ways in which a list can be wrong about a server. */
+    public enum Mistake {
+        DEAD_LISTED("discovery.deadListed", "discovery.lost.dead", "Dead servers that are listed"),
+        NEW_UNLISTED("discovery.newWait", "discovery.lost.new", "New servers that are not listed"),
+        LIVING_REMOVED("discovery.livingRemoved", "discovery.lost.removed", "Living servers that were removed");
+
+        private final String measure;
+        private final String lost;
+        private final String title;
+
+        Mistake(String measure, String lost, String title) {
+            this.measure = measure;
+            this.lost = lost;
+            this.title = title;
+        }
+    }
+
+    private static final String LONGEST = ".longest";
+
+    private final Window window;
+    private final int[][] lists;
+    private final Server[] servers;
+    private final Tally[] tallies = new Tally[Mistake.values().length];
+    private long removals;
+    private boolean over;
+
+    /** One server, and the mistake that lists have made about it since its state last changed. */
+    private static final class Server {
+        State state = State.ANSWERS;
+        Mistake mistake = Mistake.NEW_UNLISTED;
+        int listedBy;
+        /** Number of balancers whose list is wrong about it. */
+        int wrong;
+
+        long since;
+        long changed;
+        long lastWrong;
+        /** Integral of {@link #wrong} over time. */
+        double area;
+    }
+
+    /** One kind of mistake, over all servers. */
+    private final class Tally {
+        final IntervalMeans means = new IntervalMeans(0, window.intervalNanos(), window.endNanos());
+        long wrong;
+        long changed;
+        double area;
+        int periods;
+        double periodNanos;
+        long longest;
+        boolean unfinished;
+        long lost;
+
+        void add(long more, long now) {
+            means.advance(now, wrong, changed, area);
+            area += (double) wrong * (now - changed);
+            changed = now;
+            wrong += more;
+        }
+    }
+
+    /** Starts at time 0, with servers that answer and empty lists. */
+    public ListStats(Window window, int serverCount, int balancers) {
+        this.window = window;
+        this.lists = new int[balancers][0];
+        this.servers = new Server[serverCount];
+        Arrays.setAll(tallies, each -> new Tally());
+        Arrays.setAll(servers, each -> new Server());
+        Arrays.stream(servers).forEach(server -> judge(server, 0));
+    }
+
+    /** Records the state of a server. */
+    public void became(int number, State state, long now) {
+        Server server = servers[number];
+        if (!over && server.state != state) {
+            close(server, now);
+            server.state = state;
+            server.mistake = state == State.DEAD ? Mistake.DEAD_LISTED : Mistake.NEW_UNLISTED;
+            judge(server, now);
+        }
+    }
+
+    /** Records the list of a balancer, in ascending order. */
+    public void listed(int balancer, int[] next, long now) {
+        int[] before = lists[balancer];
+        lists[balancer] = next;
+        int old = 0;
+        int fresh = 0;
+        while (!over && (old < before.length || fresh < next.length)) {
+            int left = old < before.length ? before[old] : Integer.MAX_VALUE;
+            int right = fresh < next.length ? next[fresh] : Integer.MAX_VALUE;
+            if (left != right) {
+                change(servers[Math.min(left, right)], left < right ? -1 : 1, now);
+            }
+            old += left <= right ? 1 : 0;
+            fresh += right <= left ? 1 : 0;
+        }
+    }
+
+    private void change(Server server, int listings, long now) {
+        if (listings < 0 && server.state == State.ANSWERS && now > 0) {
+            removals += now >= window.warmupNanos() ? 1 : 0;
+            close(server, now);
+            server.mistake = Mistake.LIVING_REMOVED;
+        }
+        server.listedBy += listings;
+        judge(server, now);
+    }
+
+    private void judge(Server server, long now) {
+        wrong(
+                server,
+                switch (server.state) {
+                    case DEAD -> server.listedBy;
+                    case ANSWERS -> lists.length - server.listedBy;
+                    case LEAVING -> 0;
+                },
+                now);
+    }
+
+    private void wrong(Server server, int balancers, long now) {
+        if (server.wrong > 0) {
+            server.area += (double) server.wrong * (now - server.changed);
+            server.lastWrong = now;
+        }
+        tally(server.mistake).add(balancers - server.wrong, now);
+        server.wrong = balancers;
+        server.changed = now;
+    }
+
+    /** Ends a server's period, which counts in full if any of it was after the warm-up. */
+    private void close(Server server, long now) {
+        wrong(server, 0, now);
+        if (server.area > 0 && server.lastWrong > window.warmupNanos()) {
+            Tally tally = tally(server.mistake);
+            tally.periods++;
+            tally.periodNanos += server.area / lists.length;
+            tally.longest = Math.max(tally.longest, server.lastWrong - server.since);
+        }
+        server.area = 0;
+        server.since = now;
+    }
+
+    private Tally tally(Mistake mistake) {
+        return tallies[mistake.ordinal()];
+    }
+
+    /**
+     * Counts a request as lost, until {@link #spared} takes that back, if a wrong list misleads one of its attempts.
+     *
+     * @param server the attempt's; negative if the balancer had none
+     * @return the mistake that misled it; null if none did, or if requests are not measured now
+     */
+    public Mistake misleads(int server, long now) {
+        Mistake mistake = null;
+        if (server >= 0) {
+            mistake = servers[server].state == State.DEAD ? Mistake.DEAD_LISTED : null;
+        } else if (tally(Mistake.LIVING_REMOVED).wrong > 0) {
+            mistake = Mistake.LIVING_REMOVED;
+        } else if (tally(Mistake.NEW_UNLISTED).wrong > 0) {
+            mistake = Mistake.NEW_UNLISTED;
+        }
+        if (mistake == null || over || now < window.warmupNanos()) {
+            return null;
+        }
+        tally(mistake).lost++;
+        return mistake;
+    }
+
+    /** Records that a request that was misled has succeeded all the same, or is no longer needed. */
+    public void spared(Mistake mistake) {
+        tally(mistake).lost--;
+    }
+
+    /** Marks the end of the load. */
+    public void markEnd(long now) {
+        for (Server server : servers) {
+            tally(server.mistake).unfinished |= server.wrong > 0;
+            close(server, now);
+        }
+        Arrays.stream(tallies).forEach(tally -> tally.add(0, now));
+        over = true;
+    }
+
+    /** Adds the measures, after {@link #markEnd}. A time is left out if no server gave occasion for it. */
+    public void measure(String prefix, Map<String, Double> measures) {
+        for (Mistake mistake : Mistake.values()) {
+            measures.put(prefix + mistake.lost, (double) tally(mistake).lost);
+            times(mistake, prefix, measures);
+        }
+        measures.put(prefix + Mistake.LIVING_REMOVED.measure, removals / (double) lists.length);
+    }
+
+    /** Adds the times that are only lower bounds, because a list was still wrong at the end. */
+    public void censored(String prefix, Map<String, Double> times) {
+        Arrays.stream(Mistake.values())
+                .filter(mistake -> tally(mistake).unfinished)
+                .forEach(mistake -> times(mistake, prefix, times));
+    }
+
+    private void times(Mistake mistake, String prefix, Map<String, Double> times) {
+        Tally tally = tally(mistake);
+        if (mistake != Mistake.LIVING_REMOVED && tally.periods > 0) {
+            times.put(prefix + mistake.measure, tally.periodNanos / tally.periods);
+            times.put(prefix + mistake.measure + LONGEST, (double) tally.longest);
+        }
+    }
+
+    /** Adds a track for each mistake: the number of servers, as a mean over the balancers. */
+    public void record(String service, Recording recording) {
+        for (Mistake mistake : Mistake.values()) {
+            List<Double> values = tally(mistake).means.means().stream()
+                    .map(sum -> Math.round(sum / lists.length * 1e3) / 1e3)
+                    .toList();
+            recording.add(new Track(
+                    mistake.measure, mistake.title, Measure.Unit.COUNT, service, window.intervalNanos(), values));
+        }
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Measure.group(
+                "Discovery",
+                Measure.period(
+                                Mistake.DEAD_LISTED.measure,
+                                "Dead server listed",
+                                "Time for which balancers listed a server that was down, frozen or failed every"
+                                        + " request: mean over these faults and the balancers.")
+                        .phrased("time for which a dead server was listed")
+                        .stated("a dead server was listed for %s")
+                        .ranked(191)
+                        .tolerating(0.25),
+                Measure.period(
+                                Mistake.DEAD_LISTED.measure + LONGEST,
+                                "Dead server listed, longest",
+                                "Longest time from a server's death until no balancer listed it, or it answered again.")
+                        .phrased("longest time for which a dead server was listed"),
+                Measure.period(
+                                Mistake.NEW_UNLISTED.measure,
+                                "Wait of a new server",
+                                "Time from when a server started, or answered again, until balancers listed it: mean"
+                                        + " over the servers that had to wait and the balancers.")
+                        .phrased("wait of a new server")
+                        .stated("a new server waited %s to be listed")
+                        .ranked(192),
+                Measure.period(
+                                Mistake.NEW_UNLISTED.measure + LONGEST,
+                                "Wait of a new server, longest",
+                                "Longest time from a server's start until all balancers listed it.")
+                        .phrased("longest wait of a new server"),
+                Measure.count(
+                                Mistake.LIVING_REMOVED.measure,
+                                "Living servers removed",
+                                "Number of times that a balancer's list lost a server that could answer: mean over the"
+                                        + " balancers.")
+                        .phrased("number of living servers removed"),
+                Measure.count(
+                                Mistake.DEAD_LISTED.lost,
+                                "Requests lost to dead servers",
+                                "Number of requests that were sent to a dead server and did not succeed.")
+                        .phrased("number of requests lost to dead servers")
+                        .ranked(193)
+                        .tolerating(0.25),
+                Measure.count(
+                                Mistake.NEW_UNLISTED.lost,
+                                "Requests lost to the wait",
+                                "Number of requests that found no server while a new one waited to be listed, and did"
+                                        + " not succeed.")
+                        .phrased("number of requests lost while new servers waited"),
+                Measure.count(
+                                Mistake.LIVING_REMOVED.lost,
+                                "Requests lost to removals",
+                                "Number of requests that found no server while a living one was removed, and did not"
+                                        + " succeed.")
+                        .phrased("number of requests lost to the removal of living servers"));
+    }
+}

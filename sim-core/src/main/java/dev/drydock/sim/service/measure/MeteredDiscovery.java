@@ -1,0 +1,95 @@
+package dev.drydock.sim.service.measure;
+
+import dev.drydock.engine.server.Condition;
+import dev.drydock.record.course.ListStats;
+import dev.drydock.record.course.Window;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.registry.Directory;
+import dev.drydock.sim.registry.Discovery;
+import dev.drydock.sim.registry.Staleness;
+import dev.drydock.sim.service.spec.ServiceSpec;
+
+/** Stands between one service and its registry, and measures how well the lists match the servers. */
+public final class MeteredDiscovery implements Discovery {
+    private final Simulation simulation;
+    private final String name;
+    private final Directory directory;
+    private final Staleness staleness;
+    private final ListStats lists;
+
+    /** Creates the meter of a service that the directory lists. */
+    public MeteredDiscovery(Simulation simulation, ServiceSpec spec, Window window, Directory directory) {
+        this.simulation = simulation;
+        this.name = spec.name();
+        this.directory = directory;
+        this.staleness = new Staleness(spec.balancer().count());
+        this.lists = new ListStats(
+                window, spec.servers().servers().size(), spec.balancer().count());
+    }
+
+    /** Returns what a server in this condition can do. */
+    public static ListStats.State stateOf(Condition condition) {
+        if (!condition.speaks() || condition.errors() == 1 || condition.loses() == 1) {
+            return ListStats.State.DEAD;
+        }
+        return condition.drained() ? ListStats.State.LEAVING : ListStats.State.ANSWERS;
+    }
+
+    @Override
+    public void checks(String service, Checks checks) {
+        directory.checks(service, checks);
+    }
+
+    @Override
+    public void subscribe(String service, int balancer, Subscriber subscriber) {
+        directory.subscribe(service, balancer, servers -> {
+            staleness.listed(balancer, servers, simulation.now());
+            lists.listed(balancer, servers, simulation.now());
+            subscriber.listed(servers);
+        });
+    }
+
+    @Override
+    public void became(String service, int server, Condition condition) {
+        lists.became(server, stateOf(condition), simulation.now());
+        directory.became(service, server, condition);
+    }
+
+    @Override
+    public void up(String service, int server) {
+        staleness.up(server, true, simulation.now());
+        directory.up(service, server);
+    }
+
+    @Override
+    public void down(String service, int server) {
+        staleness.up(server, false, simulation.now());
+        directory.down(service, server);
+    }
+
+    @Override
+    public void paused(String service, int server, boolean paused) {
+        directory.paused(service, server, paused);
+    }
+
+    @Override
+    public void leaves(String service, int server) {
+        staleness.up(server, false, simulation.now());
+        directory.leaves(service, server);
+    }
+
+    /** Returns the statistics of the lists. */
+    public ListStats lists() {
+        return lists;
+    }
+
+    /** Returns how long a balancer's list has differed from the servers that were up, as a mean in nanoseconds. */
+    public double staleNanos() {
+        return staleness.meanNanos(simulation.now());
+    }
+
+    /** Returns how many registrations the registry has ended by itself so far. */
+    long expired() {
+        return directory.expired(name);
+    }
+}
