@@ -40,7 +40,7 @@ public record TrialSpec(
                 .isPresent();
         if (discovers && cluster.isEmpty()) {
             throw new IllegalArgumentException(
-                    "discovery needs a registry: add a group of nodes (nodes:) that stores it, or remove discovery");
+                    "discovery needs a registry: add a group of nodes (nodes:) that stores it, or name a system, such as discovery: { etcd: {} }");
         }
         if (discovers && cluster.orElseThrow().group().protocol().provider().servesAnywhere()) {
             throw new IllegalArgumentException(

@@ -114,8 +114,9 @@ public record Scenario(
     public TrialSpec trial(Protocols protocols) {
         MeasureSpec measures = new MeasureSpec(
                 durationNanos, measure.warmupNanos().orElse(0), measure.intervalNanos(), measure.untilLeader());
+        Optional<Nodes> running = RegistryGroup.of(nodes, services);
         return new TrialSpec(
-                nodes.flatMap(Nodes::group).map(group -> cluster(group, nodes.get(), protocols, measures)),
+                running.flatMap(Nodes::group).map(group -> cluster(group, running.get(), protocols, measures)),
                 services.isEmpty() ? Optional.empty() : Optional.of(new ServicesSpec(routed(protocols), measures)),
                 nodes.flatMap(Nodes::deployed).map(deployed -> deployed.on(machines, measures)),
                 parts.keySet().stream()

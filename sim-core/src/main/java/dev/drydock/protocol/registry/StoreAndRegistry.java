@@ -11,11 +11,18 @@ import dev.drydock.protocol.Unpacker;
 /** A key-value store and a service registry combined into one state machine. */
 public final class StoreAndRegistry implements StateMachine {
     private final KeyValueStore store = new KeyValueStore();
-    private final Registry registry;
+    private final StateMachine registry;
+    private final Class<? extends Command> commands;
 
     /** Combines an empty store with the given registry. */
     public StoreAndRegistry(Registry registry) {
+        this(registry, RegistryCommand.class);
+    }
+
+    /** Combines an empty store with a registry that has commands of its own, and answers with {@link RegistryResult}s. */
+    public StoreAndRegistry(StateMachine registry, Class<? extends Command> commands) {
         this.registry = registry;
+        this.commands = commands;
     }
 
     @Override
@@ -29,7 +36,7 @@ public final class StoreAndRegistry implements StateMachine {
     }
 
     private StateMachine of(Command command) {
-        return command instanceof RegistryCommand ? registry : store;
+        return commands.isInstance(command) ? registry : store;
     }
 
     @Override

@@ -100,6 +100,20 @@ public final class Network extends Entity {
         return links[from * count + to].meanLatency();
     }
 
+    /**
+     * Draws the fate of one packet that is not a message of the protocol, and so is neither traced nor counted.
+     *
+     * @return its latency in nanoseconds; -1 if it is lost
+     */
+    public long tryPacket(int from, int to, RandomStream draws) {
+        Link link = links[from * count + to];
+        double arrives = (1 - link.loss) * (1 - now.loss());
+        if (link.cuts > 0 || (arrives < 1 && !draws.nextBoolean(arrives))) {
+            return -1;
+        }
+        return (long) (link.drawLatency(draws) * now.slower());
+    }
+
     /** Returns the traffic between nodes. */
     public Traffic traffic() {
         return traffic;

@@ -97,6 +97,24 @@ final class NodeTimers<M extends Message> {
         return true;
     }
 
+    /** Lets a timer that has just fired fire again after a delay, unless it is set again. */
+    void delay(int ordinal, long delayNanos) {
+        slots[ordinal].timer.arm(delayNanos);
+    }
+
+    /** Lets all timers that are set fire now. */
+    void expireAll() {
+        for (Slot<M> slot : slots) {
+            if (slot != null && slot.timer.isArmed()) {
+                slot.timer.arm(0);
+            }
+        }
+    }
+
+    TimerName name(int ordinal) {
+        return slots[ordinal].input.timer();
+    }
+
     /** Returns a number that identifies the current setting of a timer. */
     int stamp(int ordinal) {
         return slots[ordinal].stamp;

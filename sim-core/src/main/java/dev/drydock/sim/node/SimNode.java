@@ -11,6 +11,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateMachine;
+import dev.drydock.protocol.TimerName;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.Counts;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
 
 /**
  * A simulated node: runs one protocol, with its own processor, clock, timers and disk.
@@ -79,6 +81,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     private long processorFreeAt;
     private double slowness = 1;
+
+    /** Null if timers take effect when they fire. */
+    private ToLongFunction<TimerName> timerHold;
 
     /**
      * Creates a node that is down.
@@ -238,6 +243,20 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         slowness = factor;
     }
 
+    /** Lets the timers that are set fire now, which is as safe for a protocol as a clock that runs fast. */
+    public void expireTimers() {
+        timers.expireAll();
+    }
+
+    /**
+     * Holds timers back, as a system does that relies on open connections.
+     *
+     * @param hold returns for a timer that fires after how many nanoseconds to ask again; 0 to let it take effect
+     */
+    public void holdTimers(ToLongFunction<TimerName> hold) {
+        timerHold = hold;
+    }
+
     /** Moves the clock by this time. */
     public void jumpClock(long nanos) {
         clock.jump(simulation.now(), nanos);
@@ -338,6 +357,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         int ordinal = (int) argument;
         long stamp = argument >>> 32;
         if (stamp != 0 && stamp != timers.stamp(ordinal) + 1L) {
+            return;
+        }
+        long hold = timerHold == null ? 0 : timerHold.applyAsLong(timers.name(ordinal));
+        if (hold > 0) {
+            timers.delay(ordinal, hold);
             return;
         }
         long busy = processorFreeAt - simulation.now();

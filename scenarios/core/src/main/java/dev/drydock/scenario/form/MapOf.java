@@ -3,6 +3,7 @@ package dev.drydock.scenario.form;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The values of a map by key, from which the value of the whole map is built. A key that was left out has its default,
@@ -11,8 +12,16 @@ import java.util.Optional;
 public final class MapOf {
     private final Map<String, Object> values;
 
-    MapOf(Map<String, Object> values) {
+    private final Set<String> written;
+
+    MapOf(Map<String, Object> values, Set<String> written) {
         this.values = values;
+        this.written = written;
+    }
+
+    /** True if the key is in the map, rather than left to its default. */
+    public boolean isWritten(String key) {
+        return written.contains(key);
     }
 
     /** Returns the value of a key that is required or has a default. */

@@ -62,7 +62,7 @@ public record RecordForm<R>(String expected, List<Key<R, ?>> keys, Function<MapO
             return Optional.empty();
         }
         try {
-            return Optional.of(build.apply(new MapOf(values)));
+            return Optional.of(build.apply(new MapOf(values, entries.keySet())));
         } catch (IllegalArgumentException e) {
             return value.mistake(String.valueOf(e.getMessage()));
         }
@@ -189,11 +189,16 @@ public record RecordForm<R>(String expected, List<Key<R, ?>> keys, Function<MapO
 
         /** Adds all keys of another form, which describe a part of the value. */
         public <P> Builder<R> including(RecordForm<P> other, Function<R, P> part) {
+            return sometimes(other, whole -> Optional.of(part.apply(whole)));
+        }
+
+        /** Adds the keys of another form for a part that not every value has; without it they are not printed. */
+        public <P> Builder<R> sometimes(RecordForm<P> other, Function<R, Optional<P>> part) {
             other.keys().forEach(key -> keys.add(of(key, part)));
             return this;
         }
 
-        private static <R, P, T> Key<R, T> of(Key<P, T> key, Function<R, P> part) {
+        private static <R, P, T> Key<R, T> of(Key<P, T> key, Function<R, Optional<P>> part) {
             return new Key<>(
                     key.name(),
                     key.form(),
@@ -201,7 +206,7 @@ public record RecordForm<R>(String expected, List<Key<R, ?>> keys, Function<MapO
                     key.whenAbsent(),
                     key.about(),
                     key.example(),
-                    whole -> key.part().apply(part.apply(whole)));
+                    whole -> part.apply(whole).flatMap(key.part()));
         }
 
         public RecordForm<R> build(Function<MapOf, R> build) {

@@ -16,7 +16,6 @@ import dev.drydock.scenario.form.MapOf;
 import dev.drydock.scenario.form.OneOrMoreForm;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.sim.random.Distribution;
-import dev.drydock.sim.registry.lease.LeaseSpec;
 import dev.drydock.sim.service.spec.Assignment;
 import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.CallsSpec;
@@ -207,8 +206,8 @@ final class ServiceKeys {
                         balancer -> balancer.health().map(HealthOptions.class::cast))
                 .optional(
                         "discovery",
-                        OptionKeys.of(LeaseSpec.class),
-                        "Balancers learn the servers from a registry on the group of nodes. Default: they know them.",
+                        DiscoveryKeys.FORM,
+                        "Balancers learn the servers from ZooKeeper, etcd, Consul or a generic registry, whose nodes are the group. Default: they know them.",
                         "{ ttl: 3s, heartbeat: 1s }",
                         BalancerSpec::discovery)
                 .including(OptionKeys.of(Signals.class), BalancerSpec::signals)

@@ -1,0 +1,118 @@
+package dev.drydock.sim.registry.consul;
+
+import dev.drydock.engine.Timer;
+import dev.drydock.engine.server.Condition;
+import dev.drydock.sim.registry.ensemble.Ensemble;
+import dev.drydock.sim.registry.ensemble.Instance;
+import java.util.function.Consumer;
+
+/** Runs the check of one server at its agent ({@code agent/checks}), and reports each change of its status. */
+final class HealthCheck {
+    private final Ensemble ensemble;
+    private final Instance instance;
+    private final CheckSpec spec;
+    private final Consumer<Boolean> changed;
+    private final Timer next;
+    /** The timeout of an HTTP check, or the TTL. */
+    private final Timer lapse;
+
+    private Condition server = Condition.WELL;
+    private boolean passing;
+    private boolean running;
+    /** The number of equal results in a row: positive for successes, negative for failures. */
+    private int streak;
+
+    private Runnable withdraw = () -> {};
+
+    HealthCheck(Ensemble ensemble, Instance instance, CheckSpec spec, Consumer<Boolean> changed) {
+        this.ensemble = ensemble;
+        this.instance = instance;
+        this.spec = spec;
+        this.changed = changed;
+        this.next = ensemble.timer(this::run);
+        this.lapse = ensemble.timer(this::lapsed);
+    }
+
+    boolean isPassing() {
+        return passing;
+    }
+
+    /**
+     * Starts the check with a status. The first HTTP or TCP check comes at a random time within the interval.
+     *
+     * @param underWay true if the server has been updating its TTL check for some time
+     */
+    void start(boolean status, boolean underWay) {
+        stop();
+        running = true;
+        passing = status;
+        streak = 0;
+        long first = spec.ttlNanos().isEmpty() || underWay ? ensemble.upTo(spec.everyNanos()) : 0;
+        next.arm(first);
+        spec.ttlNanos().ifPresent(ttl -> lapse.arm(underWay ? Math.max(0, first - spec.everyNanos() + ttl) : ttl));
+    }
+
+    void stop() {
+        running = false;
+        next.cancel();
+        lapse.cancel();
+        withdraw.run();
+    }
+
+    /** Records the faults of the server. One that resumes sends the update that is overdue. */
+    void became(Condition condition) {
+        server = condition;
+        if (running && spec.ttlNanos().isPresent() && !next.isArmed() && updates()) {
+            next.arm(0);
+        }
+    }
+
+    private boolean updates() {
+        return !server.down() && !server.paused();
+    }
+
+    private void run() {
+        if (spec.ttlNanos().isPresent()) {
+            update();
+        } else if (spec.tcp().isPresent()) {
+            // The kernel accepts connections for a process that is frozen.
+            ended(!server.down() && !server.refuses());
+        } else {
+            lapse.arm(spec.timeoutNanos());
+            withdraw = ensemble.checks(instance.service()).send(instance.server(), 0, how -> ended(how.isOk()));
+        }
+    }
+
+    private void update() {
+        if (updates()) {
+            next.arm(spec.everyNanos());
+            lapse.arm(spec.ttlNanos().getAsLong());
+            status(true);
+        }
+    }
+
+    private void lapsed() {
+        if (spec.ttlNanos().isPresent()) {
+            status(false);
+        } else {
+            withdraw.run();
+            ended(false);
+        }
+    }
+
+    private void ended(boolean success) {
+        lapse.cancel();
+        next.arm(spec.everyNanos());
+        streak = success ? Math.max(streak, 0) + 1 : Math.min(streak, 0) - 1;
+        if (Math.abs(streak) >= (success ? spec.successes() : spec.failures())) {
+            status(success);
+        }
+    }
+
+    private void status(boolean passes) {
+        if (passes != passing) {
+            passing = passes;
+            changed.accept(passes);
+        }
+    }
+}

@@ -1,0 +1,213 @@
+package dev.drydock.sim.registry.ensemble;
+
+import dev.drydock.engine.server.Condition;
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.Role;
+import dev.drydock.protocol.StateMachine;
+import dev.drydock.protocol.registry.StoreAndRegistry;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.node.NodeObserver;
+import dev.drydock.sim.node.SimNode;
+import dev.drydock.sim.node.Surroundings;
+import dev.drydock.sim.registry.Directory;
+import dev.drydock.sim.registry.RegisteredService;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Connects a {@link RegistrySystem} with the nodes of a group, and with the servers and balancers of services.
+ *
+ * <p>A trial begins in the steady state: the servers that are up at time 0 are registered, the balancers have their
+ * lists, and one node starts an election at once. Otherwise the first half minute would measure the start.
+ */
+public final class EnsembleDirectory implements Directory {
+    /** A protocol may set its election timer in several stages. */
+    private static final int STAGES = 3;
+
+    private final Ensemble ensemble;
+    private final RegistrySystem system;
+    private final Map<String, Listed> byName = new TreeMap<>();
+    private final List<Instance> instances = new ArrayList<>();
+    private final List<Registrant> registrants = new ArrayList<>();
+    private final BitSet neverListed = new BitSet();
+    private final Catalog initial;
+
+    /** One service. */
+    private static final class Listed {
+        final RegisteredService service;
+        final int number;
+        final int firstId;
+        final List<ServerList> lists = new ArrayList<>();
+        /** The latest revision that any node has applied. */
+        long revision;
+
+        long expired;
+
+        Listed(RegisteredService service, int number, int firstId) {
+            this.service = service;
+            this.number = number;
+            this.firstId = firstId;
+        }
+    }
+
+    /** Creates a registry of these services on this number of nodes. */
+    public EnsembleDirectory(
+            Simulation simulation,
+            List<RegisteredService> services,
+            int nodes,
+            Function<Ensemble, RegistrySystem> system) {
+        for (RegisteredService service : services) {
+            int number = byName.size();
+            byName.put(service.service(), new Listed(service, number, instances.size()));
+            for (int server = 0; server < service.servers(); server++) {
+                instances.add(new Instance(instances.size(), number, server, service));
+            }
+        }
+        this.ensemble = new Ensemble(simulation, instances);
+        for (int node = 0; node < nodes; node++) {
+            ensemble.members().add(new Member(ensemble, node));
+        }
+        this.initial = new Catalog(instances, null);
+        this.system = system.apply(ensemble);
+    }
+
+    @Override
+    public <S, M extends Message> void settle(Surroundings group, List<SimNode<S, M>> all, Consumer<String> remarks) {
+        ensemble.settle(group.network(), remarks);
+        all.forEach(node -> ensemble.members().get(node.index()).runsOn(node));
+        instances.forEach(instance -> registrants.add(system.registrant(instance)));
+        ensemble.after(0, () -> {
+            List<Member> voters = group.membership().initial().stream()
+                    .map(id -> ensemble.members().get(id.number() - 1))
+                    .filter(member -> member.node().isRunning())
+                    .toList();
+            if (!voters.isEmpty()) {
+                stand(voters.get((int) ensemble.upTo(voters.size())), STAGES);
+            }
+        });
+    }
+
+    private void stand(Member member, int stages) {
+        if (stages > 0 && member.role() == Role.FOLLOWER && member.leader() == null) {
+            member.node().expireTimers();
+            member.later(0, () -> stand(member, stages - 1));
+        }
+    }
+
+    @Override
+    public StateMachine machine(int node) {
+        Member member = ensemble.members().get(node);
+        Catalog copy = new Catalog(instances, new CopyListener(member));
+        neverListed.stream().forEach(copy::neverListed);
+        member.copy(copy);
+        return new StoreAndRegistry(copy, Change.class);
+    }
+
+    /** Passes the changes of a copy on when the step of the protocol is over. */
+    private final class CopyListener implements Catalog.Listener {
+        private final Member member;
+
+        CopyListener(Member member) {
+            this.member = member;
+        }
+
+        @Override
+        public void applied(Change change, boolean listChanged) {
+            Instance instance = instances.get(change.id());
+            Listed listed = byName.get(instance.of().service());
+            long revision = member.copy().revision(instance.service());
+            if (listChanged && revision > listed.revision) {
+                listed.revision = revision;
+                if (change.kind() == Change.Kind.EXPIRE || change.kind() == Change.Kind.MACHINE_FAILED) {
+                    listed.expired++;
+                    ensemble.remark(system.removal(instance, change.kind()));
+                }
+            }
+            member.later(0, () -> passOn(instance));
+        }
+
+        @Override
+        public void restored() {
+            member.later(0, () -> instances.forEach(this::passOn));
+        }
+
+        private void passOn(Instance instance) {
+            member.applied(instance.id());
+            system.applied(member, instance);
+        }
+    }
+
+    @Override
+    public <S> NodeObserver<S> hearing(NodeObserver<S> other) {
+        return new MemberObserver<>(ensemble, system, other);
+    }
+
+    @Override
+    public void checks(String service, Checks checks) {
+        ensemble.checks(byName.get(service).number, checks);
+    }
+
+    @Override
+    public void subscribe(String service, int balancer, Subscriber subscriber) {
+        Listed listed = byName.get(service);
+        ServerList list = new ServerList(listed.number, listed.service, subscriber);
+        listed.lists.add(list);
+        list.show(initial.listing(listed.number));
+        system.follow(list);
+    }
+
+    private Registrant registrant(String service, int server) {
+        return registrants.get(byName.get(service).firstId + server);
+    }
+
+    @Override
+    public void became(String service, int server, Condition condition) {
+        registrant(service, server).became(condition);
+    }
+
+    @Override
+    public void up(String service, int server) {
+        int id = byName.get(service).firstId + server;
+        registrants.get(id).start(ensemble.now() == 0 && !neverListed.get(id));
+    }
+
+    @Override
+    public void down(String service, int server) {
+        registrant(service, server).stop();
+        absent(byName.get(service), server);
+    }
+
+    @Override
+    public void leaves(String service, int server) {
+        registrant(service, server).leave();
+        absent(byName.get(service), server);
+    }
+
+    /** A server that is down from time 0 has never been there. */
+    private void absent(Listed listed, int server) {
+        if (ensemble.now() == 0) {
+            int id = listed.firstId + server;
+            neverListed.set(id);
+            initial.neverListed(id);
+            ensemble.members().stream()
+                    .filter(member -> member.copy() != null)
+                    .forEach(member -> member.copy().neverListed(id));
+            listed.lists.forEach(list -> list.show(initial.listing(listed.number)));
+        }
+    }
+
+    @Override
+    public void paused(String service, int server, boolean paused) {
+        registrant(service, server).paused(paused);
+    }
+
+    @Override
+    public long expired(String service) {
+        return byName.get(service).expired;
+    }
+}

@@ -1,0 +1,18 @@
+package dev.drydock.sim.registry.ensemble;
+
+import dev.drydock.sim.registry.RegisteredService;
+
+/**
+ * One server of a service, as a registry knows it.
+ *
+ * @param id its number among the servers of all services
+ * @param service the number of its service
+ * @param server its number in the service
+ */
+public record Instance(int id, int service, int server, RegisteredService of) {
+
+    /** Returns its name in sentences, such as {@code api/s3}. */
+    public String name() {
+        return of.nameOf(server);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.drydock.sim.registry.etcd;
+
+import dev.drydock.protocol.About;
+import dev.drydock.protocol.Bounds;
+import dev.drydock.protocol.Range;
+import dev.drydock.protocol.TimeRange;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.registry.Directory;
+import dev.drydock.sim.registry.DiscoverySpec;
+import dev.drydock.sim.registry.RegisteredService;
+import dev.drydock.sim.registry.ensemble.EnsembleDirectory;
+import java.util.List;
+import java.util.Optional;
+
+/** The settings of etcd and its clients, under the names of its flags. */
+@About("settings of etcd")
+public record EtcdSpec(
+        @About("Time to live of a server's lease, in whole seconds; etcd grants at least 1.5 election timeouts.")
+        @Range(min = 1e9, max = 1e15)
+        long ttlNanos,
+
+        @About(
+                value =
+                        "A follower starts an election after one to two times this; a new leader adds it to every lease.",
+                key = "election-timeout")
+        @Range(min = 5e6, max = 50e9)
+        long electionNanos,
+
+        @About(value = "Time between two heartbeats of the leader.", key = "heartbeat-interval") @Range(min = 1e6)
+        long heartbeatNanos,
+
+        @About(value = "Whether a member first asks if it could win an election, as from etcd 3.5.", key = "pre-vote")
+        boolean preVote,
+
+        @About(
+                value =
+                        "Whether a balancer leaves a member that has had no leader for three election timeouts; otherwise"
+                                + " its watch stays there and is silent.",
+                key = "require-leader")
+        boolean requireLeader)
+        implements DiscoverySpec {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** etcd's defaults, and leases of ten seconds. */
+    public static final EtcdSpec DEFAULTS = new EtcdSpec(10 * SECOND, SECOND, SECOND / 10, true, false);
+
+    public EtcdSpec {
+        Bounds.check(EtcdSpec.class, ttlNanos, electionNanos, heartbeatNanos, preVote, requireLeader);
+        if (ttlNanos % SECOND != 0) {
+            throw new IllegalArgumentException(
+                    "ttl must be whole seconds, as in etcd, not " + ttlNanos / 1_000_000 + "ms");
+        }
+        if (electionNanos / 5 < heartbeatNanos) {
+            throw new IllegalArgumentException(
+                    "election-timeout must be at least 5 times heartbeat-interval, as in etcd, but they are "
+                            + electionNanos / 1_000_000 + "ms and " + heartbeatNanos / 1_000_000 + "ms");
+        }
+    }
+
+    /** Returns the time to live that leases get. */
+    public long grantedNanos() {
+        return Math.max(ttlNanos, Math.ceilDiv(3 * electionNanos / 2, SECOND) * SECOND);
+    }
+
+    @Override
+    public String system() {
+        return "etcd";
+    }
+
+    @Override
+    public List<Object> shared() {
+        return List.of(electionNanos, heartbeatNanos, preVote);
+    }
+
+    @Override
+    public Optional<Elections> elections() {
+        return Optional.of(
+                new Elections(new TimeRange(electionNanos, 2 * electionNanos), heartbeatNanos, preVote, true));
+    }
+
+    @Override
+    public Directory directory(Simulation simulation, List<RegisteredService> services, int nodes) {
+        return new EnsembleDirectory(simulation, services, nodes, ensemble -> new Etcd(ensemble, this));
+    }
+
+    static EtcdSpec of(RegisteredService service) {
+        return (EtcdSpec) service.discovery();
+    }
+}

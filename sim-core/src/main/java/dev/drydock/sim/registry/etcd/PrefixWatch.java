@@ -1,0 +1,56 @@
+package dev.drydock.sim.registry.etcd;
+
+import dev.drydock.engine.Timer;
+import dev.drydock.sim.registry.ensemble.Connection;
+import dev.drydock.sim.registry.ensemble.Ensemble;
+import dev.drydock.sim.registry.ensemble.Listing;
+import dev.drydock.sim.registry.ensemble.Member;
+import dev.drydock.sim.registry.ensemble.ServerList;
+import java.util.List;
+
+/**
+ * The watch of one balancer. A member sends every change after the balancer's revision, so nothing is missed when the
+ * watch moves to another member, and a member that lags sends nothing. One without a leader is silent.
+ */
+final class PrefixWatch {
+    private static final long RETRY_NANOS = 100_000_000;
+
+    private final Ensemble ensemble;
+    private final List<EtcdNode> nodes;
+    private final ServerList list;
+    private final int balancer;
+    private final boolean requiresLeader;
+    private final Timer retry;
+    private Member target;
+
+    PrefixWatch(Ensemble ensemble, List<EtcdNode> nodes, ServerList list, int balancer) {
+        this.ensemble = ensemble;
+        this.nodes = nodes;
+        this.list = list;
+        this.balancer = balancer;
+        this.requiresLeader = EtcdSpec.of(list.of()).requireLeader();
+        this.retry = ensemble.timer(this::open);
+        this.target = ensemble.anyMember();
+    }
+
+    /** Watches the next member. */
+    void open() {
+        target = ensemble.after(target);
+        EtcdNode node = nodes.get(target.index());
+        Connection over = new Connection(ensemble, ensemble.site(balancer), target, () -> retry.arm(RETRY_NANOS));
+        long from = list.revision();
+        over.toNode(() -> {
+            if (!requiresLeader || node.acceptsWatch(balancer, over)) {
+                stream(over, from);
+            }
+        });
+    }
+
+    private void stream(Connection over, long revision) {
+        over.watch(list.service(), revision, () -> {
+            Listing listing = over.member().copy().listing(list.service());
+            over.toClient(() -> list.advance(listing));
+            stream(over, listing.revision());
+        });
+    }
+}

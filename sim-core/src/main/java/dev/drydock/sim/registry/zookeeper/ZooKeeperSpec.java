@@ -1,0 +1,104 @@
+package dev.drydock.sim.registry.zookeeper;
+
+import dev.drydock.protocol.About;
+import dev.drydock.protocol.Bounds;
+import dev.drydock.protocol.Range;
+import dev.drydock.protocol.TimeRange;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.registry.Directory;
+import dev.drydock.sim.registry.DiscoverySpec;
+import dev.drydock.sim.registry.RegisteredService;
+import dev.drydock.sim.registry.ensemble.EnsembleDirectory;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The settings of ZooKeeper and its clients, under the names of {@code zoo.cfg}. */
+@About("settings of ZooKeeper")
+public record ZooKeeperSpec(
+        @About(
+                "The session timeout that clients ask for; ZooKeeper keeps it within minSessionTimeout and maxSessionTimeout.")
+        @Range(min = 1e6, max = LONGEST)
+        long sessionTimeoutNanos,
+
+        @About(value = "Sessions expire only on multiples of this time.", key = "tickTime")
+        @Range(min = 1e7, max = 3600e9)
+        long tickNanos,
+
+        @About(value = "The shortest session timeout. Default: 2 ticks.", example = "4s")
+        @Range(min = 1e7, max = LONGEST)
+        OptionalLong minSessionTimeoutNanos,
+
+        @About(value = "The longest session timeout. Default: 20 ticks.", example = "60s")
+        @Range(min = 1e7, max = LONGEST)
+        OptionalLong maxSessionTimeoutNanos,
+
+        @About("Number of ticks for which leader and followers wait for each other on an open connection.")
+        @Range(min = 1, max = 10_000)
+        int syncLimit,
+
+        @About("Number of ticks in which a follower must catch up with a new leader. Only live runs use it.")
+        @Range(min = 1, max = 10_000)
+        int initLimit)
+        implements DiscoverySpec {
+    /** ZooKeeper keeps timeouts as milliseconds in an int. */
+    private static final double LONGEST = 2e15;
+
+    /** The ticks of {@code zoo_sample.cfg}, and the session timeout of {@code zkCli.sh}. */
+    public static final ZooKeeperSpec DEFAULTS =
+            new ZooKeeperSpec(30_000_000_000L, 2_000_000_000L, OptionalLong.empty(), OptionalLong.empty(), 5, 10);
+
+    public ZooKeeperSpec {
+        Bounds.check(
+                ZooKeeperSpec.class,
+                sessionTimeoutNanos,
+                tickNanos,
+                minSessionTimeoutNanos,
+                maxSessionTimeoutNanos,
+                syncLimit,
+                initLimit);
+        long least = minSessionTimeoutNanos.orElse(2 * tickNanos);
+        long most = maxSessionTimeoutNanos.orElse(20 * tickNanos);
+        if (least > most) {
+            throw new IllegalArgumentException(
+                    "minSessionTimeout must be at most maxSessionTimeout, but they are " + least / 1_000_000 + "ms and "
+                            + most / 1_000_000 + "ms; their defaults are 2 and 20 times tickTime");
+        }
+    }
+
+    /** Returns the session timeout that clients get. */
+    public long negotiatedNanos() {
+        return Math.clamp(
+                sessionTimeoutNanos,
+                minSessionTimeoutNanos.orElse(2 * tickNanos),
+                maxSessionTimeoutNanos.orElse(20 * tickNanos));
+    }
+
+    @Override
+    public String system() {
+        return "ZooKeeper";
+    }
+
+    @Override
+    public List<Object> shared() {
+        return List.of(tickNanos, minSessionTimeoutNanos, maxSessionTimeoutNanos, syncLimit, initLimit);
+    }
+
+    /**
+     * An election takes about 0.6 s whatever the settings. It starts when the connection to the leader closes, or has
+     * been silent for {@code syncLimit} ticks; {@link Quorum} holds the timers back until then.
+     */
+    @Override
+    public Optional<Elections> elections() {
+        return Optional.of(new Elections(TimeRange.millis(450, 1_050), 100_000_000, true, false));
+    }
+
+    @Override
+    public Directory directory(Simulation simulation, List<RegisteredService> services, int nodes) {
+        return new EnsembleDirectory(simulation, services, nodes, ensemble -> new ZooKeeper(ensemble, this));
+    }
+
+    static ZooKeeperSpec of(RegisteredService service) {
+        return (ZooKeeperSpec) service.discovery();
+    }
+}
