@@ -46,10 +46,17 @@ public final class ScenarioRun {
     /**
      * What the record says about the run; none of it changes a trial.
      *
-     * @param comparing null if nothing is ranked
-     * @param command null for {@code drydock run} with the settings
+     * @param command null for {@code drydock run} with the settings, or {@code drydock compare}
      */
-    private record Labels(ScenarioText source, Comparing comparing, String command, boolean withRemarks) {}
+    private record Labels(ScenarioText source, Ranking ranking, String command, boolean withRemarks) {}
+
+    /**
+     * What is ranked.
+     *
+     * @param comparing null if nothing is
+     * @param options of {@code drydock compare}, including the settings; null if it was not set up as by that command
+     */
+    private record Ranking(Comparing comparing, List<String> options) {}
 
     private ScenarioRun(ScenarioText text, List<Setting> settings, Protocols protocols, Loaded loaded, Labels labels) {
         this.text = text;
@@ -87,7 +94,8 @@ public final class ScenarioRun {
      */
     public static ScenarioRun of(ScenarioText text, List<Setting> settings, Protocols protocols) {
         Loaded loaded = new ScenarioLoader(protocols).load(text, settings);
-        return new ScenarioRun(text, settings, protocols, loaded, new Labels(text, null, null, true));
+        return new ScenarioRun(
+                text, settings, protocols, loaded, new Labels(text, new Ranking(null, null), null, true));
     }
 
     /** Returns the scenario without the model that it or a setting names, for the machine that the model describes. */
@@ -103,27 +111,55 @@ public final class ScenarioRun {
      */
     public ScenarioRun compared(ComparisonChoices choices) {
         ComparisonSetup setup = new ComparisonSetup(this, choices);
-        return new ScenarioRun(text, setup.settings(), protocols, setup.loaded(), labels).ranking(setup.comparing());
+        List<String> options = settingWords();
+        addOption(options, "--by", choices.by());
+        addOption(options, "--policies", choices.policies());
+        addOption(options, "--measure", choices.measure());
+        addOption(options, "--baseline", choices.baseline());
+        if (trials() == 1 && choices.trials() != ComparisonChoices.USUAL.trials()) {
+            addOption(options, "--trials", Integer.toString(choices.trials()));
+        }
+        if (!choices.withReferences()) {
+            options.add("--no-references");
+        }
+        return new ScenarioRun(text, setup.settings(), protocols, setup.loaded(), labels)
+                .ranked(new Ranking(setup.comparing(), options));
+    }
+
+    private List<String> settingWords() {
+        List<String> words = new ArrayList<>();
+        settings.forEach(setting -> addOption(words, "--set", setting.text()));
+        return words;
+    }
+
+    private static void addOption(List<String> words, String option, String value) {
+        if (value != null) {
+            words.addAll(List.of(option, value));
+        }
     }
 
     /** Returns this run with the variants as they are, ranked as an earlier record says; null for no ranking. */
     public ScenarioRun ranking(Comparing comparing) {
-        return with(new Labels(labels.source(), comparing, labels.command(), labels.withRemarks()));
+        return ranked(new Ranking(comparing, null));
+    }
+
+    private ScenarioRun ranked(Ranking ranking) {
+        return with(new Labels(labels.source(), ranking, labels.command(), labels.withRemarks()));
     }
 
     /** Returns this run with the command that its record and messages give for repeating it. */
     public ScenarioRun repeatedBy(String command) {
-        return with(new Labels(labels.source(), labels.comparing(), command, labels.withRemarks()));
+        return with(new Labels(labels.source(), labels.ranking(), command, labels.withRemarks()));
     }
 
     /** Returns this run with another name and text of its file in the record. */
     public ScenarioRun writtenAs(ScenarioText source) {
-        return with(new Labels(source, labels.comparing(), labels.command(), labels.withRemarks()));
+        return with(new Labels(source, labels.ranking(), labels.command(), labels.withRemarks()));
     }
 
     /** Returns this run without warnings about keys that have no effect, for a text that lists every key. */
     public ScenarioRun withoutRemarks() {
-        return with(new Labels(labels.source(), labels.comparing(), labels.command(), false));
+        return with(new Labels(labels.source(), labels.ranking(), labels.command(), false));
     }
 
     private ScenarioRun with(Labels others) {
@@ -236,7 +272,7 @@ public final class ScenarioRun {
 
     /** Returns what is ranked; empty if nothing is. */
     public Optional<Comparing> comparing() {
-        return Optional.ofNullable(labels.comparing());
+        return Optional.ofNullable(labels.ranking().comparing());
     }
 
     /** Returns the command that repeats the run. */
@@ -245,9 +281,12 @@ public final class ScenarioRun {
             return labels.command();
         }
         List<String> words = new ArrayList<>(List.of(labels.source().name()));
-        settings.forEach(setting -> words.addAll(List.of("--set", setting.text())));
+        List<String> compared = labels.ranking().options();
+        words.addAll(compared == null ? settingWords() : compared);
         protocols.jars().forEach(jar -> words.addAll(List.of("--plugin", jar.toString())));
-        return Stream.concat(Stream.of("drydock", "run"), words.stream().map(CommandLineText::quoted))
+        return Stream.concat(
+                        Stream.of("drydock", compared == null ? "run" : "compare"),
+                        words.stream().map(CommandLineText::quoted))
                 .collect(Collectors.joining(" "));
     }
 

@@ -130,6 +130,18 @@ class ScenarioRunTest {
     }
 
     @Test
+    void aComparisonIsRepeatedByTheCommandThatCompares() {
+        ScenarioRun run = read(SERVICE, "measure.trials=1");
+
+        assertThat(run.compared(ComparisonChoices.USUAL).command())
+                .isEqualTo(run.command().replace(" run ", " compare "));
+        assertThat(run.compared(new ComparisonChoices(null, "random,round-robin", "errors", "random", false, 3))
+                        .command())
+                .endsWith(
+                        "--policies random,round-robin --measure errors --baseline random --trials 3 --no-references");
+    }
+
+    @Test
     void keptResultsCanBeMergedAgain() {
         ScenarioRun run = read(SERVICE, "measure.trials=3");
         Map<TrialId, TrialResult> kept = new ConcurrentHashMap<>();
