@@ -89,6 +89,11 @@ public final class Placements {
 
     /** Returns a row for each policy, or where containers go if there is nothing to compare; then notes and details. */
     public List<Block> blocks() {
+        return blocks(notes());
+    }
+
+    /** Returns the same with other notes, for a host that words or places them in its own way. */
+    public List<Block> blocks(List<String> notes) {
         List<Block> blocks = new ArrayList<>();
         boolean chosen = !choices.policies().isEmpty();
         if (isComparable()) {
@@ -104,7 +109,7 @@ public final class Placements {
             List<PlaceResult> shown = chosen ? results() : List.of(input.usual(results()));
             blocks.addAll(PlaceNotes.withoutNeeds(input, shown, warned(shown)));
         }
-        notes().forEach(note -> blocks.add(new Block.Sentence(note)));
+        notes.forEach(note -> blocks.add(new Block.Sentence(note)));
         boolean one = all.stream().filter(Placed::isComparable).count() == 1;
         for (Placed each : all) {
             boolean layout = isComparable() && (chosen || choices.explain() || (one && each.isComparable()));

@@ -84,6 +84,7 @@ class ContainersTest {
         assertThat(answer.get("notes").toString())
                 .contains("each container of db needs 0.25 cores, 256 MiB, or its limits")
                 .doesNotContain("--each");
+        assertThat(answer.get("html").asString()).contains("swarm").doesNotContain("--each", "or its limits");
     }
 
     @Test
