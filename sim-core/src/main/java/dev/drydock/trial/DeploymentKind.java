@@ -3,8 +3,10 @@ package dev.drydock.trial;
 import dev.drydock.orchestrator.deployment.ContainerBindings;
 import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.orchestrator.deployment.NeedGraph;
 import dev.drydock.record.Measure;
 import dev.drydock.sim.cluster.ClusterRun;
+import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.service.Services;
 import java.util.List;
@@ -41,6 +43,10 @@ enum DeploymentKind implements PartKind<DeploymentSpec> {
                 .ifPresent(deployment -> deployment.carry(
                         trial.part(Services.class).orElse(null),
                         spec.services().map(ContainerBindings::bindings).orElse(List.of()),
-                        trial.part(ClusterRun.class).orElse(null)));
+                        trial.part(ClusterRun.class).orElse(null),
+                        new NeedGraph(
+                                spec.deployment().orElseThrow(),
+                                spec.services(),
+                                spec.cluster().map(ClusterSpec::group))));
     }
 }

@@ -47,6 +47,11 @@ public record ContainerValues(
         @About(value = "Docker's health check.", example = "{ interval: 5s }")
         Optional<HealthCheck> health,
 
+        @About(
+                value = "Kubernetes' probes, and whether checks wait in the server's queue.",
+                example = "{ readiness: { period: 5s } }")
+        Optional<ProbeValues> probes,
+
         @About(value = "Docker's restart policy.", example = "always")
         Optional<RestartPolicy> restart,
 
@@ -57,6 +62,7 @@ public record ContainerValues(
             Optional.empty(),
             Sizes.NONE,
             Times.NONE,
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Terms.NONE);
@@ -95,8 +101,12 @@ public record ContainerValues(
             @About(value = "Time from the start command until its process runs.", example = "800ms")
             Optional<Distribution> start,
 
-            @About(value = "Time from then until it can serve requests.", example = "2s")
-            Optional<Distribution> ready,
+            @About(
+                    value =
+                            "Time from then until it can serve requests. With quorum, or { after: 2s, needs: [db] }, its"
+                                    + " readiness probe or health check also fails without a quorum of the group, or without other workloads.",
+                    example = "2s")
+            Optional<ReadyValues> ready,
 
             @About(value = "Time from SIGTERM until it has exited.", example = "1s")
             Optional<Distribution> stop,
@@ -133,15 +143,23 @@ public record ContainerValues(
             Behaviour was = before.behaviour();
             ContainerSpec with = before.behaving(new Behaviour(
                     start.orElse(was.start()),
-                    ready.orElse(was.ready()),
+                    ready.flatMap(ReadyValues::after).orElse(was.ready()),
                     stop.orElse(was.stop()),
                     uses.orElse(was.memoryBytes()),
                     leak.orElse(was.leakBytesPerSecond()),
                     idleCpu.orElse(was.cpuMillis()),
                     exits.or(was::exits),
-                    sickens.or(was::sickens)));
+                    sickens.or(was::sickens),
+                    ready.flatMap(ReadyValues::needs).orElse(was.needs())));
             return grace.map(with::graced).orElse(with);
         }
+    }
+
+    /** The order in which a StatefulSet creates its pods. */
+    public enum PodManagement {
+        /** Each when the one before is ready. */
+        ORDERED_READY,
+        PARALLEL
     }
 
     /** Settings for orchestrators. */
@@ -198,7 +216,14 @@ public record ContainerValues(
 
             @About(value = "Kubernetes: pods with a higher priority can preempt others.", example = "1000")
             @Range(min = -2e9, max = 2_000_001_000)
-            Optional<Integer> priority) {
+            Optional<Integer> priority,
+
+            @About(
+                    value =
+                            "Kubernetes: a stateful workload creates each pod when the one before is ready (OrderedReady),"
+                                    + " or all at once (Parallel).",
+                    example = "Parallel")
+            Optional<PodManagement> podManagementPolicy) {
         static final Terms NONE = new Terms(
                 List.of(),
                 Optional.empty(),
@@ -206,6 +231,7 @@ public record ContainerValues(
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -237,7 +263,8 @@ public record ContainerValues(
                     || autoscale.isPresent()
                     || budget.isPresent()
                     || preStop.isPresent()
-                    || priority.isPresent();
+                    || priority.isPresent()
+                    || podManagementPolicy.isPresent();
         }
 
         private WorkloadSpec on(WorkloadSpec before) {
@@ -279,6 +306,7 @@ public record ContainerValues(
             minReady.ifPresent(terms::minReadyNanos);
             progressDeadline.ifPresent(terms::progressDeadlineNanos);
             priority.ifPresent(terms::priority);
+            podManagementPolicy.ifPresent(policy -> terms.parallel(policy == PodManagement.PARALLEL));
             autoscale.ifPresent(terms::autoscaler);
             budget.ifPresent(terms::budget);
             preStop.ifPresent(nanos -> terms.containers(hooked(was, workload, nanos)));
@@ -316,6 +344,9 @@ public record ContainerValues(
         }
         if (health.isPresent()) {
             first = first.checked(health.get());
+        }
+        if (probes.isPresent()) {
+            first = probes.get().on(first);
         }
         if (restart.isPresent()) {
             first = first.restarting(restart.get());

@@ -244,6 +244,11 @@ final class ComposeService implements ContainerListener {
     }
 
     @Override
+    public String workload(Container it) {
+        return spec.name();
+    }
+
+    @Override
     public void changed(Container container, State before) {
         proceed();
         startNext();

@@ -8,6 +8,7 @@ import dev.drydock.sim.machine.MachineObserver;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.Decision;
+import dev.drydock.sim.orchestration.ProbeEvent;
 import dev.drydock.sim.orchestration.RolloutStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ final class DeploymentCourse implements Course, MachineObserver {
 
     private final Simulation simulation;
     private final Machines machines;
+    private final ProbeMeter probes;
     /** Null if decisions are not recorded. */
     private final Consumer<Decision> decisions;
 
@@ -45,7 +47,8 @@ final class DeploymentCourse implements Course, MachineObserver {
         private long changed = -1;
     }
 
-    DeploymentCourse(Simulation simulation, Machines machines, Consumer<Decision> decisions) {
+    DeploymentCourse(Simulation simulation, Machines machines, ProbeMeter probes, Consumer<Decision> decisions) {
+        this.probes = probes;
         this.simulation = simulation;
         this.machines = machines;
         this.decisions = decisions;
@@ -54,6 +57,11 @@ final class DeploymentCourse implements Course, MachineObserver {
     @Override
     public void remark(String workload, String text) {
         record(Kind.REMARK, workload, text);
+    }
+
+    @Override
+    public void probed(String workload, ProbeEvent event) {
+        probes.count(workload, event);
     }
 
     @Override

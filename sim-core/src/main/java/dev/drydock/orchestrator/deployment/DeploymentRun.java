@@ -1,17 +1,20 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.MachineReplicas;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ReplicaPoint;
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.ClusterRun;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerObserver;
 import dev.drydock.sim.container.Docker;
+import dev.drydock.sim.container.UnmetNeed;
 import dev.drydock.sim.machine.MachineFaults;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.measure.Part;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -46,7 +50,9 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
     private final DeploymentSpec spec;
     private final Simulation simulation;
     private final World world;
+    private final Docker engine;
     private final DeploymentCourse course;
+    private final ProbeMeter probes;
     private final MachineFaults faults;
     private final Orchestrator orchestrator;
     private final List<ReplicaMeter> meters = new ArrayList<>();
@@ -56,6 +62,9 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
     private final ReplicaLocations locations;
     private final ChangeProgress changes;
     private final MachineUpgrades upgrades;
+    /** Null if no check can wait or fail because of others. */
+    private ContainerChecks checks;
+
     private List<String> missing = List.of();
     private final SortedMap<String, Double> censored = new TreeMap<>();
 
@@ -69,8 +78,9 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
         this.spec = spec;
         this.simulation = simulation;
         Machines machines = new Machines(spec.machines().machines());
-        Docker engine = new Docker(simulation, machines, spec.machines().registry());
-        course = new DeploymentCourse(simulation, machines, decisions);
+        engine = new Docker(simulation, machines, spec.machines().registry());
+        probes = new ProbeMeter(simulation, spec.measure().window());
+        course = new DeploymentCourse(simulation, machines, probes, decisions);
         machines.observe(course);
         world = new World(simulation, machines, engine, course);
         faults = new MachineFaults(
@@ -107,11 +117,37 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
      * @param services null if there are none
      * @param bindings the workload of each service
      * @param group null if there is none
+     * @param needs of the workloads
+     * @throws InputException if a workload needs something that it cannot get
      */
-    public void carry(Services services, List<Binding> bindings, ClusterRun<?, ?> group) {
-        if (!bindings.isEmpty() || (group != null && group.runsInContainers())) {
-            new Serving(world, services, group, bindings).start(orchestrator, routes);
+    public void carry(Services services, List<Binding> bindings, ClusterRun<?, ?> group, NeedGraph needs) {
+        needs.error().ifPresent(message -> {
+            throw new InputException(message);
+        });
+        List<WorkloadSpec> checked = spec.workloads().stream()
+                .filter(workload -> needs.hasNeeds(workload.name())
+                        || bindings.stream()
+                                .anyMatch(binding -> binding.workload().equals(workload.name())))
+                .filter(this::hasChecks)
+                .toList();
+        if (bindings.isEmpty() && checked.isEmpty() && (group == null || !group.runsInContainers())) {
+            return;
         }
+        Serving serving = new Serving(world, services, group, bindings);
+        serving.start(orchestrator, routes);
+        if (!checked.isEmpty()) {
+            checked.forEach(probes::watch);
+            checks = new ContainerChecks(
+                    world, serving, new ReadinessNeeds(needs, world.machines(), meters, serving.placed()), probes);
+            engine.respondWith(checks);
+            engine.observe(checks);
+        }
+    }
+
+    private boolean hasChecks(WorkloadSpec workload) {
+        return spec.revisions(workload).stream()
+                .flatMap(List::stream)
+                .anyMatch(container -> !container.checks().isEmpty());
     }
 
     /** Deploys all workloads and schedules changes and faults. */
@@ -208,16 +244,30 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
         List<String> ofChanges = changes.missing();
         for (int i = 0; i < meters.size(); i++) {
             String workload = spec.workloads().get(i).name();
-            String why = orchestrator.obstacle(workload).map(Obstacle::toString).orElse(course.lastRemark(workload));
-            meters.get(i)
-                    .missing()
-                    .map(each -> why.isEmpty() || isReasonOfAny(why, ofChanges) ? each : each + " (" + why + ")")
-                    .ifPresent(all::add);
+            Optional<Obstacle> deadlock = orchestrator.deadlock(workload);
+            if (deadlock.isPresent()) {
+                all.add(0, workload + " is stuck: " + deadlock.get());
+            } else {
+                meters.get(i)
+                        .missing()
+                        .map(each -> explained(workload, each, ofChanges))
+                        .ifPresent(all::add);
+            }
         }
         all.addAll(ofChanges);
         all.addAll(upgrades.missing());
         all.addAll(faults.tooLate());
         return all;
+    }
+
+    /** Adds the reason to the statement that a workload never had all its replicas. */
+    private String explained(String workload, String statement, List<String> ofChanges) {
+        Optional<UnmetNeed> need = checks == null ? Optional.empty() : checks.unmet(workload);
+        if (need.isPresent()) {
+            return workload + " " + need.get().phrase() + " (" + statement + ")";
+        }
+        String why = orchestrator.obstacle(workload).map(Obstacle::toString).orElse(course.lastRemark(workload));
+        return why.isEmpty() || isReasonOfAny(why, ofChanges) ? statement : statement + " (" + why + ")";
     }
 
     private static boolean isReasonOfAny(String reason, List<String> sentences) {
@@ -246,6 +296,7 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
             String workload = spec.workloads().get(i).name();
             String prefix = prefix(workload);
             meters.get(i).measure(prefix, measures);
+            probes.measure(workload, prefix, measures);
             if (course.longestRollout(workload) >= 0) {
                 measures.put(prefix + Measures.ROLLOUT, (double) course.longestRollout(workload));
             }
@@ -253,6 +304,11 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
                 measures.put(prefix + Measures.ROLLOUTS_FAILED, (double) course.failedRollouts(workload));
             }
         }
+    }
+
+    @Override
+    public void record(Recording recording) {
+        probes.record(recording);
     }
 
     private boolean updates(String workload) {
@@ -301,7 +357,7 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
                                 "Failed updates",
                                 "Number of updates that were paused, were rolled back or exceeded their deadline.")
                         .phrased("number of failed updates"));
-        return Stream.of(MachineUpgrades.measures(), ReplicaMeter.measures(), updates)
+        return Stream.of(MachineUpgrades.measures(), ReplicaMeter.measures(), ProbeMeter.measures(), updates)
                 .flatMap(List::stream)
                 .map(Measure::ownable)
                 .toList();

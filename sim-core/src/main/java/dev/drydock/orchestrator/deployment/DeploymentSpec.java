@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.orchestration.Change;
@@ -63,6 +64,22 @@ public record DeploymentSpec(
                     requireMachine(change.machine(), machines.machines().size());
             }
         }
+    }
+
+    /** Returns the containers of a workload in each of its revisions, the first one first. */
+    List<List<ContainerSpec>> revisions(WorkloadSpec workload) {
+        List<List<ContainerSpec>> revisions = new ArrayList<>();
+        revisions.add(workload.containers());
+        for (PlannedChange planned : changes) {
+            if (planned.change() instanceof Change.Update update
+                    && update.workload().equals(workload.name())) {
+                revisions.add(update.containers());
+            } else if (planned.change() instanceof Change.Redeploy redeploy
+                    && redeploy.to().name().equals(workload.name())) {
+                revisions.add(redeploy.to().containers());
+            }
+        }
+        return revisions;
     }
 
     private static void requireNamed(String name, List<String> names) {

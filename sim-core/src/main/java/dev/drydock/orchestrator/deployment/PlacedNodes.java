@@ -3,20 +3,24 @@ package dev.drydock.orchestrator.deployment;
 import dev.drydock.sim.cluster.ContainerNodes.Volume;
 import dev.drydock.sim.cluster.GroupNodes;
 import dev.drydock.sim.container.Container;
+import dev.drydock.sim.container.UnmetNeed;
 import dev.drydock.sim.machine.Machines;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs the nodes of a consensus group in the replicas of a workload. A container is assigned a node when requests are
  * first routed to it: the node whose disk is on its machine, because a node that lost its votes must not vote again, or
- * else one that never ran. With network volumes it is the first node without a container.
+ * else one that never ran. With network volumes it is the first node without a container. A container whose readiness
+ * waits for others gets its node as soon as it answers, because a quorum must form before anything is routed.
  */
 final class PlacedNodes implements Serving.Tenant {
     private static final int NOWHERE = -1;
+    private static final String QUORUM = "a quorum";
 
     private final Machines machines;
     private final GroupNodes nodes;
@@ -24,7 +28,7 @@ final class PlacedNodes implements Serving.Tenant {
     private final Container[] holders;
     /** Machine with the disk of each node. */
     private final int[] disks;
-    /** Containers of the workload that have been routed to, by id. */
+    /** Containers of the workload that have been routed to or need not be, by id. */
     private final Map<Long, Container> found = new LinkedHashMap<>();
     /** Those of them that answer and have no node yet, in order of arrival. */
     private final List<Container> idle = new ArrayList<>();
@@ -35,6 +39,49 @@ final class PlacedNodes implements Serving.Tenant {
         this.holders = new Container[nodes.count()];
         this.disks = new int[nodes.count()];
         Arrays.fill(disks, NOWHERE);
+    }
+
+    @Override
+    public void began(Container container) {
+        if (container.spec().waitsForOthers() && isOfGroup(container)) {
+            found.put(container.id(), container);
+        }
+    }
+
+    private boolean isOfGroup(Container container) {
+        return container.workload().equals(nodes.containers().workload());
+    }
+
+    /** Returns why a container has no quorum: as a member of the group, or as a client on its machine. */
+    Optional<UnmetNeed> withoutQuorum(Container container) {
+        int peers = isOfGroup(container) ? nodes.members() / 2 + 1 : 0;
+        if (peers == 0 || !container.answers()) {
+            return withoutQuorum(peers)
+                    .or(() -> Optional.of(ReadinessNeeds.cutOff(QUORUM))
+                            .filter(any -> ReadinessNeeds.isCutOff(machines, container)));
+        }
+        int node = nodeOf(container);
+        if (node >= 0 && nodes.hasQuorum(node)) {
+            return Optional.empty();
+        }
+        String why = node >= 0 ? reach(nodes.reached(node)) : "it runs no member of the group";
+        return Optional.of(new UnmetNeed(QUORUM, why, peers));
+    }
+
+    /** Returns why the group has no quorum; empty if one of its nodes has. */
+    private Optional<UnmetNeed> withoutQuorum(int peers) {
+        int most = 0;
+        for (int node = 0; node < holders.length; node++) {
+            if (nodes.hasQuorum(node)) {
+                return Optional.empty();
+            }
+            most = Math.max(most, nodes.reached(node));
+        }
+        return Optional.of(new UnmetNeed(QUORUM, reach(most), peers));
+    }
+
+    private String reach(int members) {
+        return members + " of " + nodes.members() + " members can be reached";
     }
 
     @Override

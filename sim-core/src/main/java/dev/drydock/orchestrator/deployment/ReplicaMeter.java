@@ -67,6 +67,11 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
         return replica.answers() && machines.isReachable(replica.machine());
     }
 
+    /** True if at least one replica serves now. */
+    boolean anyServes() {
+        return routed.stream().anyMatch(this::serves);
+    }
+
     String workload() {
         return workload;
     }

@@ -6,6 +6,7 @@ import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.service.ServerPool;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -142,6 +143,16 @@ final class ServedReplicas implements Serving.Tenant {
             }
         }
     }
+
+    /** Returns the queue that checks of a container wait in; empty if no requests reach it, as on a machine that is cut off. */
+    Optional<Queue> queue(Container container) {
+        return Optional.ofNullable(servers.get(container.id()))
+                .filter(server -> pool.answers(server.number))
+                .map(server -> new Queue(pool, server.number));
+    }
+
+    /** The queue of one server. */
+    record Queue(ServerPool pool, int server) {}
 
     /** Samples the load of each server. */
     void sample(long now) {

@@ -30,6 +30,9 @@ final class Serving extends Entity {
     private final SortedMap<String, List<ServedReplicas>> servers = new TreeMap<>();
     private final SortedMap<String, List<Tenant>> tenants = new TreeMap<>();
 
+    /** Null if no group runs in containers. */
+    private final PlacedNodes placed;
+
     /** Something that runs in the replicas of a workload. */
     interface Tenant extends ContainerObserver, MachineObserver, RouteListener {}
 
@@ -50,10 +53,21 @@ final class Serving extends Entity {
                     .add(served);
             add(binding.workload(), served);
         }
-        if (group != null && group.runsInContainers()) {
-            GroupNodes nodes = group.containers();
-            add(nodes.containers().workload(), new PlacedNodes(world.machines(), nodes));
+        GroupNodes nodes = group != null && group.runsInContainers() ? group.containers() : null;
+        placed = nodes == null ? null : new PlacedNodes(world.machines(), nodes);
+        if (nodes != null) {
+            add(nodes.containers().workload(), placed);
         }
+    }
+
+    /** Returns the nodes of the group that runs in containers; null if there is none. */
+    PlacedNodes placed() {
+        return placed;
+    }
+
+    /** Returns the servers in the replicas of a workload, one entry for each service. */
+    List<ServedReplicas> served(String workload) {
+        return servers.getOrDefault(workload, List.of());
     }
 
     private void add(String workload, Tenant tenant) {

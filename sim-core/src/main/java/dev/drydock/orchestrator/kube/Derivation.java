@@ -118,25 +118,36 @@ public final class Derivation {
      * engine.
      */
     private static ContainerSpec container(ContainerSpec spec, long graceNanos) {
-        Optional<HealthCheck> readiness = spec.readiness();
-        Optional<HealthCheck> liveness = spec.liveness();
-        if (spec.health().isPresent()) {
-            HealthCheck check = spec.health().get();
-            readiness = readiness.or(() -> Optional.of(probe(check, 0)));
-            liveness = liveness.or(() -> Optional.of(probe(check, check.startPeriodNanos())));
-        }
         return ContainerSpecBuilder.builder(spec)
                 .health(Optional.empty())
-                .readiness(readiness)
-                .liveness(liveness)
+                .readiness(readiness(spec))
+                .liveness(liveness(spec))
                 .stopGraceNanos(Math.max(Shutdown.LEAST_GRACE_NANOS, graceNanos))
                 .restart(RestartPolicy.NO)
                 .build();
     }
 
+    /** Returns the readiness probe of a container: its own, or one translated from its health check. */
+    public static Optional<HealthCheck> readiness(ContainerSpec spec) {
+        return spec.readiness().or(() -> spec.health().map(check -> probe(check, 0)));
+    }
+
+    /** Returns the liveness probe of a container: its own, or one translated from its health check. */
+    public static Optional<HealthCheck> liveness(ContainerSpec spec) {
+        return spec.liveness().or(() -> spec.health().map(check -> probe(check, check.startPeriodNanos())));
+    }
+
     private static HealthCheck probe(HealthCheck check, long delayNanos) {
         return new HealthCheck(
-                delayNanos, check.intervalNanos(), check.timeoutNanos(), check.retries(), 1, 0, check.intervalNanos());
+                delayNanos,
+                check.intervalNanos(),
+                check.timeoutNanos(),
+                check.retries(),
+                1,
+                0,
+                check.intervalNanos(),
+                check.queued(),
+                check.deep());
     }
 
     /** DaemonSets replace one pod at a time by default; their pods tolerate cordoned and unreachable nodes. */

@@ -187,6 +187,11 @@ public final class Kubernetes implements Orchestrator {
     }
 
     @Override
+    public Optional<Obstacle> deadlock(String workload) {
+        return obstacles.deadlock(api.workload(workload));
+    }
+
+    @Override
     public Optional<Obstacle> obstacle(int machine) {
         return obstacles.on(machine);
     }

@@ -12,6 +12,9 @@ import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands.Missing;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.container.Container;
+import dev.drydock.sim.container.ContainerSpec;
+import dev.drydock.sim.container.HealthCheck;
+import dev.drydock.sim.container.UnmetNeed;
 import dev.drydock.sim.orchestration.KubeTerms.Strategy;
 import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
@@ -31,6 +34,41 @@ final class Obstacles {
 
     /** Returns the first problem that keeps a workload from having all its pods up to date and ready. */
     Optional<Obstacle> of(Workload workload) {
+        return deadlock(workload).or(() -> ofPods(workload));
+    }
+
+    /** Finds a StatefulSet whose first pod needs more pods than exist, which are only created once it is ready. */
+    Optional<Obstacle> deadlock(Workload workload) {
+        List<Pod> pods = api.pods(workload.name());
+        if (workload.kind() != Kind.STATEFUL || workload.terms().parallel() || pods.size() >= workload.replicas()) {
+            return Optional.empty();
+        }
+        return pods.stream()
+                .filter(pod -> pod.identity().ordinal() == 0 && pod.isActive() && !pod.isReady())
+                .filter(pod -> holdsBack(pod.template().containers().getFirst()))
+                .filter(pod ->
+                        unmet(pod).filter(need -> need.peers() > pods.size()).isPresent())
+                .findFirst()
+                .map(pod -> new Obstacle(
+                        "pod " + pod.name() + " is only ready with a quorum, and podManagementPolicy OrderedReady"
+                                + " creates no further pod until it is ready; a new StatefulSet with"
+                                + " podManagementPolicy Parallel starts them all",
+                        "kubectl delete statefulset " + quoted(workload.name()) + " --cascade=orphan"));
+    }
+
+    /** True if a container cannot become ready while one of its needs is not met. */
+    private static boolean holdsBack(ContainerSpec spec) {
+        return spec.readiness().filter(HealthCheck::deep).isPresent()
+                || spec.startup().filter(HealthCheck::deep).isPresent();
+    }
+
+    private Optional<UnmetNeed> unmet(Pod pod) {
+        return pod.status().containers().stream()
+                .findFirst()
+                .flatMap(api.world().engine().responder()::unmet);
+    }
+
+    private Optional<Obstacle> ofPods(Workload workload) {
         List<Pod> pods = api.pods(workload.name());
         for (Pod pod : pods) {
             Optional<Obstacle> found = of(workload, pod);
@@ -91,6 +129,11 @@ final class Obstacles {
                     "pod " + pod.name() + " cannot start: " + pod.refusal()
                             + (surges ? "; with strategy: Recreate the old pod would end first" : ""),
                     "kubectl describe pod " + quoted(pod.name())));
+        }
+        Optional<UnmetNeed> need = unmet(pod);
+        if (need.isPresent()) {
+            return Optional.of(new Obstacle(
+                    "pod " + pod.name() + " " + need.get().phrase(), "kubectl describe pod " + quoted(pod.name())));
         }
         if (workload.kind() == Kind.STATEFUL && !workload.terms().parallel() && pod.revision() != workload.revision()) {
             return Optional.of(new Obstacle(

@@ -7,6 +7,7 @@ import dev.drydock.sim.container.Container.State;
 import dev.drydock.sim.container.ContainerListener;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.Engine;
+import dev.drydock.sim.orchestration.ProbeEvent;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.World;
 import java.util.ArrayList;
@@ -147,13 +148,15 @@ final class Launcher {
     }
 
     private void failed(Replica replica, Container container) {
+        boolean unhealthy = container.health() == Health.UNHEALTHY && container.state() == State.RUNNING;
+        if (unhealthy) {
+            world.course().probed(replica.workload.spec.name(), ProbeEvent.KILLED);
+        }
         world.course()
                 .remark(
                         replica.workload.spec.name(),
                         replica.name()
-                                + (container.health() == Health.UNHEALTHY && container.state() == State.RUNNING
-                                        ? " is unhealthy"
-                                        : " ended with exit code " + container.exitCode()));
+                                + (unhealthy ? " is unhealthy" : " ended with exit code " + container.exitCode()));
         gone(replica, false);
     }
 
@@ -171,6 +174,11 @@ final class Launcher {
 
         Agent(Replica replica) {
             this.replica = replica;
+        }
+
+        @Override
+        public String workload(Container it) {
+            return replica.workload.spec.name();
         }
 
         @Override

@@ -85,7 +85,9 @@ final class Derivation {
                 probe.retries(),
                 1,
                 Math.max(probe.startPeriodNanos(), probe.delayNanos()),
-                Math.min(probe.startIntervalNanos(), probe.intervalNanos()));
+                Math.min(probe.startIntervalNanos(), probe.intervalNanos()),
+                probe.queued(),
+                probe.deep());
     }
 
     static SwarmTerms terms(WorkloadSpec workload) {

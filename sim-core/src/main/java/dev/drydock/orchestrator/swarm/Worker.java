@@ -3,6 +3,8 @@ package dev.drydock.orchestrator.swarm;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerListener;
 import dev.drydock.sim.container.Engine;
+import dev.drydock.sim.orchestration.Course;
+import dev.drydock.sim.orchestration.ProbeEvent;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -23,6 +25,7 @@ final class Worker {
 
     private final int machine;
     private final Engine engine;
+    private final Course course;
     private final Routes routes;
     private final Timers timers;
     private final long stopDelayNanos;
@@ -37,6 +40,7 @@ final class Worker {
     Worker(int machine, Swarm.Site site, Timers timers, Report report) {
         this.machine = machine;
         this.engine = site.world().engine();
+        this.course = site.world().course();
         this.routes = site.routes();
         this.timers = timers;
         this.stopDelayNanos = site.spec().stopDelay().toNanos();
@@ -180,6 +184,11 @@ final class Worker {
         }
 
         @Override
+        public String workload(Container it) {
+            return service;
+        }
+
+        @Override
         public void changed(Container it, Container.State before) {
             if (isOver()) {
                 return;
@@ -216,6 +225,7 @@ final class Worker {
                 runs(it);
             } else if (it.health() == Container.Health.UNHEALTHY) {
                 unhealthy = true;
+                course.probed(service, ProbeEvent.KILLED);
                 leave();
             }
         }

@@ -1,5 +1,7 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.protocol.NodeId;
+
 /** The nodes of a group that run in containers, as their containers control them. */
 public final class GroupNodes {
     private final Cluster<?, ?> cluster;
@@ -30,6 +32,30 @@ public final class GroupNodes {
     /** True if a node is up. */
     public boolean isUp(int node) {
         return cluster.nodes.get(node).isUp();
+    }
+
+    /** True if a node runs, and exchanges messages with enough running members to make a majority. */
+    public boolean hasQuorum(int node) {
+        return cluster.membership.majority(member -> reaches(node, member));
+    }
+
+    /** Returns the number of running members with which a node exchanges messages, including itself. */
+    public int reached(int node) {
+        return (int) cluster.membership.known().stream()
+                .filter(member -> reaches(node, member))
+                .count();
+    }
+
+    /** Returns the number of members. */
+    public int members() {
+        return cluster.membership.known().size();
+    }
+
+    private boolean reaches(int node, NodeId member) {
+        int other = member.number() - 1;
+        return cluster.nodes.get(node).isRunning()
+                && cluster.nodes.get(other).isRunning()
+                && (node == other || !(cluster.network.isCut(node, other) || cluster.network.isCut(other, node)));
     }
 
     /** Boots a node, or recovers it from its disk. Does nothing if it is up. */

@@ -3,6 +3,7 @@ package dev.drydock.sim.container;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Range;
 import dev.drydock.sim.random.Distribution;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param cpuMillis CPU use without any requests
  * @param exits when the process ends by itself; empty for never
  * @param sickens when it stops answering checks and requests although it runs; empty for never
+ * @param needs what its {@linkplain HealthCheck#deep deep} checks fail without: {@link #QUORUM}, or names of workloads and
+ *     services, each of which must have a replica that serves
  */
 public record Behaviour(
         Distribution start,
@@ -25,7 +28,11 @@ public record Behaviour(
         long leakBytesPerSecond,
         long cpuMillis,
         Optional<Exits> exits,
-        Optional<Sickens> sickens) {
+        Optional<Sickens> sickens,
+        List<String> needs) {
+    /** The need for a quorum of the group that runs in containers. */
+    public static final String QUORUM = "quorum";
+
     private static final long MILLI = 1_000_000L;
 
     /** Starts in half a second, answers after another half, and ends at once when stopped. */
@@ -38,6 +45,23 @@ public record Behaviour(
             0,
             Optional.empty(),
             Optional.empty());
+
+    public Behaviour {
+        needs = List.copyOf(needs);
+    }
+
+    /** Creates a behaviour that needs nothing else to be ready. */
+    public Behaviour(
+            Distribution start,
+            Distribution ready,
+            Distribution stop,
+            long memoryBytes,
+            long leakBytesPerSecond,
+            long cpuMillis,
+            Optional<Exits> exits,
+            Optional<Sickens> sickens) {
+        this(start, ready, stop, memoryBytes, leakBytesPerSecond, cpuMillis, exits, sickens, List.of());
+    }
 
     /** A process that ends by itself. */
     public record Exits(

@@ -42,6 +42,11 @@ public interface Container {
 
     ContainerSpec spec();
 
+    /** Name of its workload, as {@linkplain ContainerListener#workload its orchestrator gives it}; else its own name. */
+    default String workload() {
+        return spec().name();
+    }
+
     State state();
 
     Health health();

@@ -5,6 +5,11 @@ package dev.drydock.sim.container;
  */
 public interface ContainerListener {
 
+    /** Returns the name of the workload that a container belongs to. */
+    default String workload(Container container) {
+        return container.spec().name();
+    }
+
     /** The state has changed. */
     default void changed(Container container, Container.State before) {}
 

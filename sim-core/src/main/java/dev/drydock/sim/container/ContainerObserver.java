@@ -9,6 +9,12 @@ public interface ContainerObserver {
     /** The container has started or stopped answering requests. */
     void answers(Container container, boolean now);
 
+    /** Docker's health check of a process that had become ready has failed. */
+    default void checkFailed(Container container) {}
+
+    /** Docker's health check has made the container unhealthy, with this last result. */
+    default void unhealthy(Container container, CheckResult last) {}
+
     /** The stop signal was sent: the container accepts nothing new and finishes what it has until its process ends. */
     default void ends(Container container) {}
 

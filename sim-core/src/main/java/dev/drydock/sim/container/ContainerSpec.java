@@ -2,7 +2,9 @@ package dev.drydock.sim.container;
 
 import dev.drydock.protocol.placement.Resources;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Specification of one container.
@@ -47,6 +49,18 @@ public record ContainerSpec(
                 DOCKER_GRACE_NANOS,
                 RestartPolicy.NO,
                 Behaviour.USUAL);
+    }
+
+    /** Returns its health check and its probes. */
+    public List<HealthCheck> checks() {
+        return Stream.of(health, startup, readiness, liveness)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** True if it has needs, and a check that fails without them. */
+    public boolean waitsForOthers() {
+        return !behaviour.needs().isEmpty() && checks().stream().anyMatch(HealthCheck::deep);
     }
 
     public ContainerSpec requesting(Resources what) {

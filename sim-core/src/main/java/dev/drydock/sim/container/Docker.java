@@ -71,7 +71,7 @@ public final class Docker extends Entity implements Engine, MachineObserver {
             streams.add(simulation.stream("machine/" + machines.spec(machine).name() + "/containers"));
         }
         this.pulls = new Pulls(simulation, machines, registry, this::created);
-        this.monitor = new HealthMonitor(simulation);
+        this.monitor = new HealthMonitor(simulation, observers);
         this.processors = new Processors(machines, cgroups, observers);
         this.memory = new Memory(simulation, machines, cgroups, this::on, this::killForMemory);
         machines.observe(this);
@@ -317,6 +317,16 @@ public final class Docker extends Entity implements Engine, MachineObserver {
     @Override
     public boolean has(int machine, ImageSpec image) {
         return pulls.has(machine, image);
+    }
+
+    /** Sets what answers probes and health checks; by default they pass at once. */
+    public void respondWith(CheckResponder responder) {
+        monitor.responder = responder;
+    }
+
+    @Override
+    public CheckResponder responder() {
+        return monitor.responder;
     }
 
     @Override

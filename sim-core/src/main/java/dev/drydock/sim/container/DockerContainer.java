@@ -67,6 +67,11 @@ final class DockerContainer implements Container {
     }
 
     @Override
+    public String workload() {
+        return listener.workload(this);
+    }
+
+    @Override
     public State state() {
         return state;
     }

@@ -44,6 +44,11 @@ public interface Engine {
                 : 0;
     }
 
+    /** Returns what answers probes and health checks for the processes in containers. */
+    default CheckResponder responder() {
+        return CheckResponder.IDLE;
+    }
+
     /** Adds an observer; observers are notified in the order in which they were added. */
     void observe(ContainerObserver observer);
 }

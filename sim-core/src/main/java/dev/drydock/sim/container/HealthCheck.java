@@ -14,6 +14,8 @@ import dev.drydock.protocol.Range;
  * @param successes number of successes in a row that make it healthy (successThreshold); 1 in Docker
  * @param startPeriodNanos in which failures do not count (Docker), until the first success
  * @param startIntervalNanos between checks within the start period
+ * @param queued true if it waits in the queue of the service that runs in the container
+ * @param deep true if it fails while one of the container's {@linkplain Behaviour#needs needs} is not met
  */
 public record HealthCheck(
         @About(value = "Time before the first check.", byDefault = "0s") @Range(min = 0)
@@ -35,7 +37,15 @@ public record HealthCheck(
         long startPeriodNanos,
 
         @About(value = "Time between checks in the start period.", byDefault = "5s") @Range(above = 0)
-        long startIntervalNanos) {
+        long startIntervalNanos,
+
+        @About(
+                value = "Whether it waits in the server's queue; false if it has a port or a thread of its own.",
+                byDefault = "true")
+        boolean queued,
+
+        @About(value = "Whether it fails while something in ready.needs is missing.", byDefault = "true")
+        boolean deep) {
     private static final long SECOND = 1_000_000_000L;
 
     /** Docker's defaults: every 30 s, 30 s for an answer, 3 failures in a row. */
@@ -53,6 +63,43 @@ public record HealthCheck(
                 retries,
                 successes,
                 startPeriodNanos,
-                startIntervalNanos);
+                startIntervalNanos,
+                queued,
+                deep);
+    }
+
+    /** Creates a check that is queued and deep. */
+    public HealthCheck(
+            long delayNanos,
+            long intervalNanos,
+            long timeoutNanos,
+            int retries,
+            int successes,
+            long startPeriodNanos,
+            long startIntervalNanos) {
+        this(
+                delayNanos,
+                intervalNanos,
+                timeoutNanos,
+                retries,
+                successes,
+                startPeriodNanos,
+                startIntervalNanos,
+                true,
+                true);
+    }
+
+    /** Returns a check with the same times that is answered in another way. */
+    public HealthCheck answered(boolean inQueue, boolean deeply) {
+        return new HealthCheck(
+                delayNanos,
+                intervalNanos,
+                timeoutNanos,
+                retries,
+                successes,
+                startPeriodNanos,
+                startIntervalNanos,
+                inQueue,
+                deeply);
     }
 }

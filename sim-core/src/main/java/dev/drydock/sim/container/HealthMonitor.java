@@ -4,23 +4,30 @@ import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Container.Health;
 import dev.drydock.sim.container.Container.State;
+import java.util.List;
 
 /**
  * Docker's health checks (moby, daemon/health.go as of Docker 25 to 28). The first check comes an interval after the
  * process started, each further one an interval after the result of the previous one. Within the start period, until
  * the first success, the start interval replaces the interval and failures do not count. One success makes a container
  * healthy; failures in a row make it unhealthy. A process that is not ready yet refuses a check, which fails at once;
- * with one that has stopped answering it runs into its timeout.
+ * with one that has stopped answering it runs into its timeout. For all others the {@link CheckResponder} decides.
  */
 final class HealthMonitor extends Entity {
     private static final int CHECK = 0;
     private static final int TIMED_OUT = 1;
 
-    private final Simulation simulation;
+    private static final CheckResult NO_ANSWER = CheckResult.failed("no answer");
+    private static final CheckResult REFUSED = CheckResult.failed("the process does not listen yet");
 
-    HealthMonitor(Simulation simulation) {
+    CheckResponder responder = CheckResponder.IDLE;
+    private final Simulation simulation;
+    private final List<ContainerObserver> observers;
+
+    HealthMonitor(Simulation simulation, List<ContainerObserver> observers) {
         super(simulation);
         this.simulation = simulation;
+        this.observers = observers;
     }
 
     /** Starts the checks of a process that has just started. */
@@ -43,18 +50,34 @@ final class HealthMonitor extends Entity {
     @Override
     protected void handle(int kind, long life, Object payload) {
         DockerContainer container = (DockerContainer) payload;
-        if (container.life != life || container.state != State.RUNNING) {
+        if (!runs(container, life)) {
             return;
         }
-        long timeout = container.spec().health().orElseThrow().timeoutNanos();
+        HealthCheck check = container.spec().health().orElseThrow();
+        long now = simulation.now();
         if (kind == TIMED_OUT) {
-            failed(container, simulation.now() - timeout);
+            failed(container, now - check.timeoutNanos(), NO_ANSWER);
         } else if (container.answers) {
-            succeeded(container);
+            responder.check(container, check, result -> answered(container, life, now, result));
         } else if (container.wasReady) {
-            simulation.schedule(this, timeout, TIMED_OUT, life, container);
+            simulation.schedule(this, check.timeoutNanos(), TIMED_OUT, life, container);
         } else {
-            failed(container, simulation.now());
+            failed(container, now, REFUSED);
+        }
+    }
+
+    private static boolean runs(DockerContainer container, long life) {
+        return container.life == life && container.state == State.RUNNING;
+    }
+
+    private void answered(DockerContainer container, long life, long askedAt, CheckResult result) {
+        if (!runs(container, life)) {
+            return;
+        }
+        if (result.passed()) {
+            succeeded(container);
+        } else {
+            failed(container, askedAt, result);
         }
     }
 
@@ -63,14 +86,21 @@ final class HealthMonitor extends Entity {
         become(container, Health.HEALTHY);
     }
 
-    private void failed(DockerContainer container, long askedAt) {
+    private void failed(DockerContainer container, long askedAt, CheckResult result) {
         HealthCheck check = container.spec().health().orElseThrow();
         boolean counts =
                 container.health != Health.STARTING || askedAt - container.runningSince >= check.startPeriodNanos();
         if (counts) {
             container.failingStreak++;
         }
-        become(container, container.failingStreak >= check.retries() ? Health.UNHEALTHY : container.health);
+        if (container.wasReady) {
+            observers.forEach(observer -> observer.checkFailed(container));
+        }
+        Health now = container.failingStreak >= check.retries() ? Health.UNHEALTHY : container.health;
+        if (now != container.health) {
+            observers.forEach(observer -> observer.unhealthy(container, result));
+        }
+        become(container, now);
     }
 
     private void become(DockerContainer container, Health now) {

@@ -9,6 +9,9 @@ public interface Course {
     /** An event for the timeline. */
     default void remark(String workload, String text) {}
 
+    /** Probes or health checks have affected a container of a workload. */
+    default void probed(String workload, ProbeEvent event) {}
+
     /** The orchestrator's view of a machine has changed: down, up, drained or active. */
     default void machine(int machine, String text) {}
 

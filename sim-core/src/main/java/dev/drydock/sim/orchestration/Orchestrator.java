@@ -39,6 +39,11 @@ public interface Orchestrator {
         return Optional.empty();
     }
 
+    /** Returns why the replicas of a workload wait for each other, which only an operator can end; empty if they do not. */
+    default Optional<Obstacle> deadlock(String workload) {
+        return Optional.empty();
+    }
+
     /** Returns why replicas remain on a drained machine; empty if no reason is known. */
     default Optional<Obstacle> obstacle(int machine) {
         return Optional.empty();

@@ -2,10 +2,12 @@ package dev.drydock.sim.service;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
+import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Staleness;
 import dev.drydock.sim.service.balancer.Balancers;
 import dev.drydock.sim.service.information.ServerReports;
+import dev.drydock.sim.service.server.DirectChecks;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.ServerSpec;
@@ -14,6 +16,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +43,11 @@ public final class ServerPool {
     private int[] listed = {};
     /** By server: whether it has been listed, or will never be listed for the first time. */
     private boolean[] introduced = {};
+
+    /** Null until the first check. */
+    private DirectChecks checks;
+    /** By server: number of checks that it accepted and that have ended. */
+    private long[] checked = {};
 
     /** Reasons why a server does not answer. */
     private enum Cause {
@@ -85,6 +93,7 @@ public final class ServerPool {
         opened.start();
         causes.add(EnumSet.noneOf(Cause.class));
         introduced = Arrays.copyOf(introduced, server + 1);
+        checked = Arrays.copyOf(checked, server + 1);
         judge(server);
         return server;
     }
@@ -174,6 +183,39 @@ public final class ServerPool {
         }
     }
 
+    /**
+     * Sends a check from the server's own machine through its queue. It needs no work, and no answer of other services.
+     *
+     * @param answered is called in a later event, or never
+     * @return gives the check up, unless it has been answered
+     */
+    public Runnable check(int server, Consumer<Ended> answered) {
+        if (checks == null) {
+            checks = new DirectChecks(servers);
+        }
+        SimServer asked = servers.at(server);
+        long before = asked.taken();
+        long[] uncounted = new long[1];
+        Runnable count = () -> {
+            checked[server] += uncounted[0];
+            uncounted[0] = 0;
+        };
+        Runnable withdraw = checks.send(server, 0, ended -> {
+            count.run();
+            answered.accept(ended);
+        });
+        uncounted[0] = asked.taken() - before;
+        return () -> {
+            withdraw.run();
+            count.run();
+        };
+    }
+
+    /** Returns the number of requests and checks at a server, waiting or in service. */
+    public int present(int server) {
+        return servers.at(server).present();
+    }
+
     /** Returns the core-nanoseconds that a server has worked. */
     public double busyNanos(int server) {
         return servers.at(server).busyArea();
@@ -184,9 +226,9 @@ public final class ServerPool {
         return usual.cores();
     }
 
-    /** Returns the number of requests that a server has served or given up. */
+    /** Returns the number of requests that a server has served or given up, without {@linkplain #check checks}. */
     public long departed(int server) {
-        return servers.at(server).departed();
+        return servers.at(server).departed() - checked[server];
     }
 
     /** Returns the time during which the list differed from the servers that answer, in nanoseconds. */

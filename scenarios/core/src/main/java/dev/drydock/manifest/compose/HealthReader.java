@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.CheckCommand;
 import dev.drydock.sim.container.HealthCheck;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,15 @@ final class HealthReader {
                 retries(check.at("retries"), usual.retries()),
                 usual.successes(),
                 check.at("start_period").duration().orElse(0),
-                time(check, "start_interval", usual.startIntervalNanos())));
+                time(check, "start_interval", usual.startIntervalNanos()),
+                CheckCommand.asksTheServer(command(test)),
+                true));
+    }
+
+    /** Returns the words of a test without the one that says how to run them. */
+    private static List<String> command(List<Part> test) {
+        List<String> words = test.stream().flatMap(word -> word.text().stream()).toList();
+        return !words.isEmpty() && words.getFirst().matches("CMD(-SHELL)?") ? words.subList(1, words.size()) : words;
     }
 
     /** Reports settings of a check whose test is unknown. */

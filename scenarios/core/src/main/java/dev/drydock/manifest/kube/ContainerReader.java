@@ -1,5 +1,7 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.CheckCommand;
+import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.container.Behaviour;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.HealthCheck;
@@ -10,7 +12,6 @@ import dev.drydock.sim.random.Distribution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Reads containers of a pod. */
 final class ContainerReader {
@@ -18,6 +19,7 @@ final class ContainerReader {
     static final long IMAGE_BYTES = 100L << 20;
 
     private static final long SECOND = 1_000_000_000L;
+    private static final List<String> HANDLERS = List.of("exec", "httpGet", "tcpSocket", "grpc");
 
     private final long graceNanos;
     private final List<LimitRange> ranges;
@@ -65,15 +67,16 @@ final class ContainerReader {
             own = range.defaulted(own);
         }
         needs.add(own);
+        Part readiness = part.at("readinessProbe");
         return new ContainerSpec(
                 name,
                 image(part),
                 Needs.resources(own.requests()),
                 Needs.resources(own.limits()),
                 Optional.empty(),
-                probe(part.at("startupProbe"), true),
-                probe(part.at("readinessProbe"), false),
-                probe(part.at("livenessProbe"), true),
+                probe(part.at("startupProbe"), readiness, true),
+                probe(readiness, readiness, false),
+                probe(part.at("livenessProbe"), readiness, true),
                 graceNanos,
                 RestartPolicy.NO,
                 behaviour);
@@ -89,11 +92,12 @@ final class ContainerReader {
         return present ? ImageSpec.present(name) : ImageSpec.of(name, IMAGE_BYTES);
     }
 
-    private static Optional<HealthCheck> probe(Part part, boolean onceIsEnough) {
+    /** Reads a probe. One that makes the same request as the readiness probe fails for the same needs. */
+    private static Optional<HealthCheck> probe(Part part, Part readiness, boolean onceIsEnough) {
         if (!part.isPresent()) {
             return Optional.empty();
         }
-        long handlers = Stream.of("exec", "httpGet", "tcpSocket", "grpc")
+        long handlers = HANDLERS.stream()
                 .map(part::at)
                 .filter(Part::isPresent)
                 .map(Part::used)
@@ -113,7 +117,24 @@ final class ContainerReader {
                 orDefault(part.at("failureThreshold"), 3),
                 successes,
                 0,
-                interval));
+                interval,
+                isQueued(part),
+                HANDLERS.stream().allMatch(handler -> part.at(handler).hasValueOf(readiness.at(handler)))));
+    }
+
+    /** True if the server must answer a probe; the kernel accepts the connection of a tcpSocket probe by itself. */
+    private static boolean isQueued(Part probe) {
+        Part exec = probe.at("exec");
+        return exec.isPresent()
+                ? CheckCommand.asksTheServer(words(exec.at("command")))
+                : !probe.at("tcpSocket").isPresent();
+    }
+
+    /** Returns the words of a command as they are written; braces in them are no template. */
+    private static List<String> words(Part command) {
+        return command.each().stream()
+                .flatMap(word -> word.written().flatMap(YamlValue::text).stream())
+                .toList();
     }
 
     /** A number above 0; the API treats 0 as missing. */

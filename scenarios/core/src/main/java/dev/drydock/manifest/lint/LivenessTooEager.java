@@ -4,7 +4,8 @@ import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 
-/** Finds liveness probes that restart containers after a short delay, or that check the same as the readiness probe. */
+/** Finds liveness probes that restart containers after a short delay, or that check the same as the readiness probe.
+ * Probes that do not wait for the server, such as tcpSocket, pass under any load and are left out. */
 final class LivenessTooEager implements LintRule {
     private static final long LEAST = 10_000_000_000L;
 
@@ -32,11 +33,11 @@ final class LivenessTooEager implements LintRule {
     @Override
     public void check(WorkloadSpec workload, Project project, Report report) {
         for (ContainerSpec container : workload.containers()) {
-            if (container.liveness().isEmpty() || !project.isKubernetes()) {
+            if (container.liveness().filter(HealthCheck::queued).isEmpty() || !project.isKubernetes()) {
                 continue;
             }
             HealthCheck liveness = container.liveness().get();
-            long patience = liveness.retries() * liveness.intervalNanos();
+            long patience = patience(liveness);
             String at = "pod/containers/" + container.name() + "/livenessProbe";
             if (equal(workload, container, project)) {
                 report.add(
@@ -57,6 +58,11 @@ final class LivenessTooEager implements LintRule {
         }
     }
 
+    /** Returns for how long a probe must go unanswered to fail; it is not repeated while it waits. */
+    private static long patience(HealthCheck probe) {
+        return probe.retries() * Math.max(probe.intervalNanos(), probe.timeoutNanos());
+    }
+
     private static boolean hasOthers(WorkloadSpec workload) {
         return workload.replicas() > 1 && workload.kind() != WorkloadSpec.Kind.GLOBAL;
     }
@@ -68,7 +74,8 @@ final class LivenessTooEager implements LintRule {
         }
         HealthCheck readiness = container.readiness().get();
         HealthCheck liveness = container.liveness().get();
-        return readiness.retries() * readiness.intervalNanos() >= liveness.retries() * liveness.intervalNanos()
+        return patience(readiness) >= patience(liveness)
+                && readiness.timeoutNanos() >= liveness.timeoutNanos()
                 && handler(workload, at + "livenessProbe", project)
                         .equals(handler(workload, at + "readinessProbe", project));
     }

@@ -8,7 +8,10 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.scenario.ContainerValues;
+import dev.drydock.scenario.ContainerValues.PodManagement;
 import dev.drydock.scenario.DeployedFiles;
+import dev.drydock.scenario.ProbeValues;
+import dev.drydock.scenario.ReadyValues;
 import dev.drydock.scenario.TimeShape;
 import dev.drydock.scenario.form.ChoiceForm;
 import dev.drydock.scenario.form.ChoiceForm.Alternative;
@@ -84,6 +87,9 @@ final class OptionForms {
             own(Taint.Effect.class, () -> TaintEffects.FORM),
             own(DeployedFiles.class, () -> ChangeKeys.FILES),
             own(ContainerValues.class, () -> ContainerKeys.FORM),
+            own(ReadyValues.class, () -> ProbeKeys.READY),
+            own(ProbeValues.Probe.class, () -> ProbeKeys.PROBE),
+            own(PodManagement.class, () -> TermKeys.POD_MANAGEMENT),
             own(ImageSpec.class, () -> ContainerKeys.IMAGE),
             own(RestartPolicy.class, () -> ContainerKeys.RESTART),
             own(Dependency.class, () -> TermKeys.DEPENDENCY),
@@ -135,7 +141,7 @@ final class OptionForms {
 
     @SuppressWarnings("unchecked") // A sealed type's values are those of its records.
     private static Form<?> other(Class<?> type, RecordComponent component) {
-        if (type == boolean.class) {
+        if (type == boolean.class || type == Boolean.class) {
             return Forms.FLAG;
         } else if (type == String.class) {
             return Forms.TEXT;

@@ -3,7 +3,9 @@ package dev.drydock.scenario.keys;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.About.Unit;
 import dev.drydock.protocol.Range;
+import dev.drydock.scenario.ContainerValues.PodManagement;
 import dev.drydock.scenario.form.Form;
+import dev.drydock.scenario.form.Forms;
 import dev.drydock.sim.orchestration.Dependency;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
 import dev.drydock.sim.orchestration.KubeTerms.Budget;
@@ -30,6 +32,12 @@ final class TermKeys {
             .as(
                     allowed -> new Budget(allowed.minAvailable(), allowed.maxUnavailable()),
                     budget -> new Allowed(budget.minAvailable(), budget.maxUnavailable()));
+
+    /** Spelled as in Kubernetes manifests. */
+    static final Form<PodManagement> POD_MANAGEMENT = Forms.constant(
+            "a pod management policy",
+            PodManagement.class,
+            policy -> policy == PodManagement.PARALLEL ? "Parallel" : "OrderedReady");
 
     private record Needed(
             @About(value = "The other workload.", example = "db")

@@ -2,12 +2,22 @@ package dev.drydock.scenario.remark;
 
 import dev.drydock.manifest.Imported;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.orchestrator.deployment.NeedGraph;
+import dev.drydock.scenario.ContainerValues;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.ReadyValues;
+import dev.drydock.scenario.text.Nearest;
+import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.container.ContainerSpec;
+import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.service.spec.ContainerServers;
+import dev.drydock.trial.TrialSpec;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,13 +28,16 @@ final class ContainerNeeds implements RemarkRule {
     private static final String COMPOSE = "compose";
     private static final String ADD_SERVICE = "name a workload in servers.containers of a service";
 
+    private static final String ADD_CHECK = "add health, or probes.readiness under kubernetes";
+    private static final String PROBES = "probes.startup probes.readiness probes.liveness";
+
     private static final List<Need<Workload>> OF_WORKLOADS = List.of(
             only("dependsOn", COMPOSE),
             only("rollback replaced update.monitor update.onFailure update.maxFailureRatio", SWARM),
             only("update rollout minReady constraints spread maxPerMachine", SWARM, KUBERNETES),
             // Under Swarm these still select the defaults of Kubernetes for updates.
             new Need<>(
-                    "autoscale budget preStop progressDeadline priority rollout.partition",
+                    "autoscale budget preStop progressDeadline priority podManagementPolicy rollout.partition",
                     part -> part.all().isUnder(KUBERNETES),
                     "is ignored: only kubernetes has this feature",
                     "change nodes.orchestrator"),
@@ -52,6 +65,41 @@ final class ContainerNeeds implements RemarkRule {
                     part -> part.spec().kind() == WorkloadSpec.Kind.STATEFUL,
                     "only a stateful workload has ordinals",
                     "set kind to stateful"),
+            Need.of(
+                    "podManagementPolicy",
+                    part -> part.spec().kind() == WorkloadSpec.Kind.STATEFUL,
+                    "only a stateful workload starts its pods in order",
+                    "set kind to stateful"),
+            only(PROBES, KUBERNETES, SWARM),
+            new Need<>(
+                    PROBES,
+                    part -> !part.all().isUnder(SWARM),
+                    "is meant for Kubernetes: Swarm has one health check, the first of health, probes.readiness,"
+                            + " probes.startup and probes.liveness",
+                    "use health instead"),
+            derivedProbe("readiness", ContainerSpec::readiness),
+            derivedProbe("liveness", ContainerSpec::liveness),
+            Need.of(
+                    "health.queued probes.queued probes.startup.queued probes.readiness.queued probes.liveness.queued",
+                    Workload::serves,
+                    "no service runs in this workload, so there is no queue",
+                    ADD_SERVICE),
+            Need.of(
+                    "probes.queued",
+                    part -> !part.checks().isEmpty(),
+                    "the workload has no probe or health check that this orchestrator runs",
+                    ADD_CHECK),
+            Need.of(
+                    "health.deep probes.startup.deep probes.readiness.deep probes.liveness.deep",
+                    part -> part.all().anyRevision(part.spec(), ContainerNeeds::hasNeeds),
+                    "the workload waits for nothing",
+                    "set ready.needs"),
+            new Need<>(
+                    "ready",
+                    part -> !hasNeeds(part.spec()) || part.checks().stream().anyMatch(HealthCheck::deep),
+                    "names needs that nothing checks: without a readiness probe or a health check that is deep, a"
+                            + " container is ready all the same",
+                    ADD_CHECK),
             Need.of(
                     "restart",
                     part -> part.all().isUnder(COMPOSE)
@@ -158,6 +206,14 @@ final class ContainerNeeds implements RemarkRule {
                                     .anyMatch(condition));
         }
 
+        /** True if a workload meets a condition as it is, or with the settings of one of its updates. */
+        boolean anyRevision(WorkloadSpec workload, Predicate<WorkloadSpec> condition) {
+            return condition.test(workload)
+                    || updates()
+                            .filter(update -> update.workload().equals(workload.name()))
+                            .anyMatch(update -> condition.test(update.with().applyTo(workload)));
+        }
+
         boolean pullsImages() {
             return anyWorkload(each -> each.containers().getFirst().image().bytes() > 0)
                     || updates().anyMatch(update -> update.with().image().isPresent());
@@ -177,6 +233,14 @@ final class ContainerNeeds implements RemarkRule {
             return all.served().contains(spec.name());
         }
 
+        /** Returns the checks of its first container that the orchestrator can run. */
+        List<HealthCheck> checks() {
+            ContainerSpec first = spec.containers().getFirst();
+            return all.isUnder(KUBERNETES) || all.isUnder(SWARM)
+                    ? first.checks()
+                    : first.health().stream().toList();
+        }
+
         boolean isFromManifest() {
             return all.isFrom(Imported.Origin.KUBERNETES)
                     && all.written().files().orElseThrow().imported().workloads().stream()
@@ -192,12 +256,27 @@ final class ContainerNeeds implements RemarkRule {
                 "change nodes.orchestrator");
     }
 
+    /** Returns the row for a probe that is removed, but comes back as a translation of the health check. */
+    private static Need<Workload> derivedProbe(String name, Function<ContainerSpec, Optional<HealthCheck>> probe) {
+        return new Need<>(
+                "probes." + name,
+                part -> part.spec().containers().getFirst().health().isEmpty()
+                        || probe.apply(part.spec().containers().getFirst()).isPresent(),
+                "does not remove the probe: Kubernetes derives it from the health check",
+                "give it a high failureThreshold");
+    }
+
+    private static boolean hasNeeds(WorkloadSpec workload) {
+        return !workload.containers().getFirst().behaviour().needs().isEmpty();
+    }
+
     private static String ofMachines(String key) {
         return "machines." + key + " machines.groups[]." + key;
     }
 
     @Override
     public void check(VariantView view) {
+        view.scenario().nodes().flatMap(Nodes::deployed).ifPresent(written -> refuseNeeds(view, written));
         view.scenario().nodes().flatMap(Nodes::deployed).filter(this::isBuiltIn).ifPresent(written -> {
             List<String> served = view.scenario().services().stream()
                     .flatMap(service -> service.servers().containers().stream())
@@ -207,6 +286,28 @@ final class ContainerNeeds implements RemarkRule {
             OF_DEPLOYMENT.forEach(need -> need.check(all, "", view));
             all.spec().workloads().forEach(workload -> check(view, workload, all));
         });
+    }
+
+    /** Refuses unknown names and cycles in what workloads need to be ready. */
+    private static void refuseNeeds(VariantView view, Deployed written) {
+        TrialSpec trial = view.trial();
+        NeedGraph graph = new NeedGraph(
+                trial.deployment().orElseThrow(),
+                trial.services(),
+                trial.cluster().map(ClusterSpec::group));
+        written.values().forEach((name, values) -> refuseNeeds(view, "nodes.containers." + name, name, values, graph));
+        for (int i = 0; i < written.changes().size(); i++) {
+            if (written.changes().get(i).what() instanceof Deployed.What.Update update) {
+                refuseNeeds(view, "nodes.changes[" + i + "].with", update.workload(), update.with(), graph);
+            }
+        }
+    }
+
+    private static void refuseNeeds(
+            VariantView view, String path, String workload, ContainerValues values, NeedGraph graph) {
+        for (String need : values.times().ready().flatMap(ReadyValues::needs).orElse(List.of())) {
+            graph.error(workload, need, Nearest::hint).ifPresent(message -> view.refuse(path + ".ready", message));
+        }
     }
 
     private boolean isBuiltIn(Deployed written) {

@@ -47,8 +47,10 @@ class PodReaderTest {
             startupProbe: { exec: { command: [ "true" ] }, timeoutSeconds: 3 }
             """))).containers().get(0);
         assertThat(web.readiness()).contains(HealthCheck.KUBERNETES);
-        assertThat(web.liveness()).contains(new HealthCheck(15 * SECOND, 20 * SECOND, SECOND, 5, 1, 0, 20 * SECOND));
-        assertThat(web.startup()).contains(new HealthCheck(0, 10 * SECOND, 3 * SECOND, 3, 1, 0, 10 * SECOND));
+        assertThat(web.liveness())
+                .contains(new HealthCheck(15 * SECOND, 20 * SECOND, SECOND, 5, 1, 0, 20 * SECOND, false, false));
+        assertThat(web.startup())
+                .contains(new HealthCheck(0, 10 * SECOND, 3 * SECOND, 3, 1, 0, 10 * SECOND, false, false));
     }
 
     @Test

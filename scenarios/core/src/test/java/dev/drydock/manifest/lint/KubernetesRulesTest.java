@@ -148,6 +148,11 @@ class KubernetesRulesTest {
                 "probes are the same");
         lints.passes(new LivenessTooEager(), deployment("", "", both + probe.formatted("live", 10, 3)));
         lints.passes(new LivenessTooEager(), deployment("", "", both + probe.formatted("", 10, 4)));
+        String waits = probe.formatted("", 10, 3).replace("periodSeconds", "timeoutSeconds: 5, periodSeconds");
+        lints.passes(new LivenessTooEager(), deployment("", "", both + waits));
+        lints.passes(
+                new LivenessTooEager(),
+                deployment("", "", "livenessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 }"));
     }
 
     @Test

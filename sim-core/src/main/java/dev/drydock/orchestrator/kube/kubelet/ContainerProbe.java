@@ -1,13 +1,16 @@
 package dev.drydock.orchestrator.kube.kubelet;
 
+import dev.drydock.sim.container.CheckResult;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.HealthCheck;
+import dev.drydock.sim.orchestration.ProbeEvent;
 
 /**
  * A probe of one container. It runs at fixed intervals from the pod's arrival on the node, whenever the process
  * started. Readiness is also probed whenever the kubelet syncs a pod that is not ready, which restarts the interval.
  * Results in a row count across restarts (kubernetes/kubernetes, pkg/kubelet/prober/worker.go). A process that has
  * never answered refuses at once; one that has answered before leaves a probe without an answer until the timeout.
+ * A busy one answers late; a probe that becomes due meanwhile runs when the previous one has ended.
  * While a pod terminates, only readiness is probed.
  */
 final class ContainerProbe {
@@ -25,6 +28,8 @@ final class ContainerProbe {
         }
     }
 
+    private static final CheckResult FAILED = CheckResult.failed("");
+
     private final Kind kind;
     private final HealthCheck check;
     private final ContainerRun run;
@@ -36,6 +41,10 @@ final class ContainerProbe {
     private Container asked;
     private boolean ticking;
     private boolean answered;
+    /** True while a probe waits for the answer of a busy process. */
+    private boolean waiting;
+
+    private boolean overdue;
     private boolean good;
     private boolean onHold;
     private int successes;
@@ -58,6 +67,8 @@ final class ContainerProbe {
     void begin() {
         asked = run.container();
         answered = false;
+        waiting = false;
+        overdue = false;
         onHold = false;
         good = kind == Kind.LIVENESS;
         if (!ticking) {
@@ -108,43 +119,63 @@ final class ContainerProbe {
         if (early || onHold || (kind != Kind.STARTUP && !probes.isStarted())) {
             return;
         }
-        if (run.isRunning() && asked.answers()) {
+        Container container = asked;
+        if (waiting) {
+            overdue = true;
+        } else if (run.isRunning() && asked.answers()) {
             answered = true;
-            outcome(asked, true);
+            waiting = true;
+            run.worker().kubelet().engine().responder().check(container, check, result -> responded(container, result));
         } else if (run.isRunning() && answered) {
-            Container unanswered = asked;
-            run.worker().kubelet().after(check.timeoutNanos(), () -> outcome(unanswered, false));
+            run.worker().kubelet().after(check.timeoutNanos(), () -> outcome(container, FAILED));
         } else {
-            outcome(asked, false);
+            outcome(container, FAILED);
         }
     }
 
-    private void outcome(Container of, boolean success) {
+    private void responded(Container of, CheckResult result) {
+        if (of.id() != asked.id()) {
+            return;
+        }
+        boolean again = overdue;
+        waiting = false;
+        overdue = false;
+        outcome(of, result);
+        if (again && !isOver() && !(kind == Kind.STARTUP && good)) {
+            ask();
+        }
+    }
+
+    private void outcome(Container of, CheckResult result) {
         if (of.id() != asked.id() || isOver()) {
             return;
+        }
+        boolean success = result.passed();
+        if (!success && answered && run.isRunning()) {
+            run.worker().probed(ProbeEvent.FAILED);
         }
         successes = success ? successes + 1 : 0;
         failures = success ? 0 : failures + 1;
         if (success && successes >= check.successes() && !good) {
             good = true;
-            changed();
+            changed(result);
         } else if (!success && failures >= check.retries()) {
             if (kind == Kind.READINESS) {
                 boolean was = good;
                 good = false;
                 if (was) {
-                    changed();
+                    changed(result);
                 }
             } else {
                 onHold = true;
                 int count = failures;
                 failures = 0;
-                run.kill(kind, kind.word + " probe failed " + count + " times");
+                run.kill(kind, kind.word + " probe failed " + count + " times" + result.explained());
             }
         }
     }
 
-    private void changed() {
+    private void changed(CheckResult last) {
         switch (kind) {
             case STARTUP -> {
                 probes.seen();
@@ -153,7 +184,10 @@ final class ContainerProbe {
             }
             case READINESS -> {
                 if (!good && run.isRunning()) {
-                    run.worker().remark("Readiness probe failed " + failures + " times, it is not ready");
+                    run.worker().probed(ProbeEvent.UNREADY);
+                    run.worker()
+                            .remark("Readiness probe failed " + failures + " times" + last.explained()
+                                    + ", it is not ready");
                 }
                 run.worker().report();
             }

@@ -6,6 +6,7 @@ import dev.drydock.sim.container.ContainerListener;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.Engine;
 import dev.drydock.sim.orchestration.KubeTerms.PodContainer;
+import dev.drydock.sim.orchestration.ProbeEvent;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -104,6 +105,11 @@ final class ContainerRun implements ContainerListener {
     }
 
     @Override
+    public String workload(Container it) {
+        return worker.pod().workload();
+    }
+
+    @Override
     public void changed(Container which, Container.State before) {
         if (container != null && which.id() != container.id()) {
             return;
@@ -163,6 +169,7 @@ final class ContainerRun implements ContainerListener {
     /** Kills the container because a probe failed; it is restarted as if it had ended by itself. */
     void kill(ContainerProbe.Kind by, String why) {
         worker.remark(why + ", container " + spec.name() + " is killed");
+        worker.probed(ProbeEvent.KILLED);
         PodContainer known = known();
         Optional<Long> own = by == ContainerProbe.Kind.STARTUP ? known.startupGrace() : known.livenessGrace();
         end(() -> true, own.orElse(podGraceNanos()));

@@ -6,6 +6,7 @@ import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.RestartPolicy.Mode;
 import dev.drydock.sim.orchestration.KubeTerms.PodContainer;
+import dev.drydock.sim.orchestration.ProbeEvent;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -203,5 +204,9 @@ final class PodWorker {
 
     void remark(String text) {
         kubelet.api().world().course().remark(pod.workload(), "pod " + pod.name() + ": " + text);
+    }
+
+    void probed(ProbeEvent event) {
+        kubelet.api().world().course().probed(pod.workload(), event);
     }
 }

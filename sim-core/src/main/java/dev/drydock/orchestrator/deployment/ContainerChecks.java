@@ -1,0 +1,177 @@
+package dev.drydock.orchestrator.deployment;
+
+import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.course.Completeness;
+import dev.drydock.sim.Entity;
+import dev.drydock.sim.container.CheckResponder;
+import dev.drydock.sim.container.CheckResult;
+import dev.drydock.sim.container.Container;
+import dev.drydock.sim.container.ContainerObserver;
+import dev.drydock.sim.container.HealthCheck;
+import dev.drydock.sim.container.UnmetNeed;
+import dev.drydock.sim.orchestration.ProbeEvent;
+import dev.drydock.sim.orchestration.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Answers the probes and health checks of containers that run a service or wait for others. A deep check fails at once
+ * while a need is not met. A queued one then waits like a request, in the queue of each service in the container.
+ */
+final class ContainerChecks extends Entity implements CheckResponder, ContainerObserver {
+    private final World world;
+    private final Serving serving;
+    private final ReadinessNeeds needs;
+    private final ProbeMeter meter;
+    /** Numbers of the containers whose last deep check found a need that was not met. */
+    private final SortedSet<Long> waiting = new TreeSet<>();
+    /** By workload: the container that failed a check for a need last. */
+    private final SortedMap<String, Container> lastWaiting = new TreeMap<>();
+
+    ContainerChecks(World world, Serving serving, ReadinessNeeds needs, ProbeMeter meter) {
+        super(world.simulation());
+        this.world = world;
+        this.serving = serving;
+        this.needs = needs;
+        this.meter = meter;
+    }
+
+    @Override
+    public void check(Container container, HealthCheck check, Consumer<CheckResult> done) {
+        meter.checked(container.workload());
+        Optional<UnmetNeed> need = check.deep() ? lookAtNeeds(container) : Optional.empty();
+        List<ServedReplicas.Queue> queues = check.queued() ? queues(container) : List.of();
+        if (need.isPresent()) {
+            done.accept(CheckResult.failed("it " + need.get().phrase()));
+        } else if (queues.isEmpty()) {
+            done.accept(CheckResult.PASSED);
+        } else {
+            new QueuedCheck(container, check.timeoutNanos(), done).send(queues);
+        }
+    }
+
+    private List<ServedReplicas.Queue> queues(Container container) {
+        return serving.served(container.workload()).stream()
+                .flatMap(served -> served.queue(container).stream())
+                .toList();
+    }
+
+    /** Returns the need that is not met, and adds the beginning and the end of the wait to the timeline. */
+    private Optional<UnmetNeed> lookAtNeeds(Container container) {
+        Optional<UnmetNeed> need = needs.unmet(container);
+        if (need.isPresent()) {
+            lastWaiting.put(container.workload(), container);
+            if (waiting.add(container.id())) {
+                remark(container, need.get().phrase());
+            }
+        } else if (waiting.remove(container.id())) {
+            remark(container, "has what it waited for");
+        }
+        return need;
+    }
+
+    @Override
+    public Optional<UnmetNeed> unmet(Container container) {
+        return needs.unmet(container);
+    }
+
+    /** Returns the need for which a check of a workload failed last, if it is still not met. */
+    Optional<UnmetNeed> unmet(String workload) {
+        return Optional.ofNullable(lastWaiting.get(workload)).flatMap(needs::unmet);
+    }
+
+    @Override
+    protected void handle(int kind, long argument, Object payload) {
+        ((QueuedCheck) payload).timedOut();
+    }
+
+    @Override
+    public void answers(Container container, boolean now) {
+        meter.answers(container, now);
+    }
+
+    @Override
+    public void checkFailed(Container container) {
+        meter.count(container.workload(), ProbeEvent.FAILED);
+    }
+
+    @Override
+    public void unhealthy(Container container, CheckResult last) {
+        if (meter.watches(container.workload())) {
+            meter.count(container.workload(), ProbeEvent.UNREADY);
+            remark(container, "is unhealthy: its health check failed" + last.explained());
+        }
+    }
+
+    @Override
+    public void ended(Container container) {
+        waiting.remove(container.id());
+    }
+
+    private void remark(Container container, String text) {
+        String machine = world.machines().spec(container.machine()).name();
+        world.course().remark(container.workload(), "a container on " + machine + " " + text);
+    }
+
+    /** A check that waits in queues until all have answered it, one has failed it, or its time is over. */
+    private final class QueuedCheck {
+        private final Container container;
+        private final long timeoutNanos;
+        private final Consumer<CheckResult> done;
+        private final List<Runnable> withdrawals = new ArrayList<>();
+        private int found;
+        private int open;
+
+        QueuedCheck(Container container, long timeoutNanos, Consumer<CheckResult> done) {
+            this.container = container;
+            this.timeoutNanos = timeoutNanos;
+            this.done = done;
+        }
+
+        void send(List<ServedReplicas.Queue> queues) {
+            open = queues.size();
+            for (ServedReplicas.Queue queue : queues) {
+                found += queue.pool().present(queue.server());
+                withdrawals.add(queue.pool().check(queue.server(), this::answered));
+            }
+            world.simulation().schedule(ContainerChecks.this, timeoutNanos, 0, 0, this);
+        }
+
+        private void answered(Ended ended) {
+            if (ended == Ended.REJECTED) {
+                end(CheckResult.failed("rejected" + load()));
+            } else if (!ended.isOk()) {
+                end(CheckResult.failed("the connection failed"));
+            } else if (--open == 0) {
+                end(CheckResult.PASSED);
+            }
+        }
+
+        void timedOut() {
+            if (open > 0) {
+                // A cut loses all answers of a server, but a check does not leave its machine.
+                end(
+                        ReadinessNeeds.isCutOff(world.machines(), container)
+                                ? CheckResult.PASSED
+                                : CheckResult.failed(
+                                        "no answer within " + Completeness.seconds(timeoutNanos) + load()));
+            }
+        }
+
+        private String load() {
+            return ", with " + found + (found == 1 ? " request" : " requests") + " at the server";
+        }
+
+        private void end(CheckResult result) {
+            open = 0;
+            withdrawals.forEach(Runnable::run);
+            done.accept(result);
+        }
+    }
+}
