@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Makes every kind of live run from the built package, outside the checkout, and checks its answer. The machine may be busy, so that
-# what is asserted is what happened, never how long it took; status 1 may mean no more than that.
+# what is asserted is what happened, never how long it took; status 1 may mean no more than that. The one exception are the timeouts of
+# real registries.
 #
 #   ./mvnw package -Ppackages -Dmaven.test.skip
 #   scenarios/guards/src/test/sh/live-test.sh docker    # or local
@@ -103,6 +104,52 @@ nodes:
     web: { ready: 0s, stop: 0s, dependsOn: [ { on: db, condition: started } ] }
     db: { ready: 0s, stop: 0s }
 YAML
+
+cat >registry.yaml <<'YAML'
+scenario: A killed server leaves the list, and a late one joins it
+duration: 11s
+measure: { warmup: 0s, trials: 200 }
+services:
+  api:
+    traffic: { arrivals: { poisson: 20/s } }
+    work: 1ms
+    servers: { count: 2, faults: [ { at: 0s, for: 1s, drain: s2 }, { at: 3s, crash: s1 } ] }
+    balancer: { policy: round-robin, discovery: { etcd: {} } }
+    caller: { timeout: 1s }
+YAML
+
+# removes DISCOVERY: the real system removes the killed server within the range of 200 simulated trials. A busy machine gets half a
+# second below that range, for a late heartbeat, and a second above it. If it stalls for longer, the run is repeated, at most twice.
+removes() {
+  local system=(registry.yaml --set "services.api.balancer.discovery=$1" --no-report --json) range filter attempt
+  ends 0 drydock run "${system[@]}" --out modelled
+  range=$(jq -c '.variants[0].measures["discovery.deadListed"] | {min, max}' "$work/out")
+  filter="$range as \$model | .variants[0].measures
+    | (.[\"discovery.deadListed\"] | .censored == 0 and .min > \$model.min - 0.5e9 and .max < \$model.max + 1e9)
+    and .[\"discovery.newWait\"].censored == 0 and .[\"discovery.lost.dead\"].min > 0 and .goodput.min > 0"
+  for attempt in 1 2 3; do
+    ends 0,1 drydock live "${system[@]}" --fleet "$fleet" --no-compare --seed "$attempt" --out registry
+    [ "$(jq "$filter" "$work/out")" != true ] || break
+  done
+  holds "$filter"
+}
+
+if [ "$fleet" = docker ]; then
+  removes '{etcd: {ttl: 4s}}'
+  removes '{zookeeper: {sessionTimeout: 4s, tickTime: 500ms}}'
+  if command -v consul >/dev/null; then
+    removes '{consul: {check: {interval: 1s, failures_before_critical: 4}, performance: {raft_multiplier: 1}}}'
+  else
+    echo "LEFT OUT: the live run of Consul, because consul is not on the PATH"
+  fi
+else
+  ends 2 drydock live registry.yaml --fleet local --set 'faults=[{at: 1s, isolate: leader}]'
+  complains 'do not support .* on the nodes of a real etcd'
+  if [ ! -e /usr/bin/consul ]; then
+    ends 3 env PATH="$package/bin:/usr/bin:/bin" drydock live registry.yaml --set 'services.api.balancer.discovery={consul: {}}'
+    complains 'needs consul.*micromamba create'
+  fi
+fi
 
 if [ "$fleet" = local ]; then
   ends 2 drydock live placed.yaml --fleet local

@@ -40,6 +40,11 @@ final class BalancerControl {
                                     .list(listed(body, balancer.part().servers().size()));
                             return null;
                         }));
+        context.control().register("/control/listed", body -> loop.call(balancer::listed));
+        context.control()
+                .register(
+                        "/control/unserved",
+                        body -> loop.call(() -> balancer.proxy().unserved()));
         context.control().register(ControlPort.ALIVE, body -> loop.call(() -> true));
         show(context, loop, balancer);
     }

@@ -1,6 +1,7 @@
 package dev.drydock.live.balancer;
 
 import dev.drydock.engine.balance.TimelineNotes;
+import dev.drydock.live.discovery.ListFollower;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.HeaderText;
@@ -9,6 +10,8 @@ import dev.drydock.live.http.HttpPort;
 import dev.drydock.live.http.Loop;
 import dev.drydock.live.http.WorkHeaders;
 import dev.drydock.live.plan.BalancerPart;
+import dev.drydock.live.plan.Plans;
+import dev.drydock.live.process.Events;
 import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.live.process.ProcessContext;
@@ -17,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A balancer as a process. Forwards {@code /work} to a server, answers {@code GET /healthz} itself, and accepts {@code
@@ -33,6 +37,7 @@ public final class BalancerProcess implements AutoCloseable {
 
     private Proxy proxy;
     private HttpPort port;
+    private Optional<ListFollower> follower = Optional.empty();
 
     private BalancerProcess(Loop loop, ProcessContext context, BalancerPart part) {
         this.loop = loop;
@@ -42,7 +47,7 @@ public final class BalancerProcess implements AutoCloseable {
         part.servers().forEach(server -> upstreams.add(new Upstream(loop, server, part.limits(), draws.split())));
         this.notes = new TimelineNotes(
                 part.service(), part.count(), text -> context.events().emit(What.REMARK, text));
-        this.reported = new ReportedState(upstreams.size());
+        this.reported = new ReportedState(part.registry().isPresent() ? 0 : upstreams.size());
         this.proxy = new Proxy(loop, part, upstreams, notes, draws.split(), reported);
     }
 
@@ -62,12 +67,25 @@ public final class BalancerProcess implements AutoCloseable {
                     part.limits(),
                     balancer::handle,
                     (who, why) -> context.events().emit(What.REFUSED, who + ": " + why));
+            balancer.follower = part.registry()
+                    .map(link -> ListFollower.start(
+                            part, link, servers -> loop.execute(() -> balancer.listed(servers, context.events()))));
             BalancerControl.registerAll(context, loop, balancer);
             return balancer;
         } catch (IOException | RuntimeException e) {
             loop.close();
             throw e;
         }
+    }
+
+    private void listed(List<Integer> servers, Events events) {
+        events.emit(What.LISTED, Plans.json().writeValueAsString(servers));
+        proxy.list(servers.stream().mapToInt(Integer::intValue).toArray());
+    }
+
+    /** Returns the numbers of the listed servers. */
+    int[] listed() {
+        return reported.listed();
     }
 
     private void handle(Exchange exchange) throws HttpException {
@@ -100,6 +118,7 @@ public final class BalancerProcess implements AutoCloseable {
 
     /** Sets the beginning of the run. Everything learned or measured before is discarded. */
     void begin(long at) {
+        follower.ifPresent(ListFollower::begin);
         loop.timer(() -> {
                     proxy.close();
                     proxy = new Proxy(loop, part, upstreams, notes, draws.split(), reported);
@@ -118,6 +137,7 @@ public final class BalancerProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        follower.ifPresent(ListFollower::close);
         loop.call(() -> {
             port.close();
             proxy.close();

@@ -4,6 +4,7 @@ import dev.drydock.engine.balance.BulletinBoard;
 import dev.drydock.engine.balance.Dispatcher;
 import dev.drydock.engine.balance.Roster;
 import dev.drydock.engine.balance.TimelineNotes;
+import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.HeaderText;
@@ -25,6 +26,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** A live balancer: carries out the decisions of its policy over HTTP. For the loop's thread. */
 final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements AutoCloseable {
@@ -43,6 +46,10 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     private final int[] present;
 
     private final ReportedState reported;
+
+    /** With a registry: the choices for each request that has failed. */
+    private final List<List<Unserved.Pick>> failed = new ArrayList<>();
+
     private int inProgress;
     /** True until the servers are first asked for reports, or this balancer is closed. */
     private boolean boardWaits = true;
@@ -143,6 +150,25 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     }
 
     @Override
+    protected int pick(ProxyRequest request) {
+        int server = super.pick(request);
+        if (part.registry().isPresent()) {
+            request.picks = Stream.concat(request.picks.stream(), Stream.of(new Unserved.Pick(loop.now(), server)))
+                    .toList();
+        }
+        return server;
+    }
+
+    /** Returns the requests that have failed or are still in progress; none without a registry. */
+    Unserved unserved() {
+        Stream<List<Unserved.Pick>> open = pending.stream()
+                .filter(Objects::nonNull)
+                .map(request -> request.picks)
+                .filter(picks -> !picks.isEmpty());
+        return new Unserved(Stream.concat(failed.stream(), open).toList(), failed.size() <= Unserved.MOST);
+    }
+
+    @Override
     protected ProxyAttempt open(ProxyRequest request, int server, long deadline) {
         return new ProxyAttempt(this, request, server, deadline);
     }
@@ -199,6 +225,9 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
         pending.set(request.number(), null);
         free.push(request.number());
         measures.over(ended, request.attempts());
+        if (!ended.isOk() && !request.picks.isEmpty() && failed.size() <= Unserved.MOST) {
+            failed.add(request.picks);
+        }
         HeaderText headers = new HeaderText()
                 .with(WorkHeaders.ENDED, ended.name())
                 .with(WorkHeaders.ATTEMPTS, request.attempts())

@@ -1,14 +1,19 @@
 package dev.drydock.live.balancer;
 
 import dev.drydock.engine.balance.PendingRequest;
+import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.Headers;
+import java.util.List;
 
 /** A client's request in progress. */
 final class ProxyRequest extends PendingRequest {
     final Exchange exchange;
     final AttemptWork attemptWork;
     long waited;
+
+    /** The servers that were chosen for it; recorded only with a registry. */
+    List<Unserved.Pick> picks = List.of();
     /** The last answer of a server; null if there is none. */
     Answer answer;
 

@@ -8,11 +8,18 @@ import dev.drydock.record.course.LeaderGaps.Gap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Times without a leader after each fault of a trial. Faults of different trials are matched by their order. */
 final class FaultTimes {
     /** Faults that begin within this time of another belong to it: one fault that affects several nodes. */
     private static final long TOGETHER_NANOS = 100_000_000;
+
+    /**
+     * Faults of servers cost no leader. Live, they come a moment after a fault of nodes at the same instant, so they
+     * would count as faults of their own only there.
+     */
+    private static final Pattern OF_SERVERS = Pattern.compile("\\b(s[0-9]+|servers)$");
 
     private FaultTimes() {}
 
@@ -36,6 +43,7 @@ final class FaultTimes {
         List<FaultBand> first = new ArrayList<>();
         trial.faults().stream()
                 .filter(band -> !band.what().startsWith("operator: "))
+                .filter(band -> !OF_SERVERS.matcher(band.what()).find())
                 .sorted(Comparator.comparingLong(FaultBand::fromNanos))
                 .forEach(band -> {
                     if (first.isEmpty() || band.fromNanos() - first.getLast().fromNanos() > TOGETHER_NANOS) {

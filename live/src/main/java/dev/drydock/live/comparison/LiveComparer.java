@@ -24,7 +24,12 @@ public final class LiveComparer {
     public static final double CONFIDENCE = 0.95;
 
     private static final List<String> RANKING = List.of(
-            Measures.SOJOURN + ".mean", Measures.SOJOURN + ".p99", "all.p50", "all.p99", Measures.LEADERLESS_MEAN);
+            "discovery.deadListed",
+            Measures.SOJOURN + ".mean",
+            Measures.SOJOURN + ".p99",
+            "all.p50",
+            "all.p99",
+            Measures.LEADERLESS_MEAN);
 
     private final Input input;
     private final Tolerances tolerances;

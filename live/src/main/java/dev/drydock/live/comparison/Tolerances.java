@@ -22,6 +22,9 @@ public final class Tolerances {
     /** Those that the measures declare. */
     public static final Tolerances DEFAULT = new Tolerances(Map.of());
 
+    /** For the measures of discovery that declare none, so that all are shown beside the simulated ones. */
+    private static final double OF_LISTS = 0.25;
+
     private final Map<String, Double> byName;
 
     private Tolerances(Map<String, Double> byName) {
@@ -46,7 +49,11 @@ public final class Tolerances {
 
     /** Returns the tolerance of a measure; empty if it is not compared. */
     public OptionalDouble of(Measure measure) {
-        return of(measure.name(), measure.traits().tolerance());
+        double declared = measure.traits().tolerance();
+        boolean ofLists = declared == 0
+                && names(measure.name()).contains("discovery")
+                && !measure.name().endsWith(".longest");
+        return of(measure.name(), ofLists ? OF_LISTS : declared);
     }
 
     /** Returns the tolerance of {@link #LEADERLESS_MEDIAN}; by default that of the mean. */

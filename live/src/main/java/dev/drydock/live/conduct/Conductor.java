@@ -2,9 +2,11 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.conduct.RunPlan.Group;
 import dev.drydock.live.conduct.RunPlan.Window;
+import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.fleet.Capabilities;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcessSpec;
+import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.outcome.ControllerAction;
@@ -12,7 +14,9 @@ import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.ProcessPlan;
+import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.LiveEvent;
+import dev.drydock.live.system.RealSystem;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.fault.FaultSchedule;
@@ -125,6 +129,8 @@ public final class Conductor {
     private void startAll(RunPlan plan, String token, Processes processes) throws InterruptedException {
         progress.accept("starting " + plan.members().size() + " processes");
         long watchdog = WATCHDOG + plan.window().graceNanos();
+        Optional<Installation> programs =
+                plan.registry().map(registry -> RealSystem.of(registry.system()).installation());
         for (int i = 0; i < plan.members().size(); i++) {
             Member member = plan.members().get(i);
             Address at = member.at().control();
@@ -133,9 +139,18 @@ public final class Conductor {
             requireNotInterrupted();
             processes.add(
                     fleet.create(new FleetProcessSpec(
-                            i, process, limits.processors(), limits.memoryBytes(), limits.heapBytes())),
+                            i,
+                            process,
+                            limits.processors(),
+                            limits.memoryBytes(),
+                            limits.heapBytes(),
+                            programs,
+                            member.host())),
                     at,
                     limits.processors());
+            if (member.part() instanceof SystemPart system && system.isNode()) {
+                processes.supervises(member.name());
+            }
         }
         for (Member member : plan.members()) {
             requireNotInterrupted();
@@ -161,6 +176,8 @@ public final class Conductor {
         private final Control control;
         private final List<String> nodes;
         private final RunLog logbook;
+        private final Optional<RegistryRun> registry;
+        private List<Unserved> unserved = List.of();
         private List<LiveRecord.Sampled> starts = List.of();
         /** Events up to the durability test, which is not part of the measured run. */
         private List<LiveEvent> events = List.of();
@@ -185,6 +202,7 @@ public final class Conductor {
             this.counting = counting;
             this.watch = watch;
             this.output = output;
+            this.registry = plan.registry().map(each -> new RegistryRun(plan, each, processes));
             this.nodes = plan.group().map(Group::names).orElse(List.of());
             this.generators = new Generators(processes, control, runLog, plan.members());
         }
@@ -203,6 +221,7 @@ public final class Conductor {
             }
             counting.read();
             counting.close();
+            registry.ifPresent(each -> unserved = each.unserved(logbook));
             events = output.all();
             actions = logbook.actions();
             starts = processes.starts();
@@ -228,10 +247,11 @@ public final class Conductor {
             progress.accept("running for " + window.durationNanos() / SECOND + " s");
             RunWorld world = new RunWorld(start, plan.streams());
             world.timer(this::endWarmup).arm(window.warmupNanos());
+            // First, so that a server that crashes together with a registry's leader never finds that leader alive.
+            Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
             plan.serverFaults()
                     .forEach((service, faults) -> faults.start(
                             world, new LiveServers(service, plan.members(), processes, counting::read), logbook));
-            Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
             world.runUntil(window.durationNanos());
             load.end();
             plan.group().ifPresent(group -> group.faults().missing().forEach(logbook::addMissing));
@@ -265,6 +285,9 @@ public final class Conductor {
                 if (!processes.awaitReady(name, until)) {
                     throw new FleetException(whyNotReady(name));
                 }
+            }
+            if (registry.isPresent()) {
+                registry.get().settle(System.nanoTime() + READY_PATIENCE, progress);
             }
         }
 
@@ -346,7 +369,16 @@ public final class Conductor {
                     capabilities.engine(), featureTexts(capabilities), sampled, usage(start), logbook.notes());
             MachineUse use = new MachineUse(load.busyShare(), processes.slowed());
             return new RunResults(
-                    start, events, actions, results, counting.counted(), live, use, logbook.missing(), stopped);
+                    start,
+                    events,
+                    actions,
+                    results,
+                    counting.counted(),
+                    live,
+                    use,
+                    logbook.missing(),
+                    stopped,
+                    unserved);
         }
 
         private static List<String> featureTexts(Capabilities capabilities) {

@@ -11,11 +11,15 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Applies faults to the servers of a live service, through their containers and control ports. */
 final class LiveServers implements ServerMeans {
-    private final List<String> servers;
+    private final List<Member> servers;
+
+    /** Those that get their list from the controller, and not from a registry. */
     private final List<String> balancers;
+
     private final Processes processes;
     private final Runnable readCounters;
     /** Conditions of the servers that faults have changed. */
@@ -31,11 +35,11 @@ final class LiveServers implements ServerMeans {
                 .filter(member -> member.part() instanceof ServerPart server
                         && server.service().equals(service))
                 .sorted(Comparator.comparingInt(member -> ((ServerPart) member.part()).number()))
-                .map(Member::name)
                 .toList();
         this.balancers = members.stream()
                 .filter(member -> member.part() instanceof BalancerPart balancer
-                        && balancer.service().equals(service))
+                        && balancer.service().equals(service)
+                        && balancer.registry().isEmpty())
                 .map(Member::name)
                 .toList();
         this.processes = processes;
@@ -63,7 +67,16 @@ final class LiveServers implements ServerMeans {
                 .toArray();
     }
 
-    private void change(String server, Condition condition) {
+    /** A silent crash is one of the machine, so the server's agent dies too. */
+    private void change(Member member, Condition condition) {
+        String server = member.name();
+        List<String> agent = member.host().stream().toList();
+        if (condition.down() && condition.silent()) {
+            processes.inParallel(
+                    Stream.concat(Stream.of(server), agent.stream()).toList(), each -> processes.kill(each, ""));
+            return;
+        }
+        processes.startStopped(agent);
         if (condition.down()) {
             processes.kill(server, "");
             return;

@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.ProcessPart;
+import java.util.Optional;
 
 /**
  * One planned process of a run.
@@ -10,12 +11,20 @@ import dev.drydock.live.plan.ProcessPart;
  * @param part its role and settings
  * @param at its addresses
  * @param limits of its resources
+ * @param host the agent whose machine it shares, which comes before it in the plan
  */
-public record Member(String name, Kind kind, ProcessPart part, ProcessAddress at, Limits limits) {
+public record Member(
+        String name, Kind kind, ProcessPart part, ProcessAddress at, Limits limits, Optional<String> host) {
+    /** Creates a process on a machine of its own. */
+    public Member(String name, Kind kind, ProcessPart part, ProcessAddress at, Limits limits) {
+        this(name, kind, part, at, limits, Optional.empty());
+    }
 
     /** The role of a process, as far as the controller distinguishes them. */
     public enum Kind {
         NODE,
+        /** The agent of a registry beside a server or a balancer. */
+        AGENT,
         SERVER,
         BALANCER,
         LOAD

@@ -54,6 +54,7 @@ final class ProcessWatch implements AutoCloseable {
                 processes.beside(() -> {
                     if (!counting.read(name)) {
                         checkAlive(name);
+                        processes.keepVacant(name);
                     }
                     asked.remove(name);
                 });

@@ -6,6 +6,7 @@ import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.process.LiveEvent;
+import dev.drydock.live.system.SystemProcess;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.ArrayList;
@@ -53,6 +54,12 @@ final class Processes {
         private boolean ready;
         private boolean halted;
         private boolean paused;
+
+        /** True if it runs the program of a real system, which is killed and started without its container. */
+        private boolean supervises;
+
+        /** True while that program is down and the container is not. */
+        private boolean vacant;
         /** The last role that it reported since its start, with the term; null if none. */
         private LiveEvent role;
 
@@ -79,6 +86,11 @@ final class Processes {
         processes.put(container.name(), new ManagedProcess(container, at, processors));
         container.follow(
                 line -> output.add(container.name(), line).ifPresent(event -> handle(container.name(), event)));
+    }
+
+    /** Declares that a process is a {@link SystemProcess}, whose crashes spare its container. */
+    synchronized void supervises(String name) {
+        process(name).supervises = true;
     }
 
     /** Sets a listener that is called whenever a node takes a role. It must not block. */
@@ -125,7 +137,10 @@ final class Processes {
     /** Starts a process. It is ready some time later. */
     void start(String name) {
         ManagedProcess process = process(name);
+        boolean vacant;
         synchronized (this) {
+            vacant = process.vacant;
+            process.vacant = false;
             process.lives++;
             process.startedAt = System.nanoTime();
             process.up = true;
@@ -135,7 +150,11 @@ final class Processes {
             process.role = null;
         }
         try {
-            process.container.start();
+            if (vacant) {
+                supervise(name, SystemProcess.START);
+            } else {
+                process.container.start();
+            }
             synchronized (this) {
                 process.launched = process.lives;
             }
@@ -182,12 +201,17 @@ final class Processes {
     void kill(String name, String why) {
         ManagedProcess process = process(name);
         boolean up;
+        boolean programOnly;
         synchronized (this) {
             up = process.up;
+            programOnly = process.supervises && isRunning(name);
+            process.vacant |= programOnly;
             process.up = false;
             process.paused = false;
         }
-        if (up) {
+        if (programOnly) {
+            runLog.log(supervise(name, SystemProcess.KILL).path("at").asLong(), What.DOWN, name, why);
+        } else if (up) {
             try (DeathDetector line = DeathDetector.to(process.control)) {
                 process.container.kill();
                 runLog.log(line.died().orElseGet(System::nanoTime), What.DOWN, name, why);
@@ -196,6 +220,28 @@ final class Processes {
             if (status < UnplannedEnd.FIRST_OF_SIGNALS) {
                 health.endedByItself(name, status);
             }
+        }
+    }
+
+    private JsonNode supervise(String name, String path) {
+        try {
+            return call(name, path, Map.of());
+        } catch (ControlException e) {
+            throw new FleetException(name + " did not accept " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Resets the watchdog of a container whose program is down. */
+    void keepVacant(String name) {
+        synchronized (this) {
+            if (!process(name).vacant) {
+                return;
+            }
+        }
+        try {
+            call(name, "/control/heartbeat", null);
+        } catch (ControlException e) {
+            // If the container has ended, the next start of its program fails the run.
         }
     }
 
@@ -286,6 +332,12 @@ final class Processes {
 
     synchronized boolean isUp(String name) {
         return process(name).up;
+    }
+
+    /** Returns true if a node is running, and last reported that it follows a leader. */
+    synchronized boolean follows(String node) {
+        LiveEvent role = process(node).role;
+        return isRunning(node) && role != null && role.detail().equals("FOLLOWER");
     }
 
     /** Returns the running node that leads in the highest term, or null. */

@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.TemporaryFolders;
+import dev.drydock.live.plan.SystemPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,13 @@ final class RunAccess implements AutoCloseable {
     void report(Consumer<String> notes) {
         notes.accept("requests go to " + clients());
         notes.accept("metrics: curl -H @" + folder.resolve("authorization") + " http://"
-                + members.getFirst().at().control() + "/metrics");
+                + members.stream()
+                        .filter(member -> !(member.part() instanceof SystemPart))
+                        .findFirst()
+                        .orElseThrow()
+                        .at()
+                        .control()
+                + "/metrics");
         notes.accept("metrics of all processes: prometheus --config.file=" + folder.resolve("prometheus.yml"));
     }
 
@@ -58,8 +65,10 @@ final class RunAccess implements AutoCloseable {
 
     private String clients() {
         return members.stream()
-                .filter(member -> member.kind() != Member.Kind.LOAD)
-                .map(member -> member.name() + " at http://" + member.at().client())
+                .filter(member -> member.kind() != Member.Kind.LOAD && member.kind() != Member.Kind.AGENT)
+                .map(member -> member.name()
+                        + (member.part() instanceof SystemPart ? " at " : " at http://")
+                        + member.at().client())
                 .collect(Collectors.joining(", "));
     }
 

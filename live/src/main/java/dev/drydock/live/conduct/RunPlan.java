@@ -1,6 +1,7 @@
 package dev.drydock.live.conduct;
 
 import dev.drydock.engine.server.ServerMeans;
+import dev.drydock.live.plan.SystemPlan;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.sim.fault.FaultPlan;
@@ -23,6 +24,7 @@ import java.util.function.Function;
  * @param proof true to kill all nodes at once at the end, restart them and read every key, which proves that
  *     acknowledged writes are durable
  * @param streams random streams by name, for choices made during the run
+ * @param registry if the nodes are those of a real registry
  */
 public record RunPlan(
         List<Member> members,
@@ -30,7 +32,8 @@ public record RunPlan(
         SortedMap<String, FaultSchedule<ServerMeans>> serverFaults,
         Window window,
         boolean proof,
-        Function<String, ? extends Randomness> streams) {
+        Function<String, ? extends Randomness> streams,
+        Optional<Registry> registry) {
     public RunPlan {
         members = List.copyOf(members);
         serverFaults = new TreeMap<>(serverFaults);
@@ -61,6 +64,17 @@ public record RunPlan(
         /** Returns the names of the nodes. */
         List<String> names() {
             return nodes.stream().map(NodeId::toString).toList();
+        }
+    }
+
+    /**
+     * The real registry of a run's service.
+     *
+     * @param listed numbers of the servers that are listed when the run begins, ascending from 0
+     */
+    public record Registry(SystemPlan system, List<Integer> listed) {
+        public Registry {
+            listed = List.copyOf(listed);
         }
     }
 

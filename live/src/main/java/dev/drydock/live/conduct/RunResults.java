@@ -1,5 +1,6 @@
 package dev.drydock.live.conduct;
 
+import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.CounterReading;
 import dev.drydock.live.outcome.MachineUse;
@@ -21,6 +22,7 @@ import java.util.OptionalLong;
  * @param use how busy the machine was
  * @param missing planned node faults and operator tasks that did not take place, a few words each
  * @param stoppedNanos when the run was stopped, if that was before the end of its load; empty otherwise
+ * @param unserved of each balancer that has a registry
  */
 public record RunResults(
         long startNanos,
@@ -31,4 +33,5 @@ public record RunResults(
         LiveRecord live,
         MachineUse use,
         List<String> missing,
-        OptionalLong stoppedNanos) {}
+        OptionalLong stoppedNanos,
+        List<Unserved> unserved) {}

@@ -42,6 +42,9 @@ public interface ProcessFleet extends AutoCloseable {
                         address(index, Port.CONTROL),
                         address(index, Port.PEER),
                         address(index, Port.CLIENT),
+                        address(index, Port.OTHER),
+                        address(index, Port.GUEST_CONTROL),
+                        address(index, Port.GUEST_CLIENT),
                         folder(index)))
                 .toList();
     }
@@ -59,7 +62,13 @@ public interface ProcessFleet extends AutoCloseable {
         /** For nodes of the same group. */
         PEER(7_001),
         /** For clients' requests. */
-        CLIENT(7_002);
+        CLIENT(7_002),
+        /** For a real system that needs a further port. */
+        OTHER(7_003),
+        /** The control port of a process on the same host. */
+        GUEST_CONTROL(7_010),
+        /** The clients' port of a process on the same host. */
+        GUEST_CLIENT(7_012);
 
         private final int number;
 

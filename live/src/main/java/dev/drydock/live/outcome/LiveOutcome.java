@@ -22,6 +22,10 @@ import org.HdrHistogram.Histogram;
 
 /** Computes the outcome of a live trial in the form, and with the measures, of a simulated one. */
 public final class LiveOutcome {
+    /** Real systems are only asked for their roles, which shows neither their messages nor each of their elections. */
+    private static final List<String> OF_REAL_NODES =
+            List.of(Measures.LEADERLESS_TOTAL, Measures.LEADERLESS_LONGEST, Measures.LEADERLESS_MEAN);
+
     private final TrialData data;
     private final Window window;
     private final List<TimedEvent> events;
@@ -61,6 +65,7 @@ public final class LiveOutcome {
         Recording recording = new Recording();
         replay.operations.ifPresent(operations -> operations.record(data.operationsOffered(), 0, recording));
         services.forEach(service -> service.record(recording));
+        data.lists().ifPresent(lists -> lists.tracks().forEach(recording::add));
         List<Verdict> verdicts = verdicts();
         recording.accounted().ifPresent(verdict -> verdicts.add(verdicts.size() - 1, verdict));
         TrialRecord record = new TrialRecord(
@@ -105,6 +110,10 @@ public final class LiveOutcome {
         }
         costs.advance(window.endNanos());
         replay.leadership.measure(window.endNanos(), measures);
+        data.lists().ifPresent(lists -> {
+            measures.keySet().retainAll(OF_REAL_NODES);
+            measures.putAll(lists.measures());
+        });
         replay.operations.ifPresent(operations -> operations.measure(window.endNanos(), measures));
         services.forEach(service -> service.measure(measures));
         return measures;
@@ -113,6 +122,10 @@ public final class LiveOutcome {
     private SortedMap<String, Double> censored(SortedMap<String, Double> measures) {
         SortedMap<String, Double> times = new TreeMap<>();
         replay.leadership.censored(window.endNanos(), measures, times);
+        data.lists().ifPresent(lists -> {
+            times.keySet().retainAll(OF_REAL_NODES);
+            times.putAll(lists.censored());
+        });
         replay.operations.ifPresent(operations -> operations.censored(window.endNanos(), measures, times));
         return times;
     }

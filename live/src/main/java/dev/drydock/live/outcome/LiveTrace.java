@@ -48,6 +48,8 @@ public final class LiveTrace {
                         event.traced() == null ? What.REMARK : event.traced(),
                         event.peer() == null ? NOBODY : event.peer(),
                         detail));
+            case CONDITION -> plain(time, name, What.REMARK, "has the condition " + detail);
+            case LISTED -> plain(time, name, What.REMARK, "lists the servers " + detail + ", counted from 0");
             case READY -> Optional.empty();
         };
     }

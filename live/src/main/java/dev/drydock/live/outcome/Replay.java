@@ -86,7 +86,7 @@ final class Replay {
             }
             case REMARK -> course.add(now, Kind.REMARK, name, 0, event.detail());
             case HALTED -> goesDown(now, event.process(), Kind.HALTED, event.detail());
-            case LEADER, TRACE, REFUSED, ENDING, INTERNAL_ERROR -> {}
+            case LEADER, CONDITION, LISTED, TRACE, REFUSED, ENDING, INTERNAL_ERROR -> {}
         }
     }
 

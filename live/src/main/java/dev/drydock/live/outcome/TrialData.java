@@ -3,9 +3,11 @@ package dev.drydock.live.outcome;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Operation;
+import dev.drydock.record.Track;
 import dev.drydock.record.course.Window;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Everything recorded in one live trial, in no particular order. Times of processes and of the controller ({@link
@@ -25,6 +27,7 @@ import java.util.Optional;
  * @param missing planned node faults and operator tasks that did not take place, a few words each
  * @param counted readings of the processes' counters
  * @param operationsOffered number of operations that clients were to begin
+ * @param lists what was measured of the balancers' lists, if the nodes are those of a real registry
  */
 public record TrialData(
         int number,
@@ -39,7 +42,8 @@ public record TrialData(
         List<Served> services,
         List<String> missing,
         List<CounterReading> counted,
-        long operationsOffered) {
+        long operationsOffered,
+        Optional<Lists> lists) {
     public TrialData {
         nodes = List.copyOf(nodes);
         members = List.copyOf(members);
@@ -78,8 +82,16 @@ public record TrialData(
                 services,
                 missing,
                 counted,
-                operations.map(List::size).orElse(0));
+                operations.map(List::size).orElse(0),
+                Optional.empty());
     }
+
+    /**
+     * How well the lists of balancers matched the servers.
+     *
+     * @param censored those of the measures that are lower bounds
+     */
+    public record Lists(SortedMap<String, Double> measures, SortedMap<String, Double> censored, List<Track> tracks) {}
 
     /**
      * An operation of a client.

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  * @param probes cost of probes; only for policies that send them
  * @param limits for its network input
  * @param seed for its random numbers
+ * @param registry that lists the servers; empty if the controller does
  */
 public record BalancerPart(
         String service,
@@ -41,7 +42,8 @@ public record BalancerPart(
         Optional<BoardPlan> board,
         ProbePlan probes,
         HttpLimits limits,
-        long seed)
+        long seed,
+        Optional<RegistryLink> registry)
         implements ProcessPart {
     private static final int MOST_SERVERS = 1_024;
 
@@ -56,6 +58,42 @@ public record BalancerPart(
             throw new IllegalArgumentException(
                     "a live balancer must have 1 to " + MOST_SERVERS + " servers, not " + servers.size());
         }
+    }
+
+    /** Creates a balancer without a registry. */
+    public BalancerPart(
+            String service,
+            int number,
+            int count,
+            int zone,
+            List<Integer> zones,
+            Address address,
+            String policy,
+            JsonNode options,
+            List<ServerPlace> servers,
+            Optional<CallerOptions> caller,
+            Optional<HealthOptions> health,
+            Optional<BoardPlan> board,
+            ProbePlan probes,
+            HttpLimits limits,
+            long seed) {
+        this(
+                service,
+                number,
+                count,
+                zone,
+                zones,
+                address,
+                policy,
+                options,
+                servers,
+                caller,
+                health,
+                board,
+                probes,
+                limits,
+                seed,
+                Optional.empty());
     }
 
     /**

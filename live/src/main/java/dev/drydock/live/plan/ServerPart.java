@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param balancers that are notified when it becomes idle, one chosen at random each time; none if empty
  * @param limits for its network input
  * @param seed for its random numbers
+ * @param registry in which it registers; empty if balancers have a fixed list
  */
 public record ServerPart(
         String service,
@@ -41,7 +42,8 @@ public record ServerPart(
         long loadWindowNanos,
         List<Address> balancers,
         HttpLimits limits,
-        long seed)
+        long seed,
+        Optional<RegistryLink> registry)
         implements ProcessPart {
     /** Maximum, because a server has a thread for each core. */
     public static final int MOST_CORES = 256;
@@ -74,6 +76,42 @@ public record ServerPart(
         if (loadWindowNanos < 1) {
             throw new IllegalArgumentException("loadWindowNanos must be above 0, not " + loadWindowNanos);
         }
+    }
+
+    /** Creates a server without a registry. */
+    public ServerPart(
+            String service,
+            int number,
+            Address address,
+            int cores,
+            double speed,
+            Optional<Integer> queue,
+            Discipline discipline,
+            Manner manner,
+            PacePlan pace,
+            Delays work,
+            Optional<AdmissionOptions> admission,
+            long loadWindowNanos,
+            List<Address> balancers,
+            HttpLimits limits,
+            long seed) {
+        this(
+                service,
+                number,
+                address,
+                cores,
+                speed,
+                queue,
+                discipline,
+                manner,
+                pace,
+                work,
+                admission,
+                loadWindowNanos,
+                balancers,
+                limits,
+                seed,
+                Optional.empty());
     }
 
     /** Returns its name in its service; {@code s1} is the first. */

@@ -51,6 +51,10 @@ public record LiveEvent(
         MEMBERS,
         /** Any other note of the protocol. */
         REMARK,
+        /** A server that has a registry took another condition; the detail is that condition in JSON. */
+        CONDITION,
+        /** The registry gave a balancer another list; the detail is an array of server numbers, from 0, in JSON. */
+        LISTED,
         /** The node stopped permanently. */
         HALTED,
         /** A message, request, timer or write as text; only if tracing is on. */

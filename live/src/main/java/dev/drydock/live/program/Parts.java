@@ -8,9 +8,11 @@ import dev.drydock.live.plan.NodePart;
 import dev.drydock.live.plan.ProcessPart;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.StoreLoadPart;
+import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.plan.TrafficPart;
 import dev.drydock.live.process.ProcessContext;
 import dev.drydock.live.server.ServerProcess;
+import dev.drydock.live.system.SystemProcess;
 import java.io.IOException;
 
 /** Starts the component that a plan describes. */
@@ -32,6 +34,7 @@ final class Parts {
             case BalancerPart balancer -> BalancerProcess.start(context, balancer);
             case StoreLoadPart load -> LoadProcesses.start(context, load);
             case TrafficPart traffic -> LoadProcesses.start(context, traffic);
+            case SystemPart system -> SystemProcess.start(context, system);
             default ->
                 throw new IllegalArgumentException(
                         "unknown kind of process: " + part.getClass().getSimpleName());

@@ -27,7 +27,7 @@ final class ServerControl {
             Condition next = body == null ? null : condition(body);
             return loop.call(() -> {
                 if (next != null) {
-                    server.queue().condition(next);
+                    server.condition(next);
                 }
                 return server.queue().condition();
             });
@@ -44,6 +44,11 @@ final class ServerControl {
                         "/control/measured",
                         body -> loop.call(() -> server.measures()
                                 .toProcessMeasures(server.queue(), server.part().cores(), loop.now())));
+        server.registrant()
+                .ifPresent(registrant -> context.control().register("/control/register", body -> {
+                    registrant.registerBeforeRun();
+                    return null;
+                }));
         context.control().register(ControlPort.ALIVE, body -> loop.call(() -> true));
         show(context, loop, server);
     }

@@ -2,6 +2,7 @@ package dev.drydock.live.server;
 
 import dev.drydock.engine.World;
 import dev.drydock.engine.server.Condition;
+import dev.drydock.live.discovery.Registrant;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.HeaderText;
@@ -10,7 +11,9 @@ import dev.drydock.live.http.HttpPort;
 import dev.drydock.live.http.Loop;
 import dev.drydock.live.http.LoopWorld;
 import dev.drydock.live.http.WorkHeaders;
+import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.process.Events;
 import dev.drydock.live.process.InternalErrors;
 import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.live.process.ProcessContext;
@@ -18,6 +21,7 @@ import dev.drydock.protocol.balance.Admission;
 import dev.drydock.protocol.balance.Ended;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * A server as a process. Answers {@code POST /work} after the amount of work in its headers, {@code GET /healthz}
@@ -37,12 +41,15 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     private final Pacer pacer;
     private final IdleNotices notices;
     private final byte[] signature;
+    private final Events events;
+    private Optional<Registrant> registrant = Optional.empty();
     private int open;
     private HttpPort port;
 
     private ServerProcess(Loop loop, ProcessContext context, ServerPart part) {
         this.loop = loop;
         this.part = part;
+        this.events = context.events();
         this.draws = new Draws(part.seed());
         World world = new LoopWorld(loop, part.seed());
         this.cores = switch (part.manner()) {
@@ -75,6 +82,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                     part.limits(),
                     server::handle,
                     (who, why) -> context.events().emit(What.REFUSED, who + ": " + why));
+            server.registrant = part.registry().map(link -> Registrant.start(part, link));
             ServerControl.registerAll(context, loop, server);
             loop.execute(server.notices::start);
             return server;
@@ -170,6 +178,19 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         notices.idle();
     }
 
+    /** Changes the condition of the server, and with it its registration. */
+    void condition(Condition next) {
+        if (registrant.isPresent()) {
+            events.emit(What.CONDITION, Plans.json().writeValueAsString(next));
+            registrant.get().became(next);
+        }
+        queue.condition(next);
+    }
+
+    Optional<Registrant> registrant() {
+        return registrant;
+    }
+
     JobQueue queue() {
         return queue;
     }
@@ -190,6 +211,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     @Override
     public void close() {
+        registrant.ifPresent(Registrant::close);
         loop.call(() -> {
             port.close();
             cores.close();

@@ -28,13 +28,32 @@ record KeyMeasure(Measure measure, List<Compared> variants) {
             "all.p99",
             Measures.THROUGHPUT);
 
-    /** Returns the measures that the scenario names in its expectations, then the usual ones. */
+    private static final List<String> DISCOVERY = List.of(
+            "discovery.deadListed",
+            "discovery.newWait",
+            "discovery.livingRemoved",
+            "discovery.lost.dead",
+            "discovery.lost.new",
+            "discovery.lost.removed");
+
+    /** Returns the measures that the scenario names in its expectations, those of discovery, then the usual ones. */
     static List<KeyMeasure> of(RunRecord live, LiveComparison comparison) {
         return Stream.concat(
-                        Variants.expected(live).stream(), USUAL.stream().flatMap(name -> Measures.named(name).stream()))
+                        Stream.concat(Variants.expected(live).stream(), ofDiscovery(comparison)),
+                        USUAL.stream().flatMap(name -> Measures.named(name).stream()))
                 .distinct()
                 .flatMap(measure -> of(measure, comparison).stream())
                 .toList();
+    }
+
+    /** Returns the ways in which a registry's lists were wrong, in either run. */
+    private static Stream<Measure> ofDiscovery(LiveComparison comparison) {
+        return DISCOVERY.stream()
+                .filter(name -> comparison.variants().stream()
+                        .flatMap(variant -> variant.named(name).stream())
+                        .anyMatch(each ->
+                                each.simulated().value() > 0 || each.measured().value() > 0))
+                .flatMap(name -> Measures.named(name).stream());
     }
 
     /** Returns a measure; empty unless every variant has it in both runs. */

@@ -1,5 +1,6 @@
 package dev.drydock.live.fleet.docker;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
@@ -12,6 +13,7 @@ import dev.drydock.live.fleet.Capabilities.Kind;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.FleetProcessSpec;
+import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.fleet.RunOwner;
 import dev.drydock.live.fleet.ShutdownGuard;
@@ -24,6 +26,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +41,7 @@ public final class DockerFleet implements ProcessFleet {
     private final Options options;
     private final String program;
     private final ConcurrentLinkedQueue<DockerProcess> containers = new ConcurrentLinkedQueue<>();
+    private final Map<Installation, String> images = new HashMap<>();
     private final ShutdownGuard guard;
     private Run run;
 
@@ -124,10 +129,14 @@ public final class DockerFleet implements ProcessFleet {
     @Override
     public FleetProcess create(FleetProcessSpec spec) {
         Run of = run();
-        return guard.make(() -> create(of, spec));
+        String image = spec.programs()
+                .map(programs ->
+                        images.computeIfAbsent(programs, each -> ProgramImage.of(engine, of.image(), each, options)))
+                .orElse(of.image().reference());
+        return guard.make(() -> create(of, spec, image));
     }
 
-    private FleetProcess create(Run of, FleetProcessSpec spec) {
+    private FleetProcess create(Run of, FleetProcessSpec spec, String image) {
         String name = of.network().name() + "-" + spec.name();
         engine.call(
                 "create the volume " + name,
@@ -137,19 +146,27 @@ public final class DockerFleet implements ProcessFleet {
                         .withLabels(of.labels())
                         .exec());
         String address = of.network().address(spec.index());
-        String id = engine.call(
-                "create the container " + name,
-                () -> engine.client()
-                        .createContainerCmd(of.image().reference())
-                        .withName(name)
-                        .withHostName(spec.name())
-                        .withLabels(of.labels())
-                        .withUser(Tarball.USER + ":" + Tarball.USER)
-                        .withCmd(of.image().program(spec.heapBytes(), program, List.of(LiveImage.PLAN)))
-                        .withIpv4Address(address)
-                        .withHostConfig(limits(spec, of.network().name(), name, of.refused()))
-                        .exec()
-                        .getId());
+        List<String> command = new ArrayList<>(of.image().program(spec.heapBytes(), program, List.of(LiveImage.PLAN)));
+        if (spec.programs().isPresent()) {
+            command.addAll(1, Installation.javaOptions(ProgramImage.FOLDER));
+        }
+        String network = spec.host()
+                .map(host -> "container:" + of.network().name() + "-" + host)
+                .orElse(of.network().name());
+        String id = engine.call("create the container " + name, () -> {
+            CreateContainerCmd create = engine.client()
+                    .createContainerCmd(image)
+                    .withName(name)
+                    .withLabels(of.labels())
+                    .withUser(Tarball.USER + ":" + Tarball.USER)
+                    .withCmd(command)
+                    .withHostConfig(limits(spec, network, name, of.refused()));
+            return (spec.host().isPresent()
+                            ? create
+                            : create.withHostName(spec.name()).withIpv4Address(address))
+                    .exec()
+                    .getId();
+        });
         engine.call(
                 "copy the plan of " + spec.name(),
                 () -> engine.client()

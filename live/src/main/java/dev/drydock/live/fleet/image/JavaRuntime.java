@@ -23,6 +23,8 @@ public final class JavaRuntime {
             "java.base",
             "java.logging",
             "java.management",
+            // For ZooKeeper.
+            "java.naming",
             "java.net.http",
             "java.xml",
             "jdk.crypto.ec",

@@ -1,6 +1,7 @@
 package dev.drydock.live.fleet.image;
 
 import dev.drydock.live.fleet.FleetException;
+import dev.drydock.live.fleet.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,10 +24,15 @@ public final class NativeLibraries {
 
     private final Deque<Path> unread = new ArrayDeque<>();
     private final Set<String> own;
+
+    /** Makes the message for a library that cannot be found. */
+    private final UnaryOperator<String> missing;
+
     private final SortedSet<Path> found = new TreeSet<>();
     private final Set<String> seen = new HashSet<>();
 
-    private NativeLibraries(Set<String> own) {
+    private NativeLibraries(Set<String> own, UnaryOperator<String> missing) {
+        this.missing = missing;
         this.own = own;
     }
 
@@ -36,15 +43,33 @@ public final class NativeLibraries {
      */
     public static List<Path> of(Path runtime) {
         try (Stream<Path> walk = Files.walk(runtime)) {
-            List<Path> files = walk.filter(Files::isRegularFile).toList();
-            NativeLibraries libraries = new NativeLibraries(
-                    files.stream().map(file -> file.getFileName().toString()).collect(Collectors.toSet()));
-            libraries.unread.addAll(files);
-            libraries.follow();
-            return List.copyOf(libraries.found);
+            return of(
+                    walk.filter(Files::isRegularFile).toList(),
+                    name -> "this machine's Java needs " + name + ", which is not in any of the usual folders; "
+                            + JavaRuntime.ANOTHER_IMAGE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Returns the libraries that an installed program needs.
+     *
+     * @throws FleetException when one cannot be found
+     */
+    public static List<Path> of(Installation program) throws IOException {
+        return of(
+                program.files(),
+                name -> program.name() + " needs " + name
+                        + ", which is not in any of the usual folders; install it, or use --fleet local");
+    }
+
+    private static List<Path> of(List<Path> files, UnaryOperator<String> missing) throws IOException {
+        NativeLibraries libraries = new NativeLibraries(
+                files.stream().map(file -> file.getFileName().toString()).collect(Collectors.toSet()), missing);
+        libraries.unread.addAll(files);
+        libraries.follow();
+        return List.copyOf(libraries.found);
     }
 
     private void follow() throws IOException {
@@ -68,13 +93,12 @@ public final class NativeLibraries {
         }
     }
 
-    private static Path find(String name) {
+    private Path find(String name) {
         return folders()
                 .map(folder -> folder.resolve(name))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .orElseThrow(() -> new FleetException("this machine's Java needs " + name
-                        + ", which is not in any of the usual folders; " + JavaRuntime.ANOTHER_IMAGE));
+                .orElseThrow(() -> new FleetException(missing.apply(name)));
     }
 
     private static Stream<Path> folders() {

@@ -6,12 +6,14 @@ import dev.drydock.live.fleet.Capabilities.Kind;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.FleetProcessSpec;
+import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.fleet.ShutdownGuard;
 import dev.drydock.live.fleet.TemporaryFolders;
 import dev.drydock.live.fleet.image.ProcessClassPath;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Plans;
+import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.program.Main;
 import java.io.File;
 import java.io.IOException;
@@ -116,9 +118,27 @@ public final class LocalFleet implements ProcessFleet {
         } catch (IOException e) {
             throw new FleetException("cannot write the plan of " + spec.name() + ": " + e.getMessage(), e);
         }
-        LocalProcess process = new LocalProcess(spec.name(), command(spec, plan), own);
+        List<String> command = new ArrayList<>(command(spec, plan));
+        spec.programs()
+                .ifPresent(programs -> command.addAll(
+                        1, Installation.javaOptions(link(programs, own).toString())));
+        LocalProcess process =
+                new LocalProcess(spec.name(), command, own, spec.plan().part() instanceof SystemPart);
         processes.add(process);
         return process;
+    }
+
+    /** Returns a new folder with links to the files of a program. */
+    private static Path link(Installation program, Path parent) {
+        try {
+            Path links = Files.createDirectory(parent.resolve("programs"));
+            for (Path file : program.files()) {
+                Files.createSymbolicLink(links.resolve(file.getFileName()), file);
+            }
+            return links;
+        } catch (IOException e) {
+            throw new FleetException("cannot link the files of " + program.name() + ": " + e.getMessage(), e);
+        }
     }
 
     private List<String> command(FleetProcessSpec spec, Path plan) {

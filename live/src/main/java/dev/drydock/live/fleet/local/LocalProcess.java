@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,14 +23,20 @@ final class LocalProcess implements FleetProcess {
     private final Path folder;
     private final ProcessUsage usage = new ProcessUsage();
     private final FileLines lines;
+    private final boolean isParent;
     private Process process;
+
+    /** The program that it was last seen to run; remembered, because a child outlives its parent. */
+    private Optional<ProcessHandle> child = Optional.empty();
 
     /**
      * Creates a process that is not started.
      *
      * @param folder used only by this process
+     * @param isParent true if it runs another program, which is paused and killed with it
      */
-    LocalProcess(String name, List<String> command, Path folder) {
+    LocalProcess(String name, List<String> command, Path folder, boolean isParent) {
+        this.isParent = isParent;
         this.name = name;
         this.command = command;
         this.folder = folder;
@@ -74,8 +81,23 @@ final class LocalProcess implements FleetProcess {
     public synchronized void kill() {
         if (isRunning()) {
             sample();
+            if (isParent && child.isEmpty() && !Thread.currentThread().isInterrupted()) {
+                // Frozen, it cannot start a program that would be missed.
+                signal("-STOP", process.pid());
+                findChild();
+            }
             process.destroyForcibly();
+        }
+        child.ifPresent(ProcessHandle::destroyForcibly);
+        if (isRunning()) {
             await(TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS));
+        }
+    }
+
+    private void findChild() {
+        if (isParent && isRunning()) {
+            child = child.filter(ProcessHandle::isAlive)
+                    .or(() -> process.children().findFirst());
         }
     }
 
@@ -119,6 +141,8 @@ final class LocalProcess implements FleetProcess {
         if (!isRunning() || signal(signal, process.pid()) != 0) {
             throw new FleetException("cannot " + what + " " + name + ": it is not running or refuses signals");
         }
+        findChild();
+        child.ifPresent(program -> signal(signal, program.pid()));
     }
 
     /** Sends a signal through the shell, whose built-in kill works even where the program is missing. */
@@ -170,7 +194,9 @@ final class LocalProcess implements FleetProcess {
 
     @Override
     public synchronized ResourceSample sample() {
-        return usage.add(isRunning() ? process.pid() : 0);
+        findChild();
+        return usage.add(
+                !isRunning() ? 0 : isParent ? child.map(ProcessHandle::pid).orElse(0L) : process.pid());
     }
 
     @Override

@@ -5,12 +5,15 @@ import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.live.conduct.RunPlan.Window;
 import dev.drydock.live.conduct.RunResults;
+import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Security;
+import dev.drydock.live.process.LiveEvent;
+import dev.drydock.live.system.RealSystem;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
@@ -19,6 +22,7 @@ import dev.drydock.sim.fault.FaultSchedule;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.trial.PartSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
@@ -37,6 +41,7 @@ final class LiveTrialPlan {
     private final long seed;
     private final LiveOptions options;
     private final Optional<GroupMembers> group;
+    private final Optional<RegistryMembers> registry;
     private final Optional<StoreLoadPlan> load;
     private final List<ServiceMembers> services = new ArrayList<>();
 
@@ -57,12 +62,19 @@ final class LiveTrialPlan {
         RandomStream random = new RandomStream(seed);
         this.group =
                 spec.cluster().map(cluster -> new GroupMembers(cluster, options.limits(), options.trace(), random));
+        this.registry = spec.services().stream()
+                .flatMap(all -> all.services().stream())
+                .map(ServiceSpec::balancer)
+                .flatMap(balancer -> balancer.discovery().map(each -> SystemPlans.of(each, balancer.count())).stream())
+                .findFirst()
+                .map(system -> new RegistryMembers(spec.cluster().orElseThrow(), system, options.limits()));
         this.load = spec.cluster()
                 .filter(cluster -> cluster.workload().isPresent())
                 .map(cluster -> new StoreLoadPlan(cluster, seed, options.limits()));
         spec.services()
                 .ifPresent(all -> all.services()
-                        .forEach(service -> services.add(new ServiceMembers(service, all.measure(), seed, options))));
+                        .forEach(service ->
+                                services.add(new ServiceMembers(service, all.measure(), seed, options, registry))));
         if (services.size() > 1) {
             throw new InputException("live runs support only one service: remove the others");
         }
@@ -79,6 +91,15 @@ final class LiveTrialPlan {
         plan(Collections.nCopies(processes(), new ProcessAddress(anywhere, anywhere, anywhere, "")));
     }
 
+    /**
+     * Checks that the real system of the trial is installed, if it has one.
+     *
+     * @throws FleetException if it is not
+     */
+    void requirePrograms() {
+        registry.ifPresent(each -> RealSystem.of(each.system()).installation());
+    }
+
     /** Number of processes. */
     int processes() {
         return group.map(nodes -> nodes.names().size()).orElse(0)
@@ -89,10 +110,10 @@ final class LiveTrialPlan {
     /** Creates the plan of the run, with the processes at these addresses, in this order. */
     RunPlan plan(List<ProcessAddress> addresses) {
         List<Member> members = new ArrayList<>();
-        group.ifPresent(nodes -> members.addAll(nodes.at(addresses, Security.of(options.security()))));
+        group.ifPresent(nodes -> members.addAll(registry.map(real -> real.nodes(addresses))
+                .orElseGet(() -> nodes.at(addresses, Security.of(options.security())))));
         load.ifPresent(clients -> members.add(clients.at(addresses, addresses.get(members.size()))));
-        services.forEach(service ->
-                members.addAll(service.at(addresses.subList(members.size(), members.size() + service.processes()))));
+        services.forEach(service -> members.addAll(service.at(addresses, members.size())));
         MeasureSpec measure = measure();
         RandomStreams streams = new RandomStreams(seed);
         SortedMap<String, FaultSchedule<ServerMeans>> serverFaults = new TreeMap<>();
@@ -103,7 +124,8 @@ final class LiveTrialPlan {
                 serverFaults,
                 new Window(measure.durationNanos(), measure.warmupNanos(), grace()),
                 options.proof() && load.isPresent(),
-                streams::stream);
+                streams::stream,
+                services.stream().findFirst().flatMap(ServiceMembers::registry));
     }
 
     private long grace() {
@@ -128,6 +150,7 @@ final class LiveTrialPlan {
     LiveRecord measurements(RunResults collected) {
         LiveRecord live = collected.live();
         List<String> notes = new ArrayList<>(live.notes());
+        registry.ifPresent(each -> notes.add(each.note()));
         List<LiveRecord.Sampled> sampled = new ArrayList<>(live.sampled());
         collected.results().forEach((name, lines) -> {
             LoadResults results = LoadResults.parse(lines);
@@ -149,20 +172,31 @@ final class LiveTrialPlan {
         MeasureSpec measure = measure();
         Optional<List<Attempted>> operations =
                 load.map(clients -> clients.results(collected).operations());
+        var window = new dev.drydock.record.course.Window(
+                measure.warmupNanos(), lastedNanos(collected), measure.intervalNanos());
         return new TrialData(
                 number,
                 seed,
                 collected.startNanos(),
-                new dev.drydock.record.course.Window(
-                        measure.warmupNanos(), lastedNanos(collected), measure.intervalNanos()),
+                window,
                 group.map(GroupMembers::names).orElse(List.of()),
                 group.map(GroupMembers::voters).orElse(List.of()),
-                collected.events(),
-                collected.actions(),
+                collected.events().stream()
+                        .filter(event -> isShown(event, collected.startNanos()))
+                        .toList(),
+                collected.actions().stream()
+                        .filter(action -> !RegistryMembers.isAgent(action.subject()))
+                        .toList(),
                 operations,
                 services.stream().map(service -> service.served(collected)).toList(),
                 collected.missing(),
                 collected.counted(),
-                load.map(clients -> clients.offered(operations.orElseThrow())).orElse(0L));
+                load.map(clients -> clients.offered(operations.orElseThrow())).orElse(0L),
+                services.stream().findFirst().flatMap(service -> service.lists(collected, window)));
+    }
+
+    /** The timeline does not show how a registry filled its lists before the run. */
+    private boolean isShown(LiveEvent event, long startNanos) {
+        return registry.isEmpty() || event.what() != LiveEvent.What.REMARK || event.nanos() >= startNanos;
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.live.comparison.BusyMachine;
 import dev.drydock.live.conduct.Conductor;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.RunResults;
+import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.outcome.LatencyBlocks;
 import dev.drydock.live.outcome.LiveOutcome;
@@ -59,9 +60,12 @@ public final class LiveTrials implements TrialRunner {
      * Checks that live runs support such trials.
      *
      * @throws InputException if they do not
+     * @throws FleetException if a program that they need is not installed
      */
     public void require(TrialSpec spec) {
-        new LiveTrialPlan(spec, 0, options).requirePlannable();
+        LiveTrialPlan plan = new LiveTrialPlan(spec, 0, options);
+        plan.requirePlannable();
+        plan.requirePrograms();
     }
 
     /**

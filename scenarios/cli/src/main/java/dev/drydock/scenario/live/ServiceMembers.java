@@ -3,7 +3,9 @@ package dev.drydock.scenario.live;
 import dev.drydock.balance.admission.AdmissionOptions;
 import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.engine.server.Condition;
 import dev.drydock.live.conduct.Member;
+import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.live.conduct.RunResults;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.outcome.TrialData;
@@ -15,9 +17,13 @@ import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.Plans;
+import dev.drydock.live.plan.ProcessPart;
+import dev.drydock.live.plan.RegistryLink;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.Policy.Hears;
+import dev.drydock.record.course.Window;
+import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
@@ -32,9 +38,11 @@ import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A balanced service as processes: its servers, its balancers, and its load generator. */
 final class ServiceMembers {
@@ -46,8 +54,15 @@ final class ServiceMembers {
     private final ServerPart.Manner manner;
     private final Zones zones;
     private final MeasureSpec measure;
+    private final Optional<RegistryMembers> registry;
 
-    ServiceMembers(ServiceSpec spec, MeasureSpec measure, long seed, LiveTrials.LiveOptions options) {
+    ServiceMembers(
+            ServiceSpec spec,
+            MeasureSpec measure,
+            long seed,
+            LiveTrials.LiveOptions options,
+            Optional<RegistryMembers> registry) {
+        this.registry = registry;
         this.spec = spec;
         this.measure = measure;
         this.seed = seed;
@@ -64,10 +79,10 @@ final class ServiceMembers {
                     "live runs do not support requests to several servers or to other services: remove fanOut and"
                             + " calls from " + spec.name());
         }
-        if (spec.servers().containers().isPresent()
-                || spec.balancer().discovery().isPresent()) {
+        if (spec.servers().containers().isPresent()) {
             throw new InputException(
-                    "live runs need a fixed list of servers: remove containers and discovery from " + spec.name());
+                    "live runs do not support servers in containers of an orchestrator: remove containers from "
+                            + spec.name());
         }
         if (spec.servers().servers().stream()
                 .map(ServerSpec::changes)
@@ -89,9 +104,18 @@ final class ServiceMembers {
         }
     }
 
-    /** Number of processes: servers, balancers, and a load generator. */
+    /** Number of processes: servers, balancers, their agents, and a load generator. */
     int processes() {
-        return serverNames().size() + balancerNames().size() + 1;
+        return (hasAgents() ? 2 : 1) * machines().size() + 1;
+    }
+
+    private boolean hasAgents() {
+        return registry.filter(RegistryMembers::hasAgents).isPresent();
+    }
+
+    /** The names of the servers, then of the balancers. */
+    private List<String> machines() {
+        return Stream.concat(serverNames().stream(), balancerNames().stream()).toList();
     }
 
     private List<String> serverNames() {
@@ -110,27 +134,41 @@ final class ServiceMembers {
         return spec.name() + "-load";
     }
 
-    /** The processes of the service at these addresses. */
-    List<Member> at(List<ProcessAddress> addresses) {
-        List<Member> members = new ArrayList<>();
+    /** The processes of the service, at the addresses of the run from this index on. */
+    List<Member> at(List<ProcessAddress> all, int first) {
+        List<String> names = machines();
+        List<Member> agents = new ArrayList<>();
+        List<ProcessAddress> addresses = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            ProcessAddress at = all.get(first + i);
+            if (hasAgents()) {
+                agents.add(registry.orElseThrow().agent(names.get(i), at, all));
+            }
+            addresses.add(
+                    hasAgents() ? at.guest(all.get(first + names.size() + i).folder()) : at);
+        }
         List<ProcessAddress> servers = addresses.subList(0, serverNames().size());
-        List<ProcessAddress> balancers = addresses.subList(servers.size(), addresses.size() - 1);
-        List<Address> entrances = balancers.stream().map(ProcessAddress::client).toList();
-        for (int i = 0; i < servers.size(); i++) {
-            ProcessAddress at = servers.get(i);
-            ServerPart part = server(i, at.client(), entrances);
-            members.add(new Member(serverNames().get(i), Member.Kind.SERVER, part, at, limits));
+        List<Address> entrances = addresses.stream()
+                .skip(servers.size())
+                .map(ProcessAddress::client)
+                .toList();
+        List<Member> members = new ArrayList<>(agents);
+        for (int i = 0; i < names.size(); i++) {
+            ProcessAddress at = addresses.get(i);
+            Member.Kind kind = i < servers.size() ? Member.Kind.SERVER : Member.Kind.BALANCER;
+            Optional<Member> agent = hasAgents() ? Optional.of(agents.get(i)) : Optional.empty();
+            Optional<RegistryLink> link = registry.map(each -> each.link(kind, agent, all));
+            ProcessPart part = kind == Member.Kind.SERVER
+                    ? server(i, at.client(), entrances, link)
+                    : balancer(i - servers.size(), at.client(), servers, link);
+            members.add(new Member(names.get(i), kind, part, at, limits, agent.map(Member::name)));
         }
-        for (int i = 0; i < balancers.size(); i++) {
-            ProcessAddress at = balancers.get(i);
-            BalancerPart part = balancer(i, at.client(), servers);
-            members.add(new Member(balancerNames().get(i), Member.Kind.BALANCER, part, at, limits));
-        }
-        members.add(new Member(loadName(), Member.Kind.LOAD, load.part(entrances), addresses.getLast(), limits));
+        members.add(new Member(
+                loadName(), Member.Kind.LOAD, load.part(entrances), all.get(first + members.size()), limits));
         return members;
     }
 
-    private ServerPart server(int number, Address at, List<Address> balancers) {
+    private ServerPart server(int number, Address at, List<Address> balancers, Optional<RegistryLink> link) {
         ServersSpec servers = spec.servers();
         ServerSpec server = servers.servers().get(number);
         boolean idle = policy().hears().contains(Hears.IDLENESS);
@@ -149,10 +187,11 @@ final class ServiceMembers {
                 spec.balancer().signals().loadWindowNanos(),
                 idle ? balancers : List.of(),
                 HttpLimits.DEFAULT,
-                RandomStream.mix(seed + number));
+                RandomStream.mix(seed + number),
+                link);
     }
 
-    private BalancerPart balancer(int number, Address at, List<ProcessAddress> servers) {
+    private BalancerPart balancer(int number, Address at, List<ProcessAddress> servers, Optional<RegistryLink> link) {
         BalancerSpec balancer = spec.balancer();
         return new BalancerPart(
                 spec.name(),
@@ -169,7 +208,8 @@ final class ServiceMembers {
                 board(),
                 probes(balancer.signals().probes()),
                 HttpLimits.DEFAULT,
-                RandomStream.mix(seed - number));
+                RandomStream.mix(seed - number),
+                link);
     }
 
     private List<ServerPlace> places(int balancer, List<ProcessAddress> servers) {
@@ -230,6 +270,42 @@ final class ServiceMembers {
     /** The faults of its servers, which are those of a simulated trial with the same seed. */
     ServerFaults faults(RandomStreams streams) {
         return new ServerFaults(spec, "", measure.durationNanos(), streams::stream);
+    }
+
+    /** The condition of each server after the faults that begin at time 0. */
+    private List<Condition> initialConditions() {
+        List<Condition> conditions =
+                new ArrayList<>(Collections.nCopies(serverNames().size(), Condition.WELL));
+        faults(new RandomStreams(seed)).start(new Simulation(seed), changed -> changed.forEach(conditions::set));
+        return conditions;
+    }
+
+    /** The part of the run plan that describes its registry, if it has one. */
+    Optional<RunPlan.Registry> registry() {
+        return registry.map(each -> {
+            List<Condition> initial = initialConditions();
+            return new RunPlan.Registry(
+                    each.system(),
+                    IntStream.range(0, initial.size())
+                            .filter(server -> !initial.get(server).down()
+                                    && !initial.get(server).drained())
+                            .boxed()
+                            .toList());
+        });
+    }
+
+    /** Measures the lists of its balancers, if it has a registry. */
+    Optional<TrialData.Lists> lists(RunResults collected, Window window) {
+        return registry.map(each -> {
+            ListReplay replay = new ListReplay(
+                    window,
+                    collected.startNanos(),
+                    initialConditions(),
+                    balancerNames().size());
+            replay.add(collected.events(), collected.actions(), serverNames(), balancerNames());
+            collected.unserved().forEach(replay::add);
+            return replay.measure(spec.name());
+        });
     }
 
     TrialData.Served served(RunResults collected) {

@@ -1,0 +1,76 @@
+package dev.drydock.live.fleet;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The files of a program that is installed on this machine. A fleet puts them into one folder for its processes.
+ *
+ * @param name a word in lower case, such as {@code etcd}
+ * @param files with different names
+ */
+public record Installation(String name, List<Path> files) {
+    private static final String FOLDER_PROPERTY = "drydock.programs";
+
+    public Installation {
+        files = List.copyOf(files);
+    }
+
+    /**
+     * Finds a program on the {@code PATH}.
+     *
+     * @param remedy how to install it; completes the message
+     * @throws FleetException if it is missing
+     */
+    public static Installation onPath(String program, String remedy) {
+        return onPath(program, Objects.requireNonNullElse(System.getenv("PATH"), ""), remedy);
+    }
+
+    static Installation onPath(String program, String path, String remedy) {
+        return Arrays.stream(path.split(File.pathSeparator, -1))
+                .filter(folder -> !folder.isEmpty())
+                .map(folder -> Path.of(folder, program).toAbsolutePath())
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst()
+                .map(file -> new Installation(program, List.of(file)))
+                .orElseThrow(() ->
+                        new FleetException("this live run needs " + program + ", which is not on the PATH: " + remedy));
+    }
+
+    /**
+     * Checks that all files of a program exist.
+     *
+     * @param remedy how to install it; completes the message
+     * @throws FleetException if one is missing
+     */
+    public static Installation of(String name, List<Path> files, String remedy) {
+        for (Path file : files) {
+            if (!Files.isRegularFile(file)) {
+                throw new FleetException("this live run needs " + name + ", but " + file + " is missing: " + remedy);
+            }
+        }
+        return new Installation(name, files);
+    }
+
+    /**
+     * Returns the options of a Java machine that has the files in this folder. It resolves no names, so that libraries
+     * that look up their own host ask no name server.
+     */
+    public static List<String> javaOptions(String folder) {
+        return List.of("-D" + FOLDER_PROPERTY + "=" + folder, "-Djdk.net.hosts.file=/dev/null");
+    }
+
+    /** Returns the folder with the files, in a process of a run. */
+    public static Path folder() {
+        String folder = System.getProperty(FOLDER_PROPERTY);
+        if (folder == null) {
+            throw new IllegalArgumentException(
+                    "the property " + FOLDER_PROPERTY + " must name the folder of the programs");
+        }
+        return Path.of(folder);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.drydock.live.system;
+
+import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.plan.EtcdPlan;
+import dev.drydock.live.plan.SystemPart;
+import dev.drydock.protocol.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/** etcd, whose clients use its JSON gateway. */
+record EtcdSystem(EtcdPlan plan) implements RealSystem {
+    private static final long PATIENCE_NANOS = 2_000_000_000L;
+
+    @Override
+    public String name() {
+        return "etcd";
+    }
+
+    @Override
+    public Installation installation() {
+        return Installation.onPath("etcd", "install it with 'apt-get install etcd-server'");
+    }
+
+    @Override
+    public List<String> command(SystemPart part, Path programs) {
+        String cluster = IntStream.range(0, part.nodes().size())
+                .mapToObj(i -> "n" + (i + 1) + "=http://" + part.nodes().get(i).peer())
+                .collect(Collectors.joining(","));
+        return List.of(
+                programs.resolve("etcd").toString(),
+                "--name=n" + part.number(),
+                "--data-dir=" + Path.of(part.folder(), "etcd"),
+                "--listen-client-urls=http://" + part.at().client(),
+                "--advertise-client-urls=http://" + part.at().client(),
+                "--listen-peer-urls=http://" + part.at().peer(),
+                "--initial-advertise-peer-urls=http://" + part.at().peer(),
+                "--initial-cluster=" + cluster,
+                "--heartbeat-interval=" + plan.heartbeatMillis(),
+                "--election-timeout=" + plan.electionMillis(),
+                "--pre-vote=" + plan.preVote());
+    }
+
+    /** The gateway writes large numbers as strings, and leaves out those that are 0. */
+    @Override
+    public Standing standing(SystemPart node) throws IOException {
+        JsonNode status = SystemHttp.request("POST", node.at().client(), "/v3/maintenance/status", PATIENCE_NANOS)
+                .send(Map.of())
+                .json();
+        JsonNode leader = status.path("leader");
+        Role role = leader.isMissingNode()
+                ? Role.CANDIDATE
+                : leader.equals(status.at("/header/member_id")) ? Role.LEADER : Role.FOLLOWER;
+        return new Standing(role, status.path("raftTerm").asLong(0));
+    }
+}
