@@ -37,6 +37,21 @@ public record HealthOptions(
         return new ServerHealth(this);
     }
 
+    @Override
+    public HealthFactory withoutPanic() {
+        return with(Panic.NEVER);
+    }
+
+    @Override
+    public double panicThreshold() {
+        return panic.threshold();
+    }
+
+    @Override
+    public boolean failsInPanic() {
+        return panic.failTraffic();
+    }
+
     /** Returns a copy with active checks. */
     public HealthOptions with(CheckOptions checks) {
         return new HealthOptions(Optional.of(checks), outliers, panic, slowStart);

@@ -29,6 +29,10 @@ class EveryPolicySharesTest {
         return Providers.all();
     }
 
+    static List<PolicyProvider<?>> spreading() {
+        return all().stream().filter(policy -> !policy.isSticky()).toList();
+    }
+
     static List<PolicyProvider<?>> weighted() {
         return all().stream()
                 .filter(policy -> weights(policy) != Weights.IGNORED)
@@ -143,7 +147,7 @@ class EveryPolicySharesTest {
 
     /** One server is replaced again and again. */
     @ParameterizedTest
-    @MethodSource("all")
+    @MethodSource("spreading")
     void serversThatStayKeepTheirSharesWhenOthersComeAndGo(PolicyProvider<?> policy) {
         Traffic traffic = new Traffic(policy);
         List<Server> all = new ArrayList<>();
@@ -161,7 +165,7 @@ class EveryPolicySharesTest {
 
     /** Without an eligible server there is no choice; once all are eligible again, they are used as before. */
     @ParameterizedTest
-    @MethodSource("all")
+    @MethodSource("spreading")
     void allServersAreUsedAgainAfterThereWasNone(PolicyProvider<?> policy) {
         Traffic traffic = new Traffic(policy);
         traffic.among(Servers.alike(4)).send(100, 8);
@@ -177,7 +181,7 @@ class EveryPolicySharesTest {
      * Two equally fast servers. One has more cores and may get more requests, but the other must not count as worse.
      */
     @ParameterizedTest
-    @MethodSource("all")
+    @MethodSource("spreading")
     void coresMakeNoServerLookSlower(PolicyProvider<?> policy) {
         List<Integer> sent =
                 new Traffic(policy).among(Servers.alike(2)).withCores(1, 4).send(REQUESTS, FEW);

@@ -31,7 +31,7 @@ public abstract class Attempt {
         return number;
     }
 
-    /** Returns the server; {@link Policy#NOBODY} if there was none. */
+    /** Returns the server; {@link Policy#NOBODY} if there was none, {@link Dispatcher#LATER} if it is not known yet. */
     public final int server() {
         return server;
     }

@@ -21,6 +21,9 @@ import java.util.function.Function;
  * @param <A> attempts
  */
 public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> implements Context, Roster.Owner {
+    /** Instead of a server: the attempt waits for a connection, and goes wherever that leads. See {@link #assign}. */
+    public static final int LATER = -2;
+
     private final World world;
     private final Setup setup;
     private final Policy policy;
@@ -64,6 +67,16 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
     /** Returns its position among the service's balancers. */
     protected final Setup setup() {
         return setup;
+    }
+
+    /** Returns its policy. */
+    protected final Policy policy() {
+        return policy;
+    }
+
+    /** Returns true if the policy is told of each attempt; otherwise the subclass tells it of connections. */
+    protected boolean choosesPerAttempt() {
+        return true;
     }
 
     /** Returns the servers listed for this balancer. */
@@ -122,12 +135,26 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
             answerUnrouted(request, attempt);
             return;
         }
+        if (server != LATER) {
+            start(request, server);
+        }
+        send(request, attempt);
+    }
+
+    private void start(R request, int server) {
         if (caller != null) {
             request.tried(server);
         }
         inFlight++;
-        policy.started(server, world.now());
-        send(request, attempt);
+        if (choosesPerAttempt()) {
+            policy.started(server, world.now());
+        }
+    }
+
+    /** Sets the server of an attempt for which {@link #pick} returned {@link #LATER}. */
+    protected final void assign(R request, A attempt, int server) {
+        attempt.identify(attempt.number(), server, attempt.sentAt());
+        start(request, server);
     }
 
     /** Chooses a server for the next attempt of a request. */
@@ -175,9 +202,11 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
 
     private void settle(Attempt attempt, Ended ended, long now) {
         int server = attempt.server();
-        if (server != Policy.NOBODY) {
+        if (server >= 0) {
             inFlight--;
-            policy.finished(server, ended, now - attempt.sentAt(), now);
+            if (choosesPerAttempt()) {
+                policy.finished(server, ended, now - attempt.sentAt(), now);
+            }
             roster().finished(server, ended, now - attempt.sentAt());
         }
     }

@@ -9,11 +9,13 @@ import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.Setup;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * The servers available to one balancer: those that discovery lists, filtered by its health view. Also runs the active
- * health checks and the ticks of the health view.
+ * The servers available to one balancer: those that discovery lists, filtered by its health view and by their priorities.
+ * Also runs the active health checks and the ticks of the health view.
  */
 public final class Roster {
     private static final int[] NONE = {};
@@ -26,9 +28,19 @@ public final class Roster {
     /** Null if every listed server counts as healthy. */
     private final Health health;
 
+    /** Null if there is no health view. */
+    private final HealthFactory rules;
+    /** Null if all servers have the same priority. */
+    private final PriorityPolicy priorities;
+
+    private final BitSet unreachable = new BitSet();
     private final Timer tick;
     private final List<Checks> checks = new ArrayList<>();
     private int[] listed = NONE;
+    private Consumer<int[]> lists = this::adopt;
+    /** The view before {@link #unreachable} and {@link #priorities} are applied. */
+    private Servers healthy;
+
     private Servers view;
     /** True once there has been a server to use. */
     private boolean used;
@@ -73,8 +85,14 @@ public final class Roster {
         this.all = all;
         this.balancer = setup.balancer();
         this.notes = notes;
-        this.health = factory == null ? null : factory.create(setup);
+        this.priorities =
+                owner instanceof Dispatcher<?, ?> dispatcher && dispatcher.policy() instanceof PriorityPolicy levels
+                        ? levels
+                        : null;
+        this.rules = factory;
+        this.health = factory == null ? null : (priorities == null ? factory : factory.withoutPanic()).create(setup);
         this.view = Servers.of(all);
+        this.healthy = view;
         this.tick = world.timer(this::tick);
     }
 
@@ -88,17 +106,60 @@ public final class Roster {
 
     /** Replaces the listed servers, given by number in ascending order. */
     public void listed(int[] servers) {
+        lists.accept(servers);
+    }
+
+    /** Sends further lists to a cache, which decides when to {@link #adopt} them. */
+    public void cacheListsIn(Consumer<int[]> cache) {
+        lists = cache;
+    }
+
+    /** Replaces the listed servers at once, even if lists are cached. */
+    public void adopt(int[] servers) {
         if (Arrays.equals(servers, listed)) {
             return;
         }
         listed = servers;
+        for (int server = unreachable.nextSetBit(0); server >= 0; server = unreachable.nextSetBit(server + 1)) {
+            unreachable.set(server, lists(server));
+        }
         if (health == null) {
             use(Servers.of(all, listed, listed.length, false));
             return;
         }
-        update(health.listed(all, listed, world.now()));
+        // A list can replace an unhealthy server by one of another priority without changing the health view.
+        update(health.listed(all, listed, world.now()) || priorities != null);
         if (health.checkNanos() > 0) {
             checkTheListed();
+        }
+    }
+
+    /** Returns true if a server is on the list that the balancer has. */
+    public boolean lists(int server) {
+        return Arrays.binarySearch(listed, server) >= 0;
+    }
+
+    /**
+     * Takes a listed server out of use because no connection to it can be opened, or puts it back.
+     *
+     * @return true if that is a change
+     */
+    public boolean reachable(int server, boolean is) {
+        boolean changes = unreachable.get(server) == is && lists(server);
+        if (changes) {
+            unreachable.set(server, !is);
+            use(healthy);
+            notePanic();
+        }
+        return changes;
+    }
+
+    /** Puts all unreachable servers back into use. */
+    public void allReachable() {
+        if (!unreachable.isEmpty()) {
+            unreachable.clear();
+            use(healthy);
+            notePanic();
         }
     }
 
@@ -108,7 +169,7 @@ public final class Roster {
             checks.add(new Checks(server));
         }
         for (Checks each : checks) {
-            each.list(Arrays.binarySearch(listed, each.server) >= 0);
+            each.list(lists(each.server));
         }
     }
 
@@ -133,7 +194,11 @@ public final class Roster {
         if (changed) {
             use(health.view());
         }
-        if (health.isInPanic() != inPanic) {
+        notePanic();
+    }
+
+    private void notePanic() {
+        if (health != null && (priorities == null ? health.isInPanic() : view.isPanic()) != inPanic) {
             panicNanos = panicNanos();
             panicSince = world.now();
             inPanic = !inPanic;
@@ -141,13 +206,25 @@ public final class Roster {
         }
     }
 
-    private void use(Servers next) {
+    private void use(Servers well) {
+        healthy = well;
+        Servers next = unreachable.isEmpty() ? well : withoutUnreachable(well);
+        if (priorities != null) {
+            next = priorities.divide(next, listed, rules);
+        }
         if (used) {
             notes.changed(balancer, view, next);
         }
         used |= !next.isEmpty();
         view = next;
         owner.servers(next);
+    }
+
+    private Servers withoutUnreachable(Servers servers) {
+        int[] left = Arrays.stream(listed)
+                .filter(server -> servers.contains(server) && !unreachable.get(server))
+                .toArray();
+        return servers.with(left, servers.listed(), servers.isPanic());
     }
 
     /** Returns the total time spent in panic so far. */

@@ -46,6 +46,26 @@ public interface ServiceWitness {
     /** The attempt that was decided on last has a number now. */
     void sent(long now, int service, int request, int attempt);
 
+    /** What can happen between an attempt and its connection. */
+    enum Connecting {
+        /** No connection is free for it yet. */
+        WAITS,
+        /** It has waited, and is now sent. */
+        SENT,
+        /** It fails, because no connection could be opened. */
+        FAILED,
+        /** It fails, because its connection broke. */
+        BROKE
+    }
+
+    /**
+     * An attempt does not simply travel on an open connection.
+     *
+     * @param server its server; negative if it has none
+     * @param why as {@link Decision#why}; null if the reason of its decision still holds
+     */
+    void connecting(long now, int service, int attempt, Connecting what, int server, String why);
+
     /**
      * A server answers an attempt, which its balancer may no longer need.
      *

@@ -95,7 +95,8 @@ public final class ContainerBindings {
         }
         List<String> zones =
                 machines.stream().map(new ZoneNames(machines)::of).distinct().toList();
-        return new ContainerServers(given.workload(), perReplica * replicas(workload, machines), zones);
+        int replicas = replicas(workload, machines);
+        return new ContainerServers(given.workload(), perReplica * replicas, zones, replicas);
     }
 
     /** Returns the work that a replica can do per unit of time on this machine. */

@@ -5,4 +5,19 @@ public interface HealthFactory {
 
     /** Creates the view of one balancer. */
     Health create(Setup setup);
+
+    /** Returns a factory of views that never panic, for a balancer that decides on panic for each priority itself. */
+    default HealthFactory withoutPanic() {
+        return this;
+    }
+
+    /** Returns the share of healthy servers below which health is ignored; 0 for never. */
+    default double panicThreshold() {
+        return 0;
+    }
+
+    /** Returns true if a balancer in panic uses no server instead of all. */
+    default boolean failsInPanic() {
+        return false;
+    }
 }

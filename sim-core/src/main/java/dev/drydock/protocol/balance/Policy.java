@@ -8,6 +8,8 @@ package dev.drydock.protocol.balance;
  * so that a pick takes some ten nanoseconds and allocates nothing; time, random numbers and information about servers
  * are passed in, so that it stays deterministic. For logarithms and powers, Commons Math's {@code FastMath} gives the
  * same bits on every platform.
+ *
+ * <p>A balancer that chooses per connection reports each connection as one attempt, which lasts until it closes.
  */
 public interface Policy {
     /** Returned by {@link #pick} if no server can be chosen. */
@@ -22,6 +24,12 @@ public interface Policy {
      * @return the number of an eligible server, or {@link #NOBODY} if there is none
      */
     int pick(Request request, Context context);
+
+    /**
+     * Lets a {@linkplain PolicyProvider#isSticky sticky} policy choose afresh at the next pick, because its client has
+     * looked up the servers again.
+     */
+    default void reconsider() {}
 
     /** Handles the start of an attempt at a server, usually the one just picked. */
     default void started(int server, long now) {}

@@ -41,6 +41,11 @@ public interface PolicyProvider<O extends Record> {
         return false;
     }
 
+    /** Returns true if the policy does not spread requests, but stays with one server for as long as it may. */
+    default boolean isSticky() {
+        return false;
+    }
+
     /** Returns how the policy uses the weights of servers with these options. */
     default Weights weights(O options) {
         return Weights.CURRENT;

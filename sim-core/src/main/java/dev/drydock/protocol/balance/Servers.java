@@ -169,6 +169,11 @@ public final class Servers {
         return all[number].name();
     }
 
+    /** Returns the same servers, of which others may be chosen; parameters as for {@link #of(List, int[], int, boolean)}. */
+    public Servers with(int[] others, int listedNow, boolean inPanic) {
+        return of(Arrays.asList(all), others, listedNow, inPanic);
+    }
+
     /** Returns the same servers at their full weights, ignoring slow start. */
     public Servers atFullWeight() {
         for (Server server : all) {

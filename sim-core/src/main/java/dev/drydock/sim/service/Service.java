@@ -143,6 +143,7 @@ final class Service {
             lists.markEnd(simulation.now());
         }
         balancers.keyMoves().markEnd();
+        balancers.endpoints().ifPresent(endpoints -> endpoints.stats().markEnd(simulation.now()));
     }
 
     /** Adds all measures, with this prefix before their names. */
@@ -158,6 +159,7 @@ final class Service {
             lists.measure(prefix, measures);
         }
         balancers.keyMoves().measure(prefix, measures);
+        balancers.endpoints().ifPresent(endpoints -> endpoints.stats().measure(prefix, measures));
     }
 
     ServiceLaws bookkeeping() {

@@ -10,6 +10,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.CallStats;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.record.course.ConnectionStats;
 import dev.drydock.record.course.ListStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
@@ -178,6 +179,7 @@ public final class Services implements Part {
             if (service.lists != null) {
                 service.lists.record(service.spec.name(), recording);
             }
+            service.balancers.endpoints().ifPresent(each -> each.stats().record(service.spec.name(), recording));
             service.stats.record(service.spec.name(), prefix(i), offered(service), recording);
         }
     }
@@ -308,6 +310,7 @@ public final class Services implements Part {
                         CallStats.measures(),
                         BalancerMeter.measures(),
                         ListStats.measures(),
+                        ConnectionStats.measures(),
                         KeyMoves.measures(),
                         ServiceStats.latencyMeasures())
                 .flatMap(List::stream)

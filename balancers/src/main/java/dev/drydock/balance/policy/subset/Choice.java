@@ -25,6 +25,9 @@ public enum Choice {
      */
     int pick(Subset among, Request request, Context context, OwnRequests held, String name) {
         if (among.count() <= 1) {
+            if (context.isWatched()) {
+                context.explain(() -> "took the only server of " + name);
+            }
             return among.count() == 0 ? Policy.NOBODY : among.server(0);
         }
         int avoided = among.indexOf(request.avoid());

@@ -1,5 +1,6 @@
 package dev.drydock.player.services;
 
+import dev.drydock.engine.balance.ServiceWitness.Connecting;
 import dev.drydock.protocol.balance.Ended;
 import java.util.Arrays;
 
@@ -18,6 +19,8 @@ final class Attempts {
     private long[] waited = new long[FIRST_CAPACITY];
     private long[] left = new long[FIRST_CAPACITY];
     private long[] ended = new long[FIRST_CAPACITY];
+    private long[] connected = new long[FIRST_CAPACITY];
+    private Connecting[] connecting = new Connecting[FIRST_CAPACITY];
     private Ended[] served = new Ended[FIRST_CAPACITY];
     private Ended[] how = new Ended[FIRST_CAPACITY];
 
@@ -40,6 +43,7 @@ final class Attempts {
         looked[count] = considered;
         firstLook[count + 1] = looksSoFar;
         sent[count] = now;
+        connected[count] = now;
         reached[count] = -1;
         left[count] = -1;
         ended[count] = -1;
@@ -57,8 +61,32 @@ final class Attempts {
         waited = Arrays.copyOf(waited, capacity);
         left = Arrays.copyOf(left, capacity);
         ended = Arrays.copyOf(ended, capacity);
+        connected = Arrays.copyOf(connected, capacity);
+        connecting = Arrays.copyOf(connecting, capacity);
         served = Arrays.copyOf(served, capacity);
         how = Arrays.copyOf(how, capacity);
+    }
+
+    /** Notes what happened between an attempt and its connection, and the lane of its server; -1 if it has none. */
+    void connect(int row, long now, Connecting what, int to) {
+        connecting[row] = what;
+        connected[row] = what == Connecting.SENT ? now : connected[row];
+        lane[row] = to;
+    }
+
+    /** Replaces the number of the words for its choice. */
+    void explain(int row, int reason) {
+        why[row] = reason;
+    }
+
+    /** Returns what last happened between it and its connection; null if nothing did. */
+    Connecting connecting(int row) {
+        return connecting[row];
+    }
+
+    /** Returns how long it waited for the connection that it got; 0 if it got none. */
+    long waitedToConnect(int row) {
+        return connected[row] - sent[row];
     }
 
     void serve(int row, long now, Ended as, long arrivedAt, long waitedNanos) {

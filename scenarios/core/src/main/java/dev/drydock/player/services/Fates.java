@@ -1,5 +1,6 @@
 package dev.drydock.player.services;
 
+import dev.drydock.engine.balance.ServiceWitness.Connecting;
 import dev.drydock.protocol.balance.Ended;
 
 /** Says what became of an attempt. */
@@ -12,8 +13,34 @@ final class Fates {
         this.attempts = tape.attempts();
     }
 
-    /** Returns one or two sentences. */
+    /** Returns a few sentences. */
     String of(int attempt) {
+        Connecting connecting = attempts.connecting(attempt);
+        if (connecting == null) {
+            return sent(attempt);
+        }
+        int lane = attempts.lane(attempt);
+        String connection = lane < 0
+                ? "connection"
+                : "connection to " + tape.lanes().get(lane).name();
+        if (connecting == Connecting.WAITS && attempts.how(attempt) == null) {
+            return "It was still waiting for a " + connection + " at the end of the trial.";
+        }
+        long waited = attempts.waitedToConnect(attempt);
+        String wait = waited == 0 ? "" : "It waited " + Figures.time(waited) + " for a connection. ";
+        return switch (connecting) {
+            case WAITS -> "It was given up after " + lasted(attempt) + ", while it waited for a " + connection + ".";
+            case SENT -> wait + sent(attempt);
+            case FAILED -> "No " + connection + " could be opened, so it failed after " + lasted(attempt) + ".";
+            case BROKE -> wait + "Its " + connection + " broke, so it failed after " + lasted(attempt) + ".";
+        };
+    }
+
+    private String lasted(int attempt) {
+        return Figures.time(attempts.ended(attempt) - attempts.sent(attempt));
+    }
+
+    private String sent(int attempt) {
         int lane = attempts.lane(attempt);
         if (lane < 0) {
             return "There was no server to send it to.";
@@ -23,7 +50,7 @@ final class Fates {
         if (how == null) {
             return "It was still under way at " + server + " at the end of the trial.";
         }
-        String after = Figures.time(attempts.ended(attempt) - attempts.sent(attempt));
+        String after = lasted(attempt);
         return switch (how) {
             case OK -> served(attempt, server) + " The answer came after " + after + ".";
             case FAILED -> server + " answered with an error after " + after + ".";

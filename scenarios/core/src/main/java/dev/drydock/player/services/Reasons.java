@@ -21,10 +21,11 @@ final class Reasons {
     /** Returns why the server of an attempt was chosen. */
     String why(int attempt) {
         int lane = attempts.lane(attempt);
-        if (lane < 0) {
-            return "found no server that it may use";
-        }
         String own = tape.reason(attempts.why(attempt));
+        if (lane < 0) {
+            // A policy's words are about a server that it took; those about connections are not.
+            return own != null && own.startsWith("had no ") ? own : "found no server that it may use";
+        }
         String name = tape.lanes().get(lane).name();
         int looked = attempts.looked(attempt);
         if (looked == 0) {

@@ -185,6 +185,17 @@ public final class ServiceTape implements ServiceWitness {
     }
 
     @Override
+    public void connecting(long now, int service, int attempt, Connecting what, int server, String why) {
+        int row = attemptRows.get(service)[attempt];
+        if (row >= 0) {
+            attempts.connect(row, now, what, server < 0 ? -1 : lanesOf.get(service)[server]);
+            if (why != null) {
+                attempts.explain(row, reasons.number(why));
+            }
+        }
+    }
+
+    @Override
     public void served(long now, int service, int attempt, Ended how, long arrived, long waited) {
         int row = attemptRows.get(service)[attempt];
         if (row >= 0) {

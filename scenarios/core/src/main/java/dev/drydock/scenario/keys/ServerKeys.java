@@ -1,6 +1,7 @@
 package dev.drydock.scenario.keys;
 
 import dev.drydock.balance.admission.AdmissionOptions;
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Range;
@@ -26,7 +27,35 @@ final class ServerKeys {
             @About(value = "Number of servers in the group.", byDefault = "1") @Range(min = 1, max = 1e6)
             int count,
 
-            ServerSpec server) {}
+            ServerSpec server,
+
+            @About(
+                    value = "Balancers use priority 0 first, and move traffic to the next as its servers become"
+                            + " unhealthy, as Envoy does.",
+                    byDefault = "0")
+            @Range(min = 0, max = 127)
+            int priority,
+
+            @About(
+                    value = "Whether the group is used only while all other servers are out, as in nginx.",
+                    byDefault = "false")
+            boolean backup) {
+
+        Group {
+            if (backup && priority != 0) {
+                throw new IllegalArgumentException(
+                        "a backup group comes after all priorities and cannot have one: remove 'priority' or 'backup'");
+            }
+        }
+
+        static Group of(int count, ServerSpec server, int level) {
+            return new Group(count, server, level == Priorities.BACKUP ? 0 : level, level == Priorities.BACKUP);
+        }
+
+        int level() {
+            return backup ? Priorities.BACKUP : priority;
+        }
+    }
 
     /** The servers as files describe them: by number or in groups rather than one by one. */
     private record Servers(
@@ -45,6 +74,13 @@ final class ServerKeys {
 
             @About(value = "Instead of count: groups of servers that differ, s1 first.", byDefault = "[]")
             List<Group> groups,
+
+            @About(
+                    value = "A priority of groups keeps all its traffic while its share of healthy servers times this"
+                            + " factor is at least 1.",
+                    byDefault = "1.4")
+            @Range(min = 0.01, max = 1e6)
+            double overprovisioning,
 
             @About(
                     value =
@@ -83,38 +119,44 @@ final class ServerKeys {
                 servers.addAll(Collections.nCopies(count.orElse(1), server));
             }
             groups.forEach(group -> servers.addAll(Collections.nCopies(group.count(), group.server())));
+            List<Integer> levels = new ArrayList<>();
+            groups.forEach(group -> levels.addAll(Collections.nCopies(group.count(), group.level())));
             return new ServersSpec(
                     servers,
                     queue,
                     discipline,
                     faults,
                     admission.map(rules -> rules),
-                    containers.map(ContainerServers::of));
+                    containers.map(ContainerServers::of),
+                    new Priorities(levels, overprovisioning));
         }
 
         private static Servers of(ServersSpec spec) {
-            List<Group> groups = groups(spec.servers());
-            boolean equal = groups.size() == 1;
+            List<Group> groups = groups(spec.servers(), spec.priorities());
+            boolean equal = groups.size() == 1 && groups.getFirst().level() == 0;
             return new Servers(
                     Optional.of(spec.servers().size())
                             .filter(count -> equal && spec.containers().isEmpty()),
                     spec.containers().map(ContainerServers::workload),
                     equal ? spec.servers().getFirst() : ServerSpec.DEFAULTS,
                     equal ? List.of() : groups,
+                    spec.priorities().overprovisioning(),
                     spec.queue(),
                     spec.discipline(),
                     spec.faults(),
                     spec.admission().map(AdmissionOptions.class::cast));
         }
 
-        private static List<Group> groups(List<ServerSpec> servers) {
+        private static List<Group> groups(List<ServerSpec> servers, Priorities priorities) {
             List<Group> groups = new ArrayList<>();
-            for (ServerSpec server : servers) {
+            for (int number = 0; number < servers.size(); number++) {
+                ServerSpec server = servers.get(number);
+                int level = priorities.of(number);
                 Group last = groups.isEmpty() ? null : groups.getLast();
-                if (last != null && last.server().equals(server)) {
-                    groups.set(groups.size() - 1, new Group(last.count() + 1, server));
+                if (last != null && last.server().equals(server) && last.level() == level) {
+                    groups.set(groups.size() - 1, Group.of(last.count() + 1, server, level));
                 } else {
-                    groups.add(new Group(1, server));
+                    groups.add(Group.of(1, server, level));
                 }
             }
             return groups;

@@ -19,6 +19,7 @@ import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.service.spec.Assignment;
 import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.CallsSpec;
+import dev.drydock.sim.service.spec.ConnectionSpec;
 import dev.drydock.sim.service.spec.FanOutSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServersSpec;
@@ -210,6 +211,13 @@ final class ServiceKeys {
                         "Balancers learn the servers from ZooKeeper, etcd, Consul or a generic registry, whose nodes are the group. Default: they know them.",
                         "{ ttl: 3s, heartbeat: 1s }",
                         BalancerSpec::discovery)
+                .optional(
+                        "connections",
+                        OptionKeys.of(ConnectionSpec.class),
+                        "Each balancer is a client that keeps connections, as with gRPC or HTTP keep-alive. Default:"
+                                + " every request chooses its server anew, and needs no connection.",
+                        "{ maxAge: 30s }",
+                        BalancerSpec::connections)
                 .including(OptionKeys.of(Signals.class), BalancerSpec::signals)
                 .key(
                         "assign",
@@ -226,6 +234,7 @@ final class ServiceKeys {
                         OptionKeys.of(Signals.class).build().apply(map),
                         map.the("assign"),
                         map.the("zones"),
-                        map.maybe("betweenZones")));
+                        map.maybe("betweenZones"),
+                        map.maybe("connections")));
     }
 }

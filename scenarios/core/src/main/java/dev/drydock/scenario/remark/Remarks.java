@@ -62,6 +62,7 @@ public final class Remarks {
                 new UnusedPlaces(),
                 new GroupNeeds(),
                 new ServiceNeeds(),
+                new ConnectionNeeds(),
                 new ContainerNeeds(protocols));
     }
 

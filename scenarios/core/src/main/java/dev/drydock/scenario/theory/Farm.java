@@ -1,5 +1,6 @@
 package dev.drydock.scenario.theory;
 
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.scenario.Drawn;
 import dev.drydock.sim.random.Distribution;
@@ -51,7 +52,7 @@ record Farm(
                         service,
                         List.of("name", "streams", "traffic", "work", "workPer", "servers", "balancer"),
                         CallsSpec.NONE)
-                && PlainQueue.beside(servers, List.of("servers", "queue", "discipline"))
+                && PlainQueue.beside(servers, List.of("servers", "queue", "discipline"), Priorities.NONE)
                 && PlainQueue.beside(
                         service.balancer(), List.of("policies", "count"), Signals.DEFAULTS, Assignment.RANDOM)
                 && servers.servers().stream().allMatch(each -> isAlike(each, server));

@@ -19,6 +19,8 @@ import dev.drydock.sim.service.server.JobSender;
 import dev.drydock.sim.service.server.Jobs;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
+import dev.drydock.sim.service.spec.PolicySpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.AttemptWork;
 import dev.drydock.sim.service.traffic.RequestOrigin;
 import dev.drydock.sim.trace.Tracing;
@@ -28,8 +30,9 @@ import java.util.List;
  * One simulated balancer of a service. Its attempts, answers, checks and probes take time to travel to and from
  * servers.
  */
-public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSender, IdleListener {
-    private final Balancers all;
+public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobSender, IdleListener
+        permits ConnectedBalancer {
+    final Balancers all;
     private final Simulation simulation;
     private final SimServers servers;
     private final Jobs jobs;
@@ -41,15 +44,15 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
     private final Roster roster;
     private final Prober prober;
     /** Null if tracing is off. */
-    private AttemptTrace trace;
+    AttemptTrace trace;
     /** Null if nobody watches. */
-    private WatchedChoices watched;
+    WatchedChoices watched;
 
     Balancer(Balancers all, int number) {
         super(
                 all.simulation,
                 setup(all, number),
-                all.spec.balancer().policy()::create,
+                setup -> policy(all.spec, setup),
                 all.spec.caller(),
                 all.simulation.stream(name(all, number) + "/caller"));
         this.all = all;
@@ -71,7 +74,14 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
         this.prober = new Prober(all, this, distances, simulation.stream(name(all, number) + "/probes"));
     }
 
-    private static String name(Balancers all, int number) {
+    private static Policy policy(ServiceSpec service, Setup setup) {
+        PolicySpec<?> policy = service.balancer().policy();
+        return service.servers()
+                .priorities()
+                .policy(() -> policy.create(setup), policy.weights() == Policy.Weights.CONFIGURED);
+    }
+
+    static String name(Balancers all, int number) {
         return "service/" + all.spec.streamName() + "/balancer/" + number;
     }
 
@@ -79,6 +89,11 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
         List<Integer> zones = all.zones.ofBalancers();
         RandomStream random = all.simulation.stream(name(all, number));
         return new Setup(number, all.spec.balancer().count(), zones.get(number), zones, random);
+    }
+
+    /** Starts it, before it gets its first list. */
+    void start() {
+        roster.start();
     }
 
     void trace(Tracing tracing) {
@@ -141,20 +156,32 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
         if (!first && all.attemptWork != null) {
             request.work = all.attemptWork.of(request.seed, request.attempts());
         }
-        int server = watched == null ? super.pick(request) : pick(request, watched.begin());
-        if (server != Policy.NOBODY && first) {
+        int server = choose(request);
+        if (server >= 0 && first) {
             if (all.distinct != null) {
                 server = distinct(server);
             }
             all.keyMoves.sent(request.key(), server);
         }
+        if (server != LATER) {
+            blameList(request, server);
+        }
+        if (watched != null) {
+            watched.decided(request, Math.max(server, Policy.NOBODY));
+        }
+        return server;
+    }
+
+    /** Returns the server for the next attempt of a request. */
+    int choose(SimRequest request) {
+        return watched == null ? super.pick(request) : pick(request, watched.begin());
+    }
+
+    /** Notes if a wrong list has led a request to this server, or to none. */
+    final void blameList(SimRequest request, int server) {
         if (all.lists != null && request.misled == null) {
             request.misled = all.lists.misleads(server, simulation.now());
         }
-        if (watched != null) {
-            watched.decided(request, server);
-        }
-        return server;
     }
 
     private int distinct(int picked) {
@@ -234,7 +261,7 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
     }
 
     /** Handles an answer that has arrived. */
-    private void arrived(Job job, Ended ended) {
+    void arrived(Job job, Ended ended) {
         if (job.request == Job.NOBODY) {
             abandoned(job);
             return;
@@ -266,7 +293,7 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
     /**
      * @param job null if it was given up in the meantime
      */
-    private void unrouted(Job job) {
+    final void unrouted(Job job) {
         if (job != null) {
             if (watched != null) {
                 watched.ended(job, Ended.UNROUTED);
@@ -328,7 +355,9 @@ public final class Balancer extends Dispatcher<SimRequest, Job> implements JobSe
 
     @Override
     public void abandoned(Job job) {
-        all.callStats.wasted(simulation.now(), job.spent);
+        if (all.callStats != null) {
+            all.callStats.wasted(simulation.now(), job.spent);
+        }
         job.load = null;
         jobs.close(job);
     }

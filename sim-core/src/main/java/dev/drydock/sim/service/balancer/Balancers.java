@@ -10,6 +10,7 @@ import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Discovery;
+import dev.drydock.sim.service.connection.Endpoints;
 import dev.drydock.sim.service.information.ServerReports;
 import dev.drydock.sim.service.server.Rows;
 import dev.drydock.sim.service.server.SimServers;
@@ -23,6 +24,7 @@ import dev.drydock.sim.service.traffic.RequestTarget;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -44,6 +46,9 @@ public final class Balancers implements RequestTarget {
     final AttemptWork attemptWork;
     /** Null if requests need not go to different servers. */
     final DistinctServers distinct;
+
+    /** Null if requests need no connections. */
+    final Endpoints endpoints;
 
     /** Counts the requests that wrong lists cost; null if the servers are in no registry. */
     ListStats lists;
@@ -85,8 +90,11 @@ public final class Balancers implements RequestTarget {
                 spec.name(),
                 count,
                 text -> timeline.add(new TimelineEvent(simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, text)));
+        this.endpoints =
+                spec.balancer().connections().isPresent() ? new Endpoints(simulation, spec, window, servers) : null;
         this.all = IntStream.range(0, count)
-                .mapToObj(number -> new Balancer(this, number))
+                .mapToObj(
+                        number -> endpoints == null ? new Balancer(this, number) : new ConnectedBalancer(this, number))
                 .toList();
         reports.listeners(all);
     }
@@ -98,7 +106,7 @@ public final class Balancers implements RequestTarget {
 
     /** Starts the balancers, which learn their servers from this discovery. */
     public void start(Discovery discovery) {
-        all.forEach(balancer -> balancer.roster().start());
+        all.forEach(Balancer::start);
         for (int number = 0; number < all.size(); number++) {
             discovery.subscribe(spec.name(), number, all.get(number).roster()::listed);
         }
@@ -132,6 +140,11 @@ public final class Balancers implements RequestTarget {
     /** Returns the zones of the service. */
     public Zones zones() {
         return zones;
+    }
+
+    /** Returns the servers' side of connections; empty if requests need none. */
+    public Optional<Endpoints> endpoints() {
+        return Optional.ofNullable(endpoints);
     }
 
     /** Returns how often keys changed their server. */

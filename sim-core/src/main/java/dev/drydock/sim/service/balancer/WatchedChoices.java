@@ -8,6 +8,7 @@ import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.SimServers;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -61,6 +62,16 @@ final class WatchedChoices implements Context {
 
     void sent(SimRequest request, Job job) {
         witness.sent(now(), service, request.number(), job.row);
+    }
+
+    /** Returns why attempts go to the server that the policy has just chosen for a connection. */
+    String reasonForConnection() {
+        String opened = String.format(Locale.ROOT, "used the connection that it opened at %.3f s", now() / 1e9);
+        return decision.why() == null ? opened : opened + ", when it " + decision.why();
+    }
+
+    void connecting(Job job, ServiceWitness.Connecting what, String why) {
+        witness.connecting(now(), service, job.row, what, job.server(), why);
     }
 
     void ended(Job job, Ended how) {

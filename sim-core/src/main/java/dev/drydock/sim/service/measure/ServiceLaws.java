@@ -7,6 +7,7 @@ import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.balancer.Balancers;
 import dev.drydock.sim.service.call.FanOut;
+import dev.drydock.sim.service.connection.Endpoints;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.ServerSpec;
@@ -70,6 +71,10 @@ public record ServiceLaws(
         if (inFlight > servers.jobs().size()) {
             return "balancers wait for " + inFlight + " attempts, "
                     + servers.jobs().size() + " are under way";
+        }
+        long connected = balancers.endpoints().map(Endpoints::attempts).orElse(inFlight);
+        if (connected != inFlight) {
+            return "balancers wait for " + inFlight + " attempts, their connections and pools hold " + connected;
         }
         for (SimServer server : servers.all()) {
             if (server.taken() - server.departed() != server.present()) {

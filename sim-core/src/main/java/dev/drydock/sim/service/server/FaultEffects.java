@@ -35,6 +35,7 @@ final class FaultEffects {
         String service = server.all.spec.name();
         Condition before = condition;
         condition = next;
+        server.all.conditions.became(server.number, next);
         discovery.became(service, server.number, next);
         boolean runs = !before.down() && !next.down();
         if (next.drained() && !before.drained()) {

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.server;
 
 import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Discovery;
@@ -22,6 +23,7 @@ public final class SimServers {
     private int[] requests;
 
     ServerObserver observer;
+    ConditionListener conditions = (server, condition) -> {};
     Discovery discovery;
     /** Null if no other service is called. */
     Downstream downstream;
@@ -30,7 +32,7 @@ public final class SimServers {
     public SimServers(Simulation simulation, ServiceSpec spec) {
         this.simulation = simulation;
         this.spec = spec;
-        this.hasCaller = spec.withdraws();
+        this.hasCaller = spec.withdraws() || spec.balancer().connections().isPresent();
         this.jobs = new Jobs(simulation);
         List<ServerSpec> first = spec.servers().containers().isPresent()
                 ? List.of()
@@ -47,12 +49,19 @@ public final class SimServers {
         requests = Arrays.copyOf(requests, number + 1);
         servers[number] = SimServer.of(this, number, server);
         observer.opened(servers[number]);
+        conditions.became(number, Condition.WELL);
         return servers[number];
     }
 
     /** Sets the observer of the jobs at servers. */
     public void observer(ServerObserver seeing) {
         observer = seeing;
+    }
+
+    /** Sets the listener for the conditions of servers, and reports the present ones to it. */
+    public void conditions(ConditionListener listener) {
+        conditions = listener;
+        all().forEach(server -> listener.became(server.number, server.condition()));
     }
 
     /** Reports everything that happens at the servers to a witness as well, which knows them by the service's number. */

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param discovery how they learn which servers exist; they know all from the start when empty
  * @param zones of the balancers, in turn; when empty, the servers' zones in turn
  * @param betweenZones one way between a balancer and a server of another zone; as within a zone when empty
+ * @param connections that they keep to servers; when empty, every request goes to its server without one
  */
 @RecordBuilder
 public record BalancerSpec(
@@ -31,7 +32,8 @@ public record BalancerSpec(
         Signals signals,
         Assignment assignment,
         List<String> zones,
-        Optional<Distribution> betweenZones)
+        Optional<Distribution> betweenZones,
+        Optional<ConnectionSpec> connections)
         implements BalancerSpecBuilder.With {
     private static final int MOST = 100_000;
 
@@ -48,6 +50,20 @@ public record BalancerSpec(
 
     /** One that chooses as the orchestrator of the containers does. */
     public static final BalancerSpec ROUTED = new BalancerSpec(List.of(), 1, Optional.empty());
+
+    /** Balancers without connections. */
+    public BalancerSpec(
+            List<PolicySpec<?>> policies,
+            int count,
+            Optional<Distribution> latency,
+            Optional<HealthFactory> health,
+            Optional<DiscoverySpec> discovery,
+            Signals signals,
+            Assignment assignment,
+            List<String> zones,
+            Optional<Distribution> betweenZones) {
+        this(policies, count, latency, health, discovery, signals, assignment, zones, betweenZones, Optional.empty());
+    }
 
     /** Balancers that know all servers and consider them healthy. */
     public BalancerSpec(List<PolicySpec<?>> policies, int count, Optional<Distribution> latency) {

@@ -8,8 +8,9 @@ import java.util.List;
  * @param workload of which the containers are replicas
  * @param capacity work that all declared replicas do together per unit of time; 0 if unknown
  * @param zones in which containers may run; balancers are assigned to them in this order
+ * @param replicas number that is declared at the start; 0 if unknown
  */
-public record ContainerServers(String workload, double capacity, List<String> zones) {
+public record ContainerServers(String workload, double capacity, List<String> zones, int replicas) {
     /** @throws IllegalArgumentException with a sentence for the user */
     public ContainerServers {
         zones = List.copyOf(zones);
@@ -23,6 +24,6 @@ public record ContainerServers(String workload, double capacity, List<String> zo
 
     /** Containers of a workload of which nothing else is known yet. */
     public static ContainerServers of(String workload) {
-        return new ContainerServers(workload, 0, List.of());
+        return new ContainerServers(workload, 0, List.of(), 0);
     }
 }

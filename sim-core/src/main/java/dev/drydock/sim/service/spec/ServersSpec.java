@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.spec;
 
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.protocol.balance.AdmissionFactory;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -14,6 +15,7 @@ import java.util.Optional;
  *     limit
  * @param admission which requests an overloaded server accepts, and in which order; all in order when empty
  * @param containers the workload whose replicas are the servers; empty for servers that exist from the start
+ * @param priorities which servers balancers use only when others are out
  */
 @RecordBuilder
 public record ServersSpec(
@@ -22,7 +24,8 @@ public record ServersSpec(
         Discipline discipline,
         List<ServerFault> faults,
         Optional<AdmissionFactory> admission,
-        Optional<ContainerServers> containers)
+        Optional<ContainerServers> containers,
+        Priorities priorities)
         implements ServersSpecBuilder.With {
     private static final int MOST = 1_000_000;
 
@@ -51,6 +54,17 @@ public record ServersSpec(
         for (ServerFault fault : faults) {
             fault.servers().requireIn(servers);
         }
+    }
+
+    /** Servers of one priority. */
+    public ServersSpec(
+            List<ServerSpec> servers,
+            Optional<Integer> queue,
+            Discipline discipline,
+            List<ServerFault> faults,
+            Optional<AdmissionFactory> admission,
+            Optional<ContainerServers> containers) {
+        this(servers, queue, discipline, faults, admission, containers, Priorities.NONE);
     }
 
     /** Servers without faults. */

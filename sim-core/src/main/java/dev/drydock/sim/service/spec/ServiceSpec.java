@@ -30,6 +30,7 @@ public record ServiceSpec(
         WorkPer workPer,
         String streams)
         implements ServiceSpecBuilder.With {
+    private static final long MOST_CONNECTIONS = 1_000_000;
 
     /** @throws IllegalArgumentException with a sentence for the user */
     public ServiceSpec {
@@ -63,6 +64,7 @@ public record ServiceSpec(
             throw new IllegalArgumentException(
                     "a request to " + name + " cannot ask " + fanOut.get().count() + " different servers of " + count);
         }
+        balancer.connections().ifPresent(connections -> requireFitting(connections, name, count, balancer, fanOut));
         if (caller.isPresent() && fanOut.map(FanOutSpec::cancel).orElse(false)) {
             throw new IllegalArgumentException(
                     "requests to " + name + " cannot have both a caller and fanOut.cancel: remove one of them");
@@ -71,6 +73,30 @@ public record ServiceSpec(
             throw new IllegalArgumentException("a core of " + name
                     + " can wait for calls only under the disciplines fifo, lifo and priority: remove"
                     + " holdsCore, or change the discipline");
+        }
+    }
+
+    private static void requireFitting(
+            ConnectionSpec connections, String name, int servers, BalancerSpec balancer, Optional<FanOutSpec> fanOut) {
+        // Without a policy of its own, it gets one that spreads requests.
+        boolean unnamed = balancer.policies().isEmpty();
+        boolean proxied = connections.mode().orElse(ConnectionSpec.Mode.TCP_PROXY) == ConnectionSpec.Mode.TCP_PROXY;
+        boolean anyShared = proxied || balancer.policies().stream().anyMatch(connections::choosesPerConnection);
+        if (anyShared
+                && fanOut.filter(each -> each.count() > 1 && each.spread() == FanOutSpec.Spread.DISTINCT)
+                        .isPresent()) {
+            throw new IllegalArgumentException(
+                    "a request to " + name + " cannot ask different servers, because it goes"
+                            + " wherever its connections lead: set fanOut.spread to by-policy, or connections.mode to http-proxy");
+        }
+        boolean allShared =
+                unnamed ? proxied : balancer.policies().stream().allMatch(connections::choosesPerConnection);
+        long pools = (long) balancer.count() * (allShared ? 1 : servers);
+        long kept = pools * (connections.protocol() == ConnectionSpec.Protocol.GRPC ? connections.poolSize() : 1);
+        if (kept > MOST_CONNECTIONS) {
+            throw new IllegalArgumentException(
+                    "the balancers of " + name + " must keep at most " + MOST_CONNECTIONS + " connections, not " + kept
+                            + ": lower balancer.count, connections.size or the number of servers");
         }
     }
 

@@ -1,0 +1,123 @@
+package dev.drydock.scenario.remark;
+
+import dev.drydock.balance.caller.CallerOptions;
+import dev.drydock.balance.caller.RetryOptions;
+import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.engine.balance.Priorities;
+import dev.drydock.engine.server.Trouble;
+import dev.drydock.sim.service.spec.ConnectionSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.ServicesSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What the keys of a service's connections, priorities and backup servers need. */
+final class ConnectionNeeds implements RemarkRule {
+    private static final String NEVER_OUT =
+            "leaves these servers idle: nothing takes the others out of use, even if they crash";
+    private static final String DETECT = "add balancer.health or balancer.discovery";
+
+    private static final List<Need<ServiceSpec>> NEEDS = List.of(
+            Need.of(
+                    "balancer.connections.jitter",
+                    service -> has(
+                            service, connections -> connections.maxAgeNanos().isPresent()),
+                    "connections have no maximum age",
+                    "add maxAge"),
+            Need.of(
+                    "balancer.connections.reuse",
+                    service -> has(service, connections -> connections.poolSize() > 1),
+                    "a pool has only one connection",
+                    "raise size"),
+            Need.of(
+                    "balancer.connections.resolve balancer.connections.resolveInterval",
+                    ConnectionNeeds::isClient,
+                    "a proxy always has the current list of servers",
+                    "set mode to client"),
+            Need.of(
+                    "balancer.connections.resolveInterval",
+                    service -> has(service, connections -> connections.resolve() == ConnectionSpec.Resolve.ON_CLOSE),
+                    "clients learn of every change at once",
+                    "set resolve to on-close"),
+            Need.of(
+                    "balancer.connections.keepalive",
+                    service -> service.servers().containers().isPresent()
+                            || !service.servers().faults().isEmpty(),
+                    "no server ever falls silent",
+                    "add a fault such as a silent crash"),
+            Need.of(
+                    "caller.retries.elsewhere",
+                    service -> !choosesPerConnection(service),
+                    "a retry goes wherever its connection leads",
+                    "set balancer.connections.mode to http-proxy"),
+            Need.of(
+                    "servers.groups[].priority servers.overprovisioning",
+                    service -> service.servers().priorities().distinct().stream()
+                                    .filter(level -> level != Priorities.BACKUP)
+                                    .count()
+                            > 1,
+                    "all servers that are not backups have the same priority",
+                    "give groups of servers different priorities"),
+            Need.of(
+                    "servers.overprovisioning",
+                    service -> judgesHealth(service) || isClient(service),
+                    "all listed servers count as healthy",
+                    "add balancer.health"),
+            new Need<>("servers.groups[].priority", ConnectionNeeds::takesOut, NEVER_OUT, DETECT),
+            new Need<>(
+                    "servers.groups[].backup",
+                    service -> takesOut(service) || retriesElsewhere(service),
+                    NEVER_OUT,
+                    DETECT));
+
+    @Override
+    public void check(VariantView view) {
+        for (ServiceSpec service :
+                view.trial().services().map(ServicesSpec::services).orElse(List.of())) {
+            NEEDS.forEach(need -> need.check(service, "services." + service.name() + ".", view));
+        }
+    }
+
+    private static boolean has(ServiceSpec service, Predicate<ConnectionSpec> condition) {
+        return service.balancer().connections().filter(condition).isPresent();
+    }
+
+    private static boolean isClient(ServiceSpec service) {
+        return has(
+                service,
+                connections -> connections.modeWith(service.balancer().policy()) == ConnectionSpec.Mode.CLIENT);
+    }
+
+    private static boolean choosesPerConnection(ServiceSpec service) {
+        return has(
+                service,
+                connections ->
+                        connections.choosesPerConnection(service.balancer().policy()));
+    }
+
+    private static boolean judgesHealth(ServiceSpec service) {
+        return service.balancer()
+                .health()
+                .filter(rules -> !(rules instanceof HealthOptions options)
+                        || options.active().isPresent()
+                        || options.outliers().isPresent())
+                .isPresent();
+    }
+
+    private static boolean takesOut(ServiceSpec service) {
+        return judgesHealth(service)
+                || isClient(service)
+                || service.balancer().discovery().isPresent()
+                || service.servers().faults().stream().anyMatch(fault -> fault.trouble() instanceof Trouble.Drain);
+    }
+
+    private static boolean retriesElsewhere(ServiceSpec service) {
+        return !choosesPerConnection(service)
+                && service.caller()
+                        .flatMap(caller ->
+                                caller instanceof CallerOptions options ? options.retries() : Optional.empty())
+                        .filter(RetryOptions::elsewhere)
+                        .isPresent();
+    }
+}

@@ -1,0 +1,191 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.Track;
+import java.util.List;
+import java.util.Map;
+
+/** Statistics of the connections to the servers of one service. Events must be reported in the order of time. */
+public final class ConnectionStats {
+    private static final String OPEN = "connections.open";
+    private static final String UNCONNECTED = "connections.serversWithout";
+    private static final String WAIT = "connections.wait";
+    private static final String AGE = "connections.age";
+
+    /** What is counted. */
+    public enum Event {
+        OPENED("connections.opened"),
+        FAILED("connections.failed"),
+        BROKEN("connections.broken"),
+        LOOKUP("connections.lookups");
+
+        private final String measure;
+
+        Event(String measure) {
+            this.measure = measure;
+        }
+    }
+
+    private final long warmup;
+    private final long end;
+    private final long interval;
+    private final boolean looksUp;
+    private final Gauge open;
+    private final Gauge unconnected;
+    private final Gauge waiting;
+    private final long[] events = new long[Event.values().length];
+    private long attempts;
+    private long sent;
+    private double ages;
+
+    /** A number that changes in steps. */
+    private final class Gauge {
+        final IntervalMeans means = new IntervalMeans(0, interval, end);
+        long value;
+        long changed;
+        double area;
+        /** The part of the area between the end of the warm-up and the end of the load. */
+        double measured;
+
+        void add(int more, long now) {
+            means.advance(now, value, changed, area);
+            area += (double) value * (now - changed);
+            measured += (double) value * Math.max(0, Math.min(now, end) - Math.max(changed, warmup));
+            changed = now;
+            value += more;
+        }
+
+        Track track(String name, String title, String service) {
+            List<Double> rounded = means.means().stream()
+                    .map(mean -> Math.round(mean * 1e3) / 1e3)
+                    .toList();
+            return new Track(name, title, Measure.Unit.COUNT, service, interval, rounded);
+        }
+    }
+
+    /**
+     * Creates statistics for this part of the trial.
+     *
+     * @param looksUp whether clients look up the addresses of servers themselves
+     */
+    public ConnectionStats(Window window, boolean looksUp) {
+        this.warmup = window.warmupNanos();
+        this.end = window.endNanos();
+        this.interval = window.intervalNanos();
+        this.looksUp = looksUp;
+        this.open = new Gauge();
+        this.unconnected = new Gauge();
+        this.waiting = new Gauge();
+    }
+
+    private boolean isMeasured(long now) {
+        return now >= warmup && now < end;
+    }
+
+    /** Counts an event. */
+    public void count(Event event, long now) {
+        events[event.ordinal()] += isMeasured(now) ? 1 : 0;
+    }
+
+    /** Changes the number of open connections. */
+    public void open(int more, long now) {
+        open.add(more, now);
+    }
+
+    /** Changes the number of servers that could answer but have no connection. */
+    public void unconnected(int more, long now) {
+        unconnected.add(more, now);
+    }
+
+    /** Changes the number of attempts that wait for a connection. */
+    public void waiting(int more, long now) {
+        waiting.add(more, now);
+    }
+
+    /** Records an attempt that needs a connection. */
+    public void attempted(long now) {
+        attempts += isMeasured(now) ? 1 : 0;
+    }
+
+    /** Records that an attempt is sent on a connection of this age. */
+    public void sent(long ageNanos, long now) {
+        if (isMeasured(now)) {
+            sent++;
+            ages += ageNanos;
+        }
+    }
+
+    /** Marks the end of the load. */
+    public void markEnd(long now) {
+        List.of(open, unconnected, waiting).forEach(gauge -> gauge.add(0, now));
+    }
+
+    /** Adds the measures, after {@link #markEnd}. */
+    public void measure(String prefix, Map<String, Double> measures) {
+        measures.put(prefix + OPEN, open.measured / (end - warmup));
+        measures.put(prefix + UNCONNECTED, unconnected.measured / (end - warmup));
+        for (Event event : Event.values()) {
+            if (event != Event.LOOKUP || looksUp) {
+                measures.put(prefix + event.measure, (double) events[event.ordinal()]);
+            }
+        }
+        if (attempts > 0) {
+            // By Little's law, so that attempts that never get a connection count as well.
+            measures.put(prefix + WAIT, waiting.measured / attempts);
+        }
+        if (sent > 0) {
+            measures.put(prefix + AGE, ages / sent);
+        }
+    }
+
+    /** Adds the tracks. */
+    public void record(String service, Recording recording) {
+        recording.add(unconnected.track(UNCONNECTED, "Servers without connections", service));
+        recording.add(open.track(OPEN, "Open connections", service));
+        recording.add(waiting.track("connections.waiting", "Requests waiting for a connection", service));
+    }
+
+    /** Declares what this measures. */
+    public static List<Measure> measures() {
+        return Measure.group(
+                "Connections",
+                Measure.count(
+                                UNCONNECTED,
+                                "Servers without connections",
+                                "Mean number of servers that could answer, but to which no balancer had a connection.")
+                        .phrased("number of servers without connections")
+                        .ranked(141),
+                Measure.count(OPEN, "Open connections", "Mean number of open connections of all balancers.")
+                        .phrased("number of open connections")
+                        .preferring(Measure.Better.NEITHER)
+                        .ranked(142),
+                Measure.count(Event.OPENED.measure, "Connections opened", "Number of connections that were opened.")
+                        .phrased("number of connections opened")
+                        .preferring(Measure.Better.NEITHER)
+                        .ranked(143),
+                Measure.count(
+                                Event.FAILED.measure,
+                                "Failures to connect",
+                                "Number of attempts to connect that were refused, timed out or found no server.")
+                        .phrased("number of failures to connect"),
+                Measure.count(
+                                Event.BROKEN.measure,
+                                "Broken connections",
+                                "Number of connections that a server's crash reset, or whose keepalive got no answer.")
+                        .phrased("number of broken connections"),
+                Measure.count(
+                                Event.LOOKUP.measure,
+                                "Look-ups of addresses",
+                                "Number of times that gRPC clients got the addresses of the servers.")
+                        .phrased("number of look-ups of addresses")
+                        .preferring(Measure.Better.NEITHER),
+                Measure.time(
+                                WAIT,
+                                "Wait for a connection",
+                                "Mean time that an attempt waited for a connection to open or become free; part of the"
+                                        + " sojourn time.")
+                        .ranked(144),
+                Measure.period(AGE, "Age of connections", "Mean age of the connection on which an attempt was sent.")
+                        .preferring(Measure.Better.NEITHER));
+    }
+}

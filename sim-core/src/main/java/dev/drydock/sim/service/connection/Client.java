@@ -1,0 +1,235 @@
+package dev.drydock.sim.service.connection;
+
+import dev.drydock.engine.balance.Roster;
+import dev.drydock.protocol.balance.Ended;
+import dev.drydock.protocol.balance.Policy;
+import dev.drydock.protocol.balance.Request;
+import dev.drydock.protocol.balance.Servers;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.random.RandomStream;
+import dev.drydock.sim.service.server.Job;
+import dev.drydock.sim.service.spec.BalancerSpec;
+import dev.drydock.sim.service.spec.ConnectionSpec;
+
+/** The connections of one balancer. */
+public abstract sealed class Client permits SharedPool, PoolPerServer {
+    final Endpoints endpoints;
+    final Simulation simulation;
+    final Rules rules;
+    final Owner owner;
+    final Roster roster;
+    final RandomStream random;
+    /** Null if it always has the current list. */
+    private NameCache names;
+    /** True until the list is complete for the first time, or loses a server. */
+    private boolean starting = true;
+
+    private int listed;
+
+    /** The balancer. */
+    public interface Owner {
+        /** Returns its servers. */
+        Roster roster();
+
+        /** Returns its policy. */
+        Policy policy();
+
+        /** Lets the policy choose a server for the next attempt of the request with this number. */
+        int choose(int request);
+
+        /** Lets the policy choose a server for a connection. */
+        int choose(Request connection);
+
+        /** Returns true if a person watches its choices. */
+        boolean isWatched();
+
+        /** Returns the reason for sending attempts on the connection just chosen; null if no person watches. */
+        String reason();
+
+        /** Replaces the reason for the current choice, if a person watches. */
+        void explain(String why);
+
+        /** Returns the one-way delay to a server; null for none. */
+        Distribution latency(int server);
+
+        /** Sends an attempt that has found a free connection. */
+        void transmit(Job job);
+
+        /** Notes that an attempt waits for a connection. */
+        void waits(Job job);
+
+        /** Sends an attempt that has waited, on a connection that leads to this server for this reason. */
+        void connected(Job job, int server, String why);
+
+        /** Fails an attempt that has waited, because no connection could be opened; the server is negative for none. */
+        void refused(Job job, int server);
+
+        /** Fails an attempt whose connection has broken. */
+        void broke(Job job);
+    }
+
+    Client(Endpoints endpoints, Owner owner, RandomStream random) {
+        this.endpoints = endpoints;
+        this.simulation = endpoints.simulation;
+        this.rules = endpoints.rules;
+        this.owner = owner;
+        this.roster = owner.roster();
+        this.random = random;
+    }
+
+    /** Creates the client of one balancer, without any connection. */
+    public static Client of(BalancerSpec spec, Endpoints endpoints, Owner owner, RandomStream random) {
+        return endpoints.rules.spec.choosesPerConnection(spec.policy())
+                ? new SharedPool(endpoints, owner, random)
+                : new PoolPerServer(endpoints, owner, random, spec.policy().weights() == Policy.Weights.CONFIGURED);
+    }
+
+    /** Starts it, before the balancer gets its first list. */
+    public final void start() {
+        roster.cacheListsIn(this::listed);
+        if (resolves()) {
+            names = new NameCache(this);
+            names.start();
+        }
+    }
+
+    /**
+     * In a trial, clients and servers start together, which they rarely do in production. So that a client does not stay
+     * with whichever server was ready first, it starts afresh once all are listed.
+     */
+    private void listed(int[] servers) {
+        // Faults at time 0 come after the first list.
+        boolean complete = (starting || simulation.now() == 0) && servers.length >= endpoints.expected();
+        starting &= !complete && servers.length >= listed;
+        listed = servers.length;
+        if (names == null) {
+            roster.adopt(servers);
+        } else {
+            names.listed(servers, complete);
+        }
+        if (complete) {
+            restart();
+        }
+    }
+
+    /** Forgets the choices that it made while the list was incomplete. */
+    void restart() {}
+
+    /**
+     * Returns the server of a request's next attempt: {@link Policy#NOBODY} if there is none, {@link Dispatcher#LATER} if
+     * its connection will decide.
+     */
+    public abstract int pick(int request);
+
+    /** Handles a change of the servers that may be chosen. */
+    public abstract void servers(Servers among);
+
+    /** Returns the pool for attempts that {@link #pick} has sent to this server. */
+    abstract Pool pool(int server);
+
+    /**
+     * Returns the server of a pool's next connection; {@link Policy#NOBODY} if there is none.
+     *
+     * @param cause an attempt that waits for it; null if none does
+     */
+    abstract int choose(Pool pool, Exchange cause);
+
+    /** Handles a look-up of the addresses. */
+    abstract void resolved();
+
+    /** Handles a connection of this pool that has been opened. */
+    abstract void opened(Pool pool);
+
+    /** Handles a failure to connect; returns true if attempts keep waiting, because another server is tried at once. */
+    abstract boolean failed(Pool pool, int server);
+
+    /** Handles an open connection that takes no more attempts. */
+    abstract void ended(Pool pool, Connection connection, Connection.End end);
+
+    /** Handles the end of a connection, whether or not it was ever open. */
+    void closed(Connection connection, Ended how) {}
+
+    /** Starts to open a connection. */
+    Connection open(Pool pool, int server) {
+        Connection connection = endpoints.take(server);
+        connection.open(pool, server, handshake(server));
+        return connection;
+    }
+
+    private long handshake(int server) {
+        if (rules.spec.connect().isPresent()) {
+            return rules.spec.connect().get().sample(random);
+        }
+        Distribution latency = owner.latency(server);
+        return latency == null ? 0 : latency.sample(random) + latency.sample(random);
+    }
+
+    /** Returns true if it looks up addresses itself. */
+    final boolean resolves() {
+        return rules.mode == ConnectionSpec.Mode.CLIENT;
+    }
+
+    /** Asks for another look-up, if it looks up addresses itself. */
+    final void refresh() {
+        if (names != null) {
+            names.refresh();
+        }
+    }
+
+    /** Returns the row of a connection that attempts to a server may take without their pool, or {@link Usage#NONE}. */
+    int shortcut(int server) {
+        return Usage.NONE;
+    }
+
+    /** Sets the {@link #shortcut(int)} for the server of a pool. */
+    void shortcut(int server, int row) {}
+
+    /** Sends the attempt that was picked last, or lets it wait. */
+    public final void send(Job job) {
+        endpoints.stats().attempted(simulation.now());
+        int row = shortcut(job.server());
+        if (row == Usage.NONE) {
+            pool(job.server()).send(job);
+        } else {
+            endpoints.carry(row, job);
+            owner.transmit(job);
+        }
+    }
+
+    /** Frees the connection of an attempt whose answer has arrived, if it has one. */
+    public final void answered(Job job) {
+        Usage usage = endpoints.usage;
+        int row = usage.carrier(job.row);
+        if (row == Usage.NONE) {
+            return;
+        }
+        usage.heard(row, simulation.now());
+        if (usage.isFree(row)) {
+            usage.remove(row, job.row);
+        } else {
+            endpoints.connection(row).release(job);
+        }
+    }
+
+    /** Returns the server that keeps an attempt waiting; {@link Policy#NOBODY} if no single one does. */
+    public final int awaitedBy(Job job) {
+        Exchange exchange = endpoints.exchange(job);
+        return exchange.pool == null ? Policy.NOBODY : exchange.pool.awaitedBy(exchange);
+    }
+
+    /** Drops an attempt that is given up; returns true if it was still waiting, so that no server knows of it. */
+    public final boolean withdraw(Job job) {
+        int row = endpoints.usage.carrier(job.row);
+        if (row != Usage.NONE) {
+            endpoints.connection(row).giveUp(job);
+            return false;
+        }
+        Exchange exchange = endpoints.exchange(job);
+        boolean waits = exchange.pool != null;
+        if (waits) {
+            exchange.pool.remove(exchange);
+        }
+        return waits;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.drydock.sim.service.connection;
+
+import dev.drydock.engine.Timer;
+import dev.drydock.record.course.ConnectionStats;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.service.spec.ConnectionSpec;
+
+/**
+ * The addresses that a gRPC client knows. Like the DNS resolver of grpc-go, it never polls: it looks them up again only
+ * on request, at most once in an interval. A look-up that finds none keeps the old ones and is repeated with backoff.
+ */
+final class NameCache {
+    private final Client client;
+    private final Simulation simulation;
+    private final boolean follows;
+    private final long interval;
+    private final Backoff backoff = new Backoff();
+    private final Timer timer;
+    private int[] latest = {};
+    private long lookedUp;
+
+    NameCache(Client client) {
+        this.client = client;
+        this.simulation = client.simulation;
+        this.follows = client.rules.spec.resolve() == ConnectionSpec.Resolve.ON_CHANGE;
+        this.interval = Rules.limited(client.rules.spec.resolveIntervalNanos());
+        this.timer = simulation.timer(this::lookUp);
+    }
+
+    /** Makes the first look-up, which finds nothing yet. */
+    void start() {
+        if (!follows) {
+            lookUp();
+        }
+    }
+
+    /**
+     * Handles the list that a look-up would now return.
+     *
+     * @param atOnce true to look it up, whenever the last look-up was
+     */
+    void listed(int[] servers, boolean atOnce) {
+        latest = servers;
+        if (follows || atOnce) {
+            lookUp();
+        }
+    }
+
+    /** Asks for another look-up. */
+    void refresh() {
+        if (!follows && !timer.isArmed()) {
+            timer.arm(Math.max(0, lookedUp + interval - simulation.now()));
+        }
+    }
+
+    private void lookUp() {
+        if (latest.length == 0 && !follows) {
+            timer.arm(backoff.next(client.random));
+            return;
+        }
+        timer.cancel();
+        backoff.reset();
+        lookedUp = simulation.now();
+        client.endpoints.stats().count(ConnectionStats.Event.LOOKUP, lookedUp);
+        client.roster.adopt(latest);
+        client.resolved();
+    }
+}
