@@ -6,6 +6,9 @@
   keys: [expect, measure.trials, measure.confidence, measure.precision]
 - reason: They are for live runs, and the same file is also simulated.
   keys: [live.cpu, live.memory]
+- reason: The first is for live runs. The second names the default kind of check, and the lab's servers answer at any URL.
+  in: [service, side-by-side, registry]
+  keys: [services.api.balancer.discovery.zookeeper.initLimit, services.api.balancer.discovery.consul.check.http]
 - reason: The schema is shared with another key, which accepts them.
   in: [none]
   keys:

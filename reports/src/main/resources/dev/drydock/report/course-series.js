@@ -51,12 +51,14 @@ function laneItem(segment, row) {
   const styles = {
     DOWN: { fill: 'transparent', stroke: colour('--down'), lineDash: [3, 3], lineWidth: 1 },
     PAUSED: { fill: colour('--paused'), fillOpacity: 0.25, stroke: colour('--paused'), lineWidth: 1 },
+    STALE: { fill: colour('--fault'), fillOpacity: 0.45, stroke: colour('--fault'), lineWidth: 1 },
+    UNLISTED: { fill: colour('--learner') },
   };
-  const text = state === 'DOWN' || state === 'PAUSED' ? name : term > 0 && state !== 'FOLLOWER' ? String(term) : '';
+  const text = styles[state] ? name : term > 0 && state !== 'FOLLOWER' ? String(term) : '';
   const longText = state === 'LEADER' && term > 0 ? 'leader, term ' + term : text;
   return {
     from, until, row, text, longText, style: styles[state] || { fill: colour('--' + name) },
-    textColour: state === 'LEADER' ? '#fff' : state === 'DOWN' || state === 'PAUSED' ? colour('--quiet') : colour('--on-bar'),
+    textColour: state === 'LEADER' ? '#fff' : state === 'DOWN' || state === 'PAUSED' ? colour('--quiet') : colour(state === 'STALE' ? '--ink' : '--on-bar'),
   };
 }
 

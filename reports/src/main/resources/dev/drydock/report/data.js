@@ -1,5 +1,5 @@
 /* Restores the data of the charts from their short form. Times become nanoseconds, as everywhere else. */
-const STATES = ['UP', 'LEARNER', 'FOLLOWER', 'PRE_CANDIDATE', 'CANDIDATE', 'LEADER', 'PAUSED', 'DOWN'];
+const STATES = ['UP', 'LEARNER', 'FOLLOWER', 'PRE_CANDIDATE', 'CANDIDATE', 'LEADER', 'PAUSED', 'DOWN', 'STALE', 'UNLISTED'];
 const MILLI = 1e6;
 const MICRO = 1e3;
 /** The distance from 100 % halves in this many points of a latency curve. */

@@ -2,6 +2,7 @@ package dev.drydock.report.chart;
 
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.course.ListStats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,11 @@ public final class Lanes {
         CANDIDATE,
         LEADER,
         PAUSED,
-        DOWN
+        DOWN,
+        /** A server that is dead, but on a balancer's list. */
+        STALE,
+        /** A server that answers, but is missing from a balancer's list. */
+        UNLISTED
     }
 
     /**
@@ -36,6 +41,8 @@ public final class Lanes {
     public record Lane(String node, List<Segment> segments, List<Remark> remarks) {}
 
     private static final String WORLD = "-";
+    private static final Map<String, State> LISTS =
+            Map.of(ListStats.STALE, State.STALE, ListStats.UNLISTED, State.UNLISTED);
 
     private Lanes() {}
 
@@ -83,7 +90,10 @@ public final class Lanes {
     private static final class Builder {
         private final List<Segment> segments = new ArrayList<>();
         private final List<Remark> remarks = new ArrayList<>();
+        /** What is shown: the state of the process, unless a list is wrong about it. */
         private State state;
+
+        private State process;
         private State beforePause = State.UP;
         private long since;
         private long term;
@@ -93,11 +103,18 @@ public final class Lanes {
                 remarks.add(new Remark(event.timeNanos(), "members: " + event.text()));
                 return;
             }
-            if (event.kind() == TimelineEvent.Kind.REMARK) {
+            State next;
+            if (event.kind() != TimelineEvent.Kind.REMARK) {
+                process = next(event.kind());
+                next = state == State.STALE || state == State.UNLISTED ? state : process;
+            } else if (event.text().equals(ListStats.RIGHT_AGAIN)) {
+                next = process == null ? State.UP : process;
+            } else if (LISTS.containsKey(event.text())) {
+                next = LISTS.get(event.text());
+            } else {
                 remarks.add(new Remark(event.timeNanos(), event.text()));
                 return;
             }
-            State next = next(event.kind());
             long nextTerm = event.term() == 0 ? term : event.term();
             if (next != state || nextTerm != term) {
                 close(event.timeNanos());
@@ -116,7 +133,7 @@ public final class Lanes {
                 case LEADER -> State.LEADER;
                 case CRASHED, HALTED -> State.DOWN;
                 case PAUSED -> {
-                    beforePause = state == null ? State.UP : state;
+                    beforePause = process == null ? State.UP : process;
                     yield State.PAUSED;
                 }
                 case RESUMED -> beforePause;

@@ -33,13 +33,24 @@ public final class CourseFigure {
     private static final int AXIS_WIDTH = 80;
 
     private static final Map<Lanes.State, Color> COLOURS = new EnumMap<>(Map.of(
-            Lanes.State.UP, ChartStyle.MIST,
-            Lanes.State.LEARNER, ChartStyle.SKY,
-            Lanes.State.FOLLOWER, ChartStyle.PALE,
-            Lanes.State.PRE_CANDIDATE, ChartStyle.YELLOW,
-            Lanes.State.CANDIDATE, ChartStyle.ORANGE,
-            Lanes.State.LEADER, ChartStyle.GREEN,
-            Lanes.State.PAUSED, ChartStyle.PURPLE));
+            Lanes.State.UP,
+            ChartStyle.MIST,
+            Lanes.State.LEARNER,
+            ChartStyle.SKY,
+            Lanes.State.FOLLOWER,
+            ChartStyle.PALE,
+            Lanes.State.PRE_CANDIDATE,
+            ChartStyle.YELLOW,
+            Lanes.State.CANDIDATE,
+            ChartStyle.ORANGE,
+            Lanes.State.LEADER,
+            ChartStyle.GREEN,
+            Lanes.State.PAUSED,
+            ChartStyle.PURPLE,
+            Lanes.State.STALE,
+            ChartStyle.VERMILION,
+            Lanes.State.UNLISTED,
+            ChartStyle.BLUE));
 
     private final TrialRecord trial;
     private final double end;

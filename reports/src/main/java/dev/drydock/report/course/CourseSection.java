@@ -41,6 +41,8 @@ public final class CourseSection {
             new Swatch("up", "up"),
             new Swatch("paused", "paused"),
             new Swatch("down", "down"),
+            new Swatch("stale", "dead, but listed"),
+            new Swatch("unlisted", "up, but not listed"),
             new Swatch("fault", "fault"),
             new Swatch("operator", "operator"));
 

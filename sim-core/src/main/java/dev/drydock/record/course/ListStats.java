@@ -1,10 +1,13 @@
 package dev.drydock.record.course;
 
 import dev.drydock.record.Measure;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Track;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /**
  * Compares the balancers' lists with the servers that can answer: how long they were wrong, in which way, and how many
@@ -37,17 +40,31 @@ public final class ListStats {
         }
     }
 
+    /** Text of the remark about a server with which a period in which it is dead and listed begins. */
+    public static final String STALE = "is dead, but listed";
+
+    /** Text of the remark with which a period in which it answers and is not listed begins. */
+    public static final String UNLISTED = "answers, but is not listed";
+
+    /** Text of the remark that ends either period. */
+    public static final String RIGHT_AGAIN = "the lists are no longer wrong about it";
+
     private static final String LONGEST = ".longest";
+    private static final int MOST_SHOWN = 200;
 
     private final Window window;
     private final int[][] lists;
     private final Server[] servers;
     private final Tally[] tallies = new Tally[Mistake.values().length];
+    private final List<Period> shown = new ArrayList<>();
     private long removals;
     private boolean over;
 
+    private record Period(int server, Mistake mistake, long from, long until) {}
+
     /** One server, and the mistake that lists have made about it since its state last changed. */
     private static final class Server {
+        final int number;
         State state = State.ANSWERS;
         Mistake mistake = Mistake.NEW_UNLISTED;
         int listedBy;
@@ -59,6 +76,10 @@ public final class ListStats {
         long lastWrong;
         /** Integral of {@link #wrong} over time. */
         double area;
+
+        Server(int number) {
+            this.number = number;
+        }
     }
 
     /** One kind of mistake, over all servers. */
@@ -87,7 +108,7 @@ public final class ListStats {
         this.lists = new int[balancers][0];
         this.servers = new Server[serverCount];
         Arrays.setAll(tallies, each -> new Tally());
-        Arrays.setAll(servers, each -> new Server());
+        Arrays.setAll(servers, Server::new);
         Arrays.stream(servers).forEach(server -> judge(server, 0));
     }
 
@@ -153,6 +174,9 @@ public final class ListStats {
     /** Ends a server's period, which counts in full if any of it was after the warm-up. */
     private void close(Server server, long now) {
         wrong(server, 0, now);
+        if (server.area > 0 && shown.size() < MOST_SHOWN) {
+            shown.add(new Period(server.number, server.mistake, server.since, server.lastWrong));
+        }
         if (server.area > 0 && server.lastWrong > window.warmupNanos()) {
             Tally tally = tally(server.mistake);
             tally.periods++;
@@ -228,6 +252,24 @@ public final class ListStats {
         }
     }
 
+    /**
+     * Returns remarks that begin and end the first periods in which a list was wrong, in order for each server.
+     *
+     * @param names returns the name of a server on the timeline
+     */
+    public List<TimelineEvent> timeline(IntFunction<String> names) {
+        List<TimelineEvent> events = new ArrayList<>();
+        for (Period period : shown) {
+            String name = names.apply(period.server());
+            String text = period.mistake() == Mistake.DEAD_LISTED ? STALE : UNLISTED;
+            events.add(new TimelineEvent(period.from(), TimelineEvent.Kind.REMARK, name, 0, text));
+            if (period.until() < window.endNanos()) {
+                events.add(new TimelineEvent(period.until(), TimelineEvent.Kind.REMARK, name, 0, RIGHT_AGAIN));
+            }
+        }
+        return events;
+    }
+
     /** Adds a track for each mistake: the number of servers, as a mean over the balancers. */
     public void record(String service, Recording recording) {
         for (Mistake mistake : Mistake.values()) {
@@ -251,6 +293,7 @@ public final class ListStats {
                         .phrased("time for which a dead server was listed")
                         .stated("a dead server was listed for %s")
                         .ranked(191)
+                        .answering(15)
                         .tolerating(0.25),
                 Measure.period(
                                 Mistake.DEAD_LISTED.measure + LONGEST,

@@ -33,6 +33,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
     private final ClusterSpec spec;
     private final Cluster<S, M> cluster;
     private final SortedMap<String, Double> cost = new TreeMap<>();
+    private final boolean hastened;
     private Cost before;
     private List<String> missing = List.of();
     private long end;
@@ -44,6 +45,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
             Tracing tracing,
             Resident resident) {
         this.spec = spec;
+        this.hastened = resident != null && resident.hastensFirstElection();
         this.cluster = new Cluster<>(spec, protocol, simulation, tracing, resident);
     }
 
@@ -145,6 +147,10 @@ public final class ClusterRun<S, M extends Message> implements Part {
         if (spec.measure().untilLeader()) {
             // Such a trial ends before it is known whether the leader lasts.
             measures.remove(Measures.LASTING_LEADER);
+        }
+        if (hastened) {
+            List.of(Measures.FIRST_TIMEOUT, Measures.FIRST_LEADER, Measures.LASTING_LEADER, Measures.SPLIT)
+                    .forEach(measures::remove);
         }
         if (cluster.recorder.operations != null) {
             cluster.recorder.operations.measure(end, measures);

@@ -12,6 +12,7 @@ import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The timers of one node. A timer that fires while the node is busy or paused takes effect later unless it is set
@@ -102,10 +103,10 @@ final class NodeTimers<M extends Message> {
         slots[ordinal].timer.arm(delayNanos);
     }
 
-    /** Lets all timers that are set fire now. */
-    void expireAll() {
+    /** Lets some of the timers that are set fire now. */
+    void expire(Predicate<TimerName> which) {
         for (Slot<M> slot : slots) {
-            if (slot != null && slot.timer.isArmed()) {
+            if (slot != null && slot.timer.isArmed() && which.test(slot.input.timer())) {
                 slot.timer.arm(0);
             }
         }

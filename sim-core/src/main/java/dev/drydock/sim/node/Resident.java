@@ -17,6 +17,11 @@ public interface Resident {
      */
     StateMachine machine(int node);
 
+    /** True if it makes a node stand at once, so that the first election says nothing about the protocol. */
+    default boolean hastensFirstElection() {
+        return false;
+    }
+
     /** Returns an observer that passes events of nodes on to another one and uses them itself. */
     <S> NodeObserver<S> hearing(NodeObserver<S> other);
 

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -243,9 +244,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         slowness = factor;
     }
 
-    /** Lets the timers that are set fire now, which is as safe for a protocol as a clock that runs fast. */
-    public void expireTimers() {
-        timers.expireAll();
+    /** Lets some of the timers that are set fire now, which is as safe for a protocol as a clock that runs fast. */
+    public void expireTimers(Predicate<TimerName> which) {
+        timers.expire(which);
     }
 
     /**

@@ -23,6 +23,7 @@ import dev.drydock.sim.service.measure.BalancerMeter;
 import dev.drydock.sim.service.measure.ServerMeter;
 import dev.drydock.sim.service.measure.ServiceLaws;
 import dev.drydock.sim.service.server.SimServers;
+import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
@@ -241,6 +242,10 @@ public final class Services implements Part {
         for (int i = 0; i < services.size(); i++) {
             timeline.addAll(faults.get(i).timeline());
             timeline.addAll(services.get(i).balancers.timeline());
+            if (services.get(i).lists != null) {
+                String prefix = prefix(i);
+                timeline.addAll(services.get(i).lists.timeline(server -> prefix + ServerSpec.name(server)));
+            }
         }
         timeline.sort(Comparator.comparingLong(TimelineEvent::timeNanos));
         return timeline;

@@ -72,7 +72,18 @@ public record RecordForm<R>(String expected, List<Key<R, ?>> keys, Function<MapO
         return "unknown key"
                 + Nearest.to(name, names())
                         .map(near -> "; did you mean '" + near + "'?")
+                        .or(() -> parentOf(name).map(parent -> "; it belongs under '" + parent + "'"))
                         .orElse("; valid keys are " + String.join(", ", names()));
+    }
+
+    /** Returns the key whose map has a key of this name, if there is exactly one. */
+    private Optional<String> parentOf(String name) {
+        List<String> parents = keys.stream()
+                .filter(key -> key.form() instanceof RecordForm<?> inner
+                        && inner.names().contains(name))
+                .<String>map(Key::name)
+                .toList();
+        return parents.size() == 1 ? Optional.of(parents.getFirst()) : Optional.empty();
     }
 
     private static <T> boolean read(

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Finds settings that have no effect, and values that are easily misunderstood. With several variants, a setting is
@@ -61,6 +62,7 @@ public final class Remarks {
                 new IdleFaults(),
                 new UnusedPlaces(),
                 new GroupNeeds(),
+                new DiscoveryNeeds(),
                 new ServiceNeeds(),
                 new ConnectionNeeds(),
                 new ContainerNeeds(protocols));
@@ -76,13 +78,13 @@ public final class Remarks {
                 .forEach((key, values) ->
                         values.forEach(value -> unclear.computeIfAbsent(key, each -> new LinkedHashSet<>())
                                 .add(new Remark(key, value.meaning(), value.clearer()))));
-        ScaledProfiles.remarks(variant)
+        VariantView view = new VariantView(variant, variant.trial(protocols), document);
+        Stream.concat(ScaledProfiles.remarks(variant).stream(), DiscoveryNeeds.replaced(view).stream())
                 .forEach(remark -> unclear.computeIfAbsent(remark.key(), each -> new LinkedHashSet<>())
                         .add(remark));
         if (common != null && common.isEmpty() && refusals.isEmpty()) {
             return;
         }
-        VariantView view = new VariantView(variant, variant.trial(protocols), document);
         rules.forEach(rule -> rule.check(view));
         if (common == null) {
             common = new TreeMap<>(view.remarks());

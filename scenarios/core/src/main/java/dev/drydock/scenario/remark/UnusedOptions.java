@@ -1,7 +1,5 @@
 package dev.drydock.scenario.remark;
 
-import dev.drydock.scenario.NodeGroup;
-import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import java.util.Optional;
 
@@ -15,8 +13,9 @@ final class UnusedOptions implements RemarkRule {
 
     @Override
     public void check(VariantView view) {
-        Optional<Nodes> nodes = view.scenario().nodes();
-        Optional<String> spoken = nodes.flatMap(Nodes::group).map(NodeGroup::protocol);
+        Optional<String> spoken = view.trial()
+                .cluster()
+                .map(cluster -> cluster.group().protocol().provider().name());
         for (String protocol : protocols.byName().keySet()) {
             if (spoken.isEmpty()) {
                 view.remark(

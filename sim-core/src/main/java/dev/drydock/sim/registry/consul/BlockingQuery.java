@@ -11,7 +11,7 @@ import dev.drydock.sim.registry.ensemble.ServerList;
  * that the balancer has, or after its wait; then the next is sent.
  */
 final class BlockingQuery {
-    private static final long LONGEST_WAIT_NANOS = 600_000_000_000L;
+    private static final String RETURNED = "consul.queries.returned";
     private static final int JITTER = 16;
 
     private final Ensemble ensemble;
@@ -49,7 +49,7 @@ final class BlockingQuery {
     }
 
     private void block(Connection over) {
-        long wait = Math.min(spec.waitNanos(), LONGEST_WAIT_NANOS);
+        long wait = spec.grantedWaitNanos();
         blocked = over;
         waited.arm(wait + ensemble.upTo(wait / JITTER));
         over.watch(list.service(), list.revision(), () -> answer(over));
@@ -59,6 +59,7 @@ final class BlockingQuery {
         Listing listing = over.member().copy().listing(list.service());
         over.toClient(() -> {
             end();
+            ensemble.count(RETURNED);
             // A node that lags answers with a lower index, and the client starts again from that.
             list.replace(listing);
             ask();

@@ -141,6 +141,11 @@ public record ConsulSpec(
                 ConsulSpec.class, check, reading, waitNanos, stale, retryNanos, refreshNanos, dns, gossip, performance);
     }
 
+    /** Returns the wait that blocking queries get. */
+    public long grantedWaitNanos() {
+        return Math.min(waitNanos, 600 * SECOND);
+    }
+
     @Override
     public String system() {
         return "Consul";

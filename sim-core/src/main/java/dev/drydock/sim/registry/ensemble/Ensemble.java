@@ -103,6 +103,11 @@ public final class Ensemble extends Entity {
         checks.put(service, means);
     }
 
+    /** Counts an occurrence among the exact counts of the simulation. */
+    public void count(String name) {
+        simulation.counts().add(name, 1);
+    }
+
     /** Adds a sentence to the timeline. */
     public void remark(String text) {
         remarks.accept(text);

@@ -92,9 +92,14 @@ public final class EnsembleDirectory implements Directory {
         });
     }
 
+    @Override
+    public boolean hastensFirstElection() {
+        return true;
+    }
+
     private void stand(Member member, int stages) {
         if (stages > 0 && member.role() == Role.FOLLOWER && member.leader() == null) {
-            member.node().expireTimers();
+            member.node().expireTimers(timer -> true);
             member.later(0, () -> stand(member, stages - 1));
         }
     }

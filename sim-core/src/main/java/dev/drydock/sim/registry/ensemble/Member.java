@@ -172,8 +172,16 @@ public final class Member {
             notifying = true;
             ensemble.after(0, () -> {
                 notifying = false;
-                handle(() -> List.copyOf(connections).forEach(Connection::notifyWatch));
+                handle(this::announce);
             });
+        }
+    }
+
+    private void announce() {
+        List.copyOf(connections).forEach(Connection::notifyWatch);
+        if (leads()) {
+            // These systems tell followers of a commit at once, not with the next heartbeat.
+            node.expireTimers(timer -> timer.name().equals("HEARTBEAT"));
         }
     }
 }

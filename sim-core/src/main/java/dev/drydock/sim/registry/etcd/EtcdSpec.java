@@ -11,6 +11,7 @@ import dev.drydock.sim.registry.RegisteredService;
 import dev.drydock.sim.registry.ensemble.EnsembleDirectory;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The settings of etcd and its clients, under the names of its flags. */
 @About("settings of etcd")
@@ -37,15 +38,39 @@ public record EtcdSpec(
                         "Whether a balancer leaves a member that has had no leader for three election timeouts; otherwise"
                                 + " its watch stays there and is silent.",
                 key = "require-leader")
-        boolean requireLeader)
+        boolean requireLeader,
+
+        @About(
+                value =
+                        "Time between two pings of a balancer to its member. Default: none, as in the Go client, so that"
+                                + " a watch on a frozen member stays there.",
+                key = "keepalive-time",
+                example = "10s")
+        @Range(min = 1e7, max = 1e15)
+        OptionalLong keepAliveNanos,
+
+        @About(
+                value = "How long a balancer waits for the answer to a ping before it moves on.",
+                key = "keepalive-timeout")
+        @Range(min = 1e7, max = 1e15)
+        long keepAliveTimeoutNanos)
         implements DiscoverySpec {
     private static final long SECOND = 1_000_000_000L;
 
     /** etcd's defaults, and leases of ten seconds. */
-    public static final EtcdSpec DEFAULTS = new EtcdSpec(10 * SECOND, SECOND, SECOND / 10, true, false);
+    public static final EtcdSpec DEFAULTS =
+            new EtcdSpec(10 * SECOND, SECOND, SECOND / 10, true, false, OptionalLong.empty(), 20 * SECOND);
 
     public EtcdSpec {
-        Bounds.check(EtcdSpec.class, ttlNanos, electionNanos, heartbeatNanos, preVote, requireLeader);
+        Bounds.check(
+                EtcdSpec.class,
+                ttlNanos,
+                electionNanos,
+                heartbeatNanos,
+                preVote,
+                requireLeader,
+                keepAliveNanos,
+                keepAliveTimeoutNanos);
         if (ttlNanos % SECOND != 0) {
             throw new IllegalArgumentException(
                     "ttl must be whole seconds, as in etcd, not " + ttlNanos / 1_000_000 + "ms");

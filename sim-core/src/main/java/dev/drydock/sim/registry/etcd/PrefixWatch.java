@@ -19,31 +19,52 @@ final class PrefixWatch {
     private final List<EtcdNode> nodes;
     private final ServerList list;
     private final int balancer;
-    private final boolean requiresLeader;
+    private final EtcdSpec spec;
     private final Timer retry;
+    private final Timer ping;
     private Member target;
+    /** Null before the first watch. */
+    private Connection connection;
 
     PrefixWatch(Ensemble ensemble, List<EtcdNode> nodes, ServerList list, int balancer) {
         this.ensemble = ensemble;
         this.nodes = nodes;
         this.list = list;
         this.balancer = balancer;
-        this.requiresLeader = EtcdSpec.of(list.of()).requireLeader();
+        this.spec = EtcdSpec.of(list.of());
+        this.ping = ensemble.timer(this::ping);
         this.retry = ensemble.timer(this::open);
         this.target = ensemble.anyMember();
     }
 
     /** Watches the next member. */
     void open() {
+        if (connection != null) {
+            connection.abandon();
+        }
         target = ensemble.after(target);
         EtcdNode node = nodes.get(target.index());
-        Connection over = new Connection(ensemble, ensemble.site(balancer), target, () -> retry.arm(RETRY_NANOS));
+        Connection over = new Connection(ensemble, ensemble.site(balancer), target, () -> {
+            ping.cancel();
+            retry.arm(RETRY_NANOS);
+        });
+        connection = over;
         long from = list.revision();
         over.toNode(() -> {
-            if (!requiresLeader || node.acceptsWatch(balancer, over)) {
+            if (!spec.requireLeader() || node.acceptsWatch(balancer, over)) {
                 stream(over, from);
             }
         });
+        spec.keepAliveNanos().ifPresent(every -> ping.arm(ensemble.upTo(every)));
+    }
+
+    private void ping() {
+        Connection over = connection;
+        retry.arm(spec.keepAliveTimeoutNanos());
+        over.toNode(() -> over.toClient(() -> {
+            retry.cancel();
+            ping.arm(spec.keepAliveNanos().orElseThrow());
+        }));
     }
 
     private void stream(Connection over, long revision) {

@@ -1,0 +1,161 @@
+package dev.drydock.scenario.remark;
+
+import dev.drydock.engine.server.Trouble;
+import dev.drydock.raft.RaftOptions;
+import dev.drydock.scenario.NodeGroup;
+import dev.drydock.scenario.Nodes;
+import dev.drydock.scenario.RegistryGroup;
+import dev.drydock.scenario.form.Quantity;
+import dev.drydock.sim.registry.DiscoverySpec;
+import dev.drydock.sim.registry.consul.ConsulSpec;
+import dev.drydock.sim.registry.etcd.EtcdSpec;
+import dev.drydock.sim.registry.zookeeper.ZooKeeperSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What the keys of ZooKeeper, etcd and Consul need, and the values that these systems replace by others. */
+final class DiscoveryNeeds implements RemarkRule {
+    private static final List<Need<ConsulSpec>> CONSUL = List.of(
+            Need.of(
+                    "wait stale retry",
+                    consul -> consul.reading() == ConsulSpec.Reading.BLOCKING,
+                    "balancers read through DNS",
+                    "set read to blocking"),
+            Need.of(
+                    "refresh dns_config",
+                    consul -> consul.reading() == ConsulSpec.Reading.DNS,
+                    "balancers read with blocking queries",
+                    "set read to dns"),
+            Need.of(
+                    "dns_config.max_stale",
+                    consul -> consul.dns().stale(),
+                    "no answer may be stale",
+                    "set allow_stale"),
+            Need.of(
+                    "check.timeout",
+                    consul -> consul.check().ttlNanos().isEmpty()
+                            && consul.check().tcp().isEmpty(),
+                    "only an HTTP check waits for the server",
+                    "use an HTTP check"),
+            Need.of(
+                    "check.failures_before_critical check.success_before_passing",
+                    consul -> consul.check().ttlNanos().isEmpty(),
+                    "a TTL check changes its status at once",
+                    "use an HTTP or a TCP check"));
+
+    private static final Need<EtcdSpec> PINGS = Need.of(
+            "keepalive-timeout",
+            etcd -> etcd.keepAliveNanos().isPresent(),
+            "balancers send no pings",
+            "set keepalive-time");
+
+    private static final Need<VariantView> ELECTIONS = Need.of(
+            "etcd.heartbeat-interval etcd.pre-vote",
+            DiscoveryNeeds::usesSystemsElections,
+            "the options under nodes set the elections of the group",
+            "remove nodes.raft.electionTimeout and use Raft");
+
+    private static final Need<VariantView> MULTIPLIER = new Need<>(
+            "consul.performance.raft_multiplier",
+            DiscoveryNeeds::usesSystemsElections,
+            "does not change the elections: the options under nodes set them",
+            "remove nodes.raft.electionTimeout and use Raft");
+
+    @Override
+    public void check(VariantView view) {
+        for (ServiceSpec service : view.scenario().services()) {
+            String prefix = prefix(service);
+            DiscoverySpec discovery = service.balancer().discovery().orElse(null);
+            ELECTIONS.check(view, prefix, view);
+            MULTIPLIER.check(view, prefix, view);
+            if (discovery instanceof EtcdSpec etcd) {
+                PINGS.check(etcd, prefix + "etcd.", view);
+            } else if (discovery instanceof ConsulSpec consul) {
+                CONSUL.forEach(need -> need.check(consul, prefix + "consul.", view));
+                if (view.scenario().services().stream().noneMatch(DiscoveryNeeds::losesMachines)) {
+                    view.remark(
+                            prefix + "consul.gossip_lan",
+                            "no machine dies, and an agent outlives the crash of its server",
+                            "add a crash with silent: true, or remove the key");
+                }
+            }
+        }
+    }
+
+    private static String prefix(ServiceSpec service) {
+        return "services." + service.name() + ".balancer.discovery.";
+    }
+
+    private static boolean losesMachines(ServiceSpec service) {
+        return service.servers().faults().stream()
+                .anyMatch(fault -> fault.trouble().equals(new Trouble.Crash(true)));
+    }
+
+    private static boolean usesSystemsElections(VariantView view) {
+        Optional<Nodes> nodes = view.scenario().nodes();
+        return nodes.flatMap(Nodes::group)
+                        .map(NodeGroup::protocol)
+                        .orElse("raft")
+                        .equals("raft")
+                && nodes.map(own -> (RaftOptions) own.options().get("raft"))
+                        .filter(RegistryGroup::hasOwnElections)
+                        .isEmpty();
+    }
+
+    /** Returns the values of one variant that its system does not use as they are written. */
+    static List<Remark> replaced(VariantView view) {
+        List<Remark> all = new ArrayList<>();
+        for (ServiceSpec service : view.scenario().services()) {
+            service.balancer().discovery().ifPresent(discovery -> replaced(discovery, prefix(service), all));
+        }
+        String timeout = "nodes.raft.electionTimeout";
+        // A file that spells out every default, as that of a stored run does, has not chosen this one.
+        if (view.isSet(timeout) && !view.isSet("nodes.raft.catchUpRounds") && usesSystemsElections(view)) {
+            RegistryGroup.system(view.scenario().services())
+                    .ifPresent(system -> all.add(new Remark(
+                            timeout,
+                            "is Raft's default, which gives way to the elections of " + system.system(),
+                            "write a slightly different range if you mean it")));
+        }
+        return all;
+    }
+
+    private static void replaced(DiscoverySpec discovery, String prefix, List<Remark> all) {
+        if (discovery instanceof ZooKeeperSpec zooKeeper) {
+            boolean longer = zooKeeper.negotiatedNanos() > zooKeeper.sessionTimeoutNanos();
+            instead(zooKeeper.sessionTimeoutNanos(), zooKeeper.negotiatedNanos())
+                    .ifPresent(what -> all.add(new Remark(
+                            prefix + "zookeeper.sessionTimeout",
+                            what + (longer ? "ZooKeeper's minSessionTimeout" : "ZooKeeper's maxSessionTimeout"),
+                            longer
+                                    ? "lower that or tickTime, of which it is 2 times by default"
+                                    : "raise that or tickTime, of which it is 20 times by default")));
+        } else if (discovery instanceof EtcdSpec etcd) {
+            instead(etcd.ttlNanos(), etcd.grantedNanos())
+                    .ifPresent(what -> all.add(new Remark(
+                            prefix + "etcd.ttl",
+                            what + "etcd's minimum of 1.5 election timeouts in whole seconds",
+                            "raise it, or lower election-timeout")));
+        } else if (discovery instanceof ConsulSpec consul) {
+            instead(consul.waitNanos(), consul.grantedWaitNanos())
+                    .ifPresent(
+                            what -> all.add(new Remark(prefix + "consul.wait", what + "Consul's maximum", "lower it")));
+            instead(
+                            consul.check().deregisterNanos().orElse(0),
+                            consul.check().reapedAfterNanos().orElse(0))
+                    .ifPresent(what -> all.add(new Remark(
+                            prefix + "consul.check.deregister_critical_service_after",
+                            what + "Consul's minimum",
+                            "raise it")));
+        }
+    }
+
+    private static Optional<String> instead(long asked, long granted) {
+        return asked == granted
+                ? Optional.empty()
+                : Optional.of("is " + Quantity.DURATION.print(asked) + ", but counts as "
+                        + Quantity.DURATION.print(granted) + ", ");
+    }
+}
