@@ -6,7 +6,6 @@ import dev.drydock.record.Json;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
-import dev.drydock.record.VariantRecord;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.answer.FailureAnswer;
 import dev.drydock.report.block.SectionJson;
@@ -93,11 +92,7 @@ public record JsonReport(
 
     record AllTrials(long done, long planned) {
         static AllTrials of(RunRecord record) {
-            return new AllTrials(
-                    record.variants().stream()
-                            .mapToLong(VariantRecord::trialsDone)
-                            .sum(),
-                    (long) record.trialsPlanned() * record.variants().size());
+            return new AllTrials(Variants.trialsDone(record), Variants.trialsPlanned(record));
         }
     }
 

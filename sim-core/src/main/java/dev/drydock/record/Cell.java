@@ -19,7 +19,7 @@ public record Cell(
     /**
      * One bar.
      *
-     * @param label shown when somebody points at it
+     * @param label shown when the pointer is over it
      * @param height from 0 to 1
      */
     public record Bar(String label, double height) {

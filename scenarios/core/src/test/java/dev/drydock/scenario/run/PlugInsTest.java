@@ -57,7 +57,7 @@ class PlugInsTest {
         return ScenarioRun.of(SERVICE, List.of(settings), List.of(plugin));
     }
 
-    /** Returns the run as somebody without the plug-in reads it. */
+    /** Returns the run as it is read without the plug-in. */
     private RunRecord stored(RunRecord run) {
         RunFolder.create(folder.resolve("run")).write(run);
         return RunFolder.open(folder.resolve("run")).read();

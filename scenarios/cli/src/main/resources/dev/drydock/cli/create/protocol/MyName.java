@@ -177,7 +177,7 @@ final class MyName implements Protocol<MyName.State, MyName.MyMessage> {
         }
         if (committed > state.committed()) {
             int last = committed;
-            // For the player, which puts the node's name before it. It is only composed when somebody watches.
+            // For the player, which puts the node's name before it. It is only composed when it is shown.
             effects.explain(() -> "commits up to entry " + last + ": it is durable on a majority");
         }
         return apply(state, committed, effects);
