@@ -76,6 +76,23 @@ final class Caveats {
                 });
     }
 
+    /** Names the workloads in which probes restarted containers, in the variant with the most, unless the answer does. */
+    static Stream<String> restarts(RunRecord run, String answer) {
+        return Variants.measures(run).stream()
+                .filter(measure -> measure.plainName().equals("probes.restarts") && !answer.contains(measure.phrase()))
+                .flatMap(measure -> run.variants().stream()
+                        .filter(variant -> mean(variant, measure.name()) > 0)
+                        .max(Comparator.comparingDouble(variant -> mean(variant, measure.name())))
+                        .map(variant -> with(run, List.of(variant))
+                                + Findings.clause(
+                                        variant,
+                                        Variants.summary(variant, measure.name())
+                                                .orElseThrow(),
+                                        false))
+                        .stream())
+                .limit(MOST_NAMED);
+    }
+
     /** Names the variants without a steady state. */
     static Optional<String> overload(RunRecord run) {
         List<VariantRecord> overloaded =

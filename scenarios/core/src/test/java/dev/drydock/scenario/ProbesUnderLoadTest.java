@@ -3,6 +3,8 @@ package dev.drydock.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +65,18 @@ class ProbesUnderLoadTest {
         assertThat(kill.timeNanos() / 1e9).isBetween(25.0, 31.0);
         assertThat(trial.measure("web.probes.failed")).isGreaterThanOrEqualTo(3 * trial.measure(RESTARTS));
         assertThat(trial.measure("errors")).isPositive();
+    }
+
+    @Test
+    void theAnswerNamesRestartsOnlyIfThereAreAny() {
+        String text = OVERLOAD.formatted("orchestrator: kubernetes, containers: { web: { " + LIVENESS + " } }");
+        ScenarioText scenario = new ScenarioText("test", text);
+
+        assertThat(Answer.of(ScenarioRun.of(scenario).run()).orElseThrow()).contains("restarts by probes");
+        assertThat(Answer.of(ScenarioRun.of(scenario, "nodes.containers.web.probes.queued=false")
+                                .run())
+                        .orElseThrow())
+                .doesNotContain("probes");
     }
 
     @Test

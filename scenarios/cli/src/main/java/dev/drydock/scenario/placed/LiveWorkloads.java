@@ -67,6 +67,10 @@ final class LiveWorkloads {
         if (container.behaviour().cpuMillis() > 0) {
             throw new InputException("nodes.containers." + name + ".idleCpu: live runs do not support it: remove it");
         }
+        if (!container.behaviour().needs().isEmpty()) {
+            throw new InputException(
+                    "nodes.containers." + name + ".ready: live runs do not support needs: remove them");
+        }
         if (container.health().isPresent()
                 && (container.health().get().delayNanos() > 0
                         || container.health().get().successes() > 1)) {
