@@ -1,5 +1,7 @@
 package dev.drydock.record.course;
 
+import java.util.EnumMap;
+
 import dev.drydock.record.Measure;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Track;
@@ -55,7 +57,7 @@ public final class ListStats {
     private final Window window;
     private final int[][] lists;
     private final Server[] servers;
-    private final Tally[] tallies = new Tally[Mistake.values().length];
+    private final Map<Mistake, Tally> tallies = new EnumMap<>(Mistake.class);
     private final List<Period> shown = new ArrayList<>();
     private long removals;
     private boolean over;
@@ -107,7 +109,7 @@ public final class ListStats {
         this.window = window;
         this.lists = new int[balancers][0];
         this.servers = new Server[serverCount];
-        Arrays.setAll(tallies, each -> new Tally());
+        Arrays.stream(Mistake.values()).forEach(mistake -> tallies.put(mistake, new Tally()));
         Arrays.setAll(servers, Server::new);
         Arrays.stream(servers).forEach(server -> judge(server, 0));
     }
@@ -188,7 +190,7 @@ public final class ListStats {
     }
 
     private Tally tally(Mistake mistake) {
-        return tallies[mistake.ordinal()];
+        return tallies.get(mistake);
     }
 
     /**
@@ -224,7 +226,7 @@ public final class ListStats {
             tally(server.mistake).unfinished |= server.wrong > 0;
             close(server, now);
         }
-        Arrays.stream(tallies).forEach(tally -> tally.add(0, now));
+        tallies.values().forEach(tally -> tally.add(0, now));
         over = true;
     }
 

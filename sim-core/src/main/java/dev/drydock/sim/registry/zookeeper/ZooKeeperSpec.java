@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 public record ZooKeeperSpec(
         @About(
                 "The session timeout that clients ask for; ZooKeeper keeps it within minSessionTimeout and maxSessionTimeout.")
-        @Range(min = 1e6, max = LONGEST)
+        @Range(min = 1e6, max = 1e15)
         long sessionTimeoutNanos,
 
         @About(value = "Sessions expire only on multiples of this time.", key = "tickTime")
@@ -26,11 +26,11 @@ public record ZooKeeperSpec(
         long tickNanos,
 
         @About(value = "The shortest session timeout. Default: 2 ticks.", example = "4s")
-        @Range(min = 1e7, max = LONGEST)
+        @Range(min = 1e7, max = 1e15)
         OptionalLong minSessionTimeoutNanos,
 
         @About(value = "The longest session timeout. Default: 20 ticks.", example = "60s")
-        @Range(min = 1e7, max = LONGEST)
+        @Range(min = 1e7, max = 1e15)
         OptionalLong maxSessionTimeoutNanos,
 
         @About("Number of ticks for which leader and followers wait for each other on an open connection.")
@@ -41,9 +41,6 @@ public record ZooKeeperSpec(
         @Range(min = 1, max = 10_000)
         int initLimit)
         implements DiscoverySpec {
-    /** ZooKeeper keeps timeouts as milliseconds in an int. */
-    private static final double LONGEST = 2e15;
-
     /** The ticks of {@code zoo_sample.cfg}, and the session timeout of {@code zkCli.sh}. */
     public static final ZooKeeperSpec DEFAULTS =
             new ZooKeeperSpec(30_000_000_000L, 2_000_000_000L, OptionalLong.empty(), OptionalLong.empty(), 5, 10);
