@@ -93,6 +93,9 @@ class ReferenceTest {
         if (text.contains("\n    fanOut:")) {
             whole = whole.replace("      #count: 10\n", "      count: 100\n");
         }
+        if (text.contains("\n        maxIdle:")) {
+            whole = whole.replace("protocol: grpc", "protocol: http1");
+        }
         if (text.contains("\n    containers: etcd")) {
             whole = whole.replace(
                             "\nnodes:\n", "\nnodes:\n  orchestrator: swarm\n  containers: { etcd: { replicas: 3 } }\n")

@@ -1,5 +1,7 @@
 package dev.drydock.sim.registry.consul;
 
+import org.apache.commons.math3.util.FastMath;
+
 /**
  * How long a suspect has to refute before it counts as failed ({@code memberlist/suspicion.go}). The time falls from six
  * times its minimum to the minimum as other agents confirm the suspicion.
@@ -17,9 +19,9 @@ public record Suspicion(ConsulSpec.Gossip spec, int agents) {
 
     /** Returns the time from the suspicion to the failure, in nanoseconds. */
     public long timeoutNanos(int confirmed) {
-        double least = spec.suspicion() * Math.max(1, StrictMath.log10(agents)) * spec.probeNanos();
+        double least = spec.suspicion() * Math.max(1, FastMath.log10(agents)) * spec.probeNanos();
         double share =
-                confirmed >= confirmations() ? 1 : StrictMath.log(confirmed + 1) / StrictMath.log(confirmations() + 1);
+                confirmed >= confirmations() ? 1 : FastMath.log(confirmed + 1) / FastMath.log(confirmations() + 1);
         return Math.round(least * (LONGEST - share * (LONGEST - 1)));
     }
 }
