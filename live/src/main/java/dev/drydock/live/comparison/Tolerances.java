@@ -22,7 +22,7 @@ public final class Tolerances {
     /** Those that the measures declare. */
     public static final Tolerances DEFAULT = new Tolerances(Map.of());
 
-    /** For the measures of discovery that declare none, so that all are shown beside the simulated ones. */
+    /** For the times and counts of discovery that declare none, so that all are shown beside the simulated ones. */
     private static final double OF_LISTS = 0.25;
 
     private final Map<String, Double> byName;
@@ -50,7 +50,7 @@ public final class Tolerances {
     /** Returns the tolerance of a measure; empty if it is not compared. */
     public OptionalDouble of(Measure measure) {
         double declared = measure.traits().tolerance();
-        boolean ofLists = declared == 0
+        boolean ofLists = declared == 0 && basis(measure.unit()) == Basis.RATIO
                 && names(measure.name()).contains("discovery")
                 && !measure.name().endsWith(".longest");
         return of(measure.name(), ofLists ? OF_LISTS : declared);

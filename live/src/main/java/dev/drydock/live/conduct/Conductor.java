@@ -247,7 +247,7 @@ public final class Conductor {
             progress.accept("running for " + window.durationNanos() / SECOND + " s");
             RunWorld world = new RunWorld(start, plan.streams());
             world.timer(this::endWarmup).arm(window.warmupNanos());
-            // First, so that a server that crashes together with a registry's leader never finds that leader alive.
+            // First, so that a registry's leader is gone when a server crashes at the same instant.
             Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
             plan.serverFaults()
                     .forEach((service, faults) -> faults.start(
