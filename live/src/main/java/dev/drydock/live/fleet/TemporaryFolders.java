@@ -86,7 +86,7 @@ public final class TemporaryFolders {
     }
 
     /**
-     * Removes a folder, and kills the Java programs that were started to work in it: one that is paused, or whose
+     * Removes a folder, and kills the programs that were started to work in it: one that is paused, or whose
      * parent was killed, does not end by itself.
      */
     public static void remove(Path folder) {
@@ -107,17 +107,18 @@ public final class TemporaryFolders {
         }
     }
 
-    /** Returns true if the command line of a Java program names a file in the folder. */
+    /**
+     * Returns true if the command line of a Java program names a file in the folder, or if any program was started
+     * through a link in it, as those of real systems are.
+     */
     private static boolean worksIn(ProcessHandle process, Path folder) {
         String program = process.info().command().orElse("");
-        if (!program.endsWith("/java") && !program.endsWith("/jlink")) {
-            return false;
-        }
+        boolean isJava = program.endsWith("/java") || program.endsWith("/jlink");
         try {
-            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"), StandardCharsets.ISO_8859_1)
-                    .contains(folder.toString());
+            String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"), StandardCharsets.ISO_8859_1);
+            return isJava ? line.contains(folder.toString()) : line.startsWith(folder + "/");
         } catch (IOException e) {
-            return process.info().commandLine().orElse("").contains(folder.toString());
+            return isJava && process.info().commandLine().orElse("").contains(folder.toString());
         }
     }
 

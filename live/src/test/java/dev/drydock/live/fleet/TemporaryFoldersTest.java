@@ -87,4 +87,23 @@ class TemporaryFoldersTest {
             Thread.currentThread().join();
         }
     }
+
+    @Test
+    void aProgramThatWasStartedThroughALinkInAFolderEndsWithIt(@TempDir Path own) throws IOException {
+        Path run = Files.createDirectory(own.resolve("run"));
+        Path link = Files.createSymbolicLink(run.resolve("sh"), Path.of("/bin/sh"));
+        Process inside = new ProcessBuilder(link.toString()).start();
+        Process reader = new ProcessBuilder("/bin/sh", "-s", link.toString()).start();
+        try {
+            TemporaryFolders.remove(run);
+
+            assertThat(inside.toHandle().isAlive()).isFalse();
+            assertThat(reader.isAlive())
+                    .as("a program that only names the folder")
+                    .isTrue();
+        } finally {
+            inside.destroyForcibly();
+            reader.destroyForcibly();
+        }
+    }
 }

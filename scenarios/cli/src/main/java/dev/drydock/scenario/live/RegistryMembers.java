@@ -13,7 +13,9 @@ import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.sim.fault.RandomFault;
 import dev.drydock.sim.network.NetworkSpec;
+import dev.drydock.sim.network.Topology;
 import dev.drydock.sim.node.ClockSpec;
+import dev.drydock.sim.random.Distribution;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +23,9 @@ import java.util.Optional;
 final class RegistryMembers {
     /** For the Java machine that runs a program; the rest of the container's memory is the program's. */
     private static final long SUPERVISOR_HEAP_BYTES = 32L << 20;
+
+    /** Up to this mean latency, the real network between the processes takes the place of the scenario's. */
+    private static final long LOCAL_NANOS = 1_000_000;
 
     private static final String AGENT = "-agent";
     private static final List<RandomFault> RANDOM_FAULTS =
@@ -42,12 +47,13 @@ final class RegistryMembers {
                 "remove operator and nodes.group.spares");
         refuseIf(!cluster.group().initialLog().isEmpty(), "initial logs", "remove nodes.group.initialLog");
         refuseIf(!cluster.clock().equals(ClockSpec.TRUE), "wrong clocks", "remove nodes.clock");
-        refuseIf(!isPlain(cluster.network()), "added delays or losses", "remove network");
+        refuseIf(!isPlain(cluster.network()), "losses or delays above 1ms", "remove network");
         cluster.faults().forEach(this::requirePossible);
     }
 
     private static boolean isPlain(NetworkSpec network) {
-        return network.topology().equals(NetworkSpec.DEFAULT.topology())
+        return network.topology() instanceof Topology.Anywhere(Distribution latency)
+                && latency.mean() <= LOCAL_NANOS
                 && network.links().isEmpty()
                 && network.jitter().isEmpty()
                 && network.loss() + network.duplicate() + network.reorder() == 0;
@@ -95,7 +101,7 @@ final class RegistryMembers {
     /** Returns the sentence that says which settings the real nodes do not have. */
     String note() {
         return "The nodes are those of a real " + RealSystem.of(system).name()
-                + ", so the protocol under nodes and its options apply only to the simulation.";
+                + ", so the latency under network, the protocol under nodes and its options apply only to the simulation.";
     }
 
     /** Places the nodes at the first of the run's addresses. */

@@ -55,7 +55,8 @@ class RegistryMembersTest {
 
     @Test
     void theGroupIsTheSystemAndAServerThatIsDownFromTheStartIsNotListed() {
-        RunPlan plan = planned("{ zookeeper: { sessionTimeout: 5s, tickTime: 500ms } }", "");
+        RunPlan plan =
+                planned("{ zookeeper: { sessionTimeout: 5s, tickTime: 500ms } }", "network: { latency: 250us..750us }");
 
         assertThat(plan.members())
                 .extracting(Member::name)
