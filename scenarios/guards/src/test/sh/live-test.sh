@@ -155,6 +155,19 @@ if [ "$fleet" = local ]; then
   ends 2 drydock live placed.yaml --fleet local
   complains 'run once, in Docker'
 
+  cat >backup.yaml <<'YAML'
+scenario: A backup that is never needed
+duration: 4s
+services:
+  api:
+    traffic: { arrivals: { constant: 20/s } }
+    work: 1ms
+    servers: { groups: [ { count: 1 }, { count: 1, backup: true } ], faults: [ { at: 0s, sinkhole: s2 } ] }
+    balancer: { policy: round-robin }
+measure: { warmup: 0s }
+YAML
+  lives '.variants[0].measures | .goodput.min > 0 and .errors.max < 0.25' drydock live backup.yaml --fleet local --no-compare --no-report --out backup
+
   cat >overloaded.yaml <<YAML
 scenario: More work than this machine can do
 duration: 6s

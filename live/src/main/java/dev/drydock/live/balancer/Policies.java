@@ -46,7 +46,7 @@ public final class Policies {
     static Policy create(BalancerPart part, Setup setup) {
         PolicyProvider<?> provider = provider(part.policy());
         requireAvailable(part, neededEvents(provider, part.options()));
-        return made(provider, part.options(), setup);
+        return made(provider, part, setup);
     }
 
     private static PolicyProvider<?> provider(String name) {
@@ -64,8 +64,10 @@ public final class Policies {
         return provider.hears(bound(provider, options));
     }
 
-    private static <O extends Record> Policy made(PolicyProvider<O> provider, JsonNode options, Setup setup) {
-        return provider.create(bound(provider, options), setup);
+    private static <O extends Record> Policy made(PolicyProvider<O> provider, BalancerPart part, Setup setup) {
+        O options = bound(provider, part.options());
+        return part.priorities()
+                .policy(() -> provider.create(options, setup), provider.weights(options) == Policy.Weights.CONFIGURED);
     }
 
     /** Returns the given options, completed with the defaults. */

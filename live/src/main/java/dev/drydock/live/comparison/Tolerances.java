@@ -22,9 +22,6 @@ public final class Tolerances {
     /** Those that the measures declare. */
     public static final Tolerances DEFAULT = new Tolerances(Map.of());
 
-    /** For the times and counts of discovery that declare none, so that all are shown beside the simulated ones. */
-    private static final double OF_LISTS = 0.25;
-
     private final Map<String, Double> byName;
 
     private Tolerances(Map<String, Double> byName) {
@@ -49,11 +46,7 @@ public final class Tolerances {
 
     /** Returns the tolerance of a measure; empty if it is not compared. */
     public OptionalDouble of(Measure measure) {
-        double declared = measure.traits().tolerance();
-        boolean ofLists = declared == 0 && basis(measure.unit()) == Basis.RATIO
-                && names(measure.name()).contains("discovery")
-                && !measure.name().endsWith(".longest");
-        return of(measure.name(), ofLists ? OF_LISTS : declared);
+        return of(measure.name(), measure.traits().tolerance());
     }
 
     /** Returns the tolerance of {@link #LEADERLESS_MEDIAN}; by default that of the mean. */

@@ -5,6 +5,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
@@ -76,7 +77,7 @@ public final class LiveOutcome {
                 end,
                 measures,
                 verdicts,
-                replay.course.timeline(),
+                timeline(),
                 replay.course.bands(end),
                 series,
                 loads(),
@@ -117,6 +118,15 @@ public final class LiveOutcome {
         replay.operations.ifPresent(operations -> operations.measure(window.endNanos(), measures));
         services.forEach(service -> service.measure(measures));
         return measures;
+    }
+
+    private List<TimelineEvent> timeline() {
+        List<TimelineEvent> events = new ArrayList<>(replay.course.timeline());
+        data.lists().ifPresent(lists -> {
+            events.addAll(lists.timeline());
+            events.sort(Comparator.comparingLong(TimelineEvent::timeNanos));
+        });
+        return events;
     }
 
     private SortedMap<String, Double> censored(SortedMap<String, Double> measures) {

@@ -3,6 +3,7 @@ package dev.drydock.live.outcome;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Operation;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Track;
 import dev.drydock.record.course.Window;
 import java.util.List;
@@ -91,7 +92,11 @@ public record TrialData(
      *
      * @param censored those of the measures that are lower bounds
      */
-    public record Lists(SortedMap<String, Double> measures, SortedMap<String, Double> censored, List<Track> tracks) {}
+    public record Lists(
+            SortedMap<String, Double> measures,
+            SortedMap<String, Double> censored,
+            List<Track> tracks,
+            List<TimelineEvent> timeline) {}
 
     /**
      * An operation of a client.

@@ -2,6 +2,7 @@ package dev.drydock.live.plan;
 
 import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.engine.balance.Priorities;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -26,6 +27,7 @@ import tools.jackson.databind.JsonNode;
  * @param limits for its network input
  * @param seed for its random numbers
  * @param registry that lists the servers; empty if the controller does
+ * @param priorities the order in which it falls back on servers
  */
 public record BalancerPart(
         String service,
@@ -43,12 +45,14 @@ public record BalancerPart(
         ProbePlan probes,
         HttpLimits limits,
         long seed,
-        Optional<RegistryLink> registry)
+        Optional<RegistryLink> registry,
+        Priorities priorities)
         implements ProcessPart {
     private static final int MOST_SERVERS = 1_024;
 
     public BalancerPart {
         servers = List.copyOf(servers);
+        priorities = priorities == null ? Priorities.NONE : priorities;
         zones = zones == null ? List.of() : List.copyOf(zones);
         if (count < 1 || number < 0 || number >= count || zone < 0) {
             throw new IllegalArgumentException("number must be from 0 to count - 1 and zone at least 0, not " + number
@@ -93,7 +97,8 @@ public record BalancerPart(
                 probes,
                 limits,
                 seed,
-                Optional.empty());
+                Optional.empty(),
+                Priorities.NONE);
     }
 
     /**

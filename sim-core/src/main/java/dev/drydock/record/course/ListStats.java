@@ -1,12 +1,11 @@
 package dev.drydock.record.course;
 
-import java.util.EnumMap;
-
 import dev.drydock.record.Measure;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Track;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -309,7 +308,8 @@ public final class ListStats {
                                         + " over the servers that had to wait and the balancers.")
                         .phrased("wait of a new server")
                         .stated("a new server waited %s to be listed")
-                        .ranked(192),
+                        .ranked(192)
+                        .tolerating(0.25),
                 Measure.period(
                                 Mistake.NEW_UNLISTED.measure + LONGEST,
                                 "Wait of a new server, longest",
@@ -320,7 +320,8 @@ public final class ListStats {
                                 "Living servers removed",
                                 "Number of times that a balancer's list lost a server that could answer: mean over the"
                                         + " balancers.")
-                        .phrased("number of living servers removed"),
+                        .phrased("number of living servers removed")
+                        .tolerating(0.25),
                 Measure.count(
                                 Mistake.DEAD_LISTED.lost,
                                 "Requests lost to dead servers",
@@ -333,12 +334,14 @@ public final class ListStats {
                                 "Requests lost to the wait",
                                 "Number of requests that found no server while a new one waited to be listed, and did"
                                         + " not succeed.")
-                        .phrased("number of requests lost while new servers waited"),
+                        .phrased("number of requests lost while new servers waited")
+                        .tolerating(0.25),
                 Measure.count(
                                 Mistake.LIVING_REMOVED.lost,
                                 "Requests lost to removals",
                                 "Number of requests that found no server while a living one was removed, and did not"
                                         + " succeed.")
-                        .phrased("number of requests lost to the removal of living servers"));
+                        .phrased("number of requests lost to the removal of living servers")
+                        .tolerating(0.25));
     }
 }

@@ -117,6 +117,7 @@ final class ListReplay {
         lists.censored("", censored);
         Recording recording = new Recording();
         lists.record(service, recording);
-        return new TrialData.Lists(measures, censored, recording.tracks());
+        return new TrialData.Lists(
+                measures, censored, recording.tracks(), lists.timeline(server -> service + "-s" + (server + 1)));
     }
 }

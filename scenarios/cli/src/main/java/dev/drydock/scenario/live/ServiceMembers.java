@@ -79,6 +79,11 @@ final class ServiceMembers {
                     "live runs do not support requests to several servers or to other services: remove fanOut and"
                             + " calls from " + spec.name());
         }
+        if (spec.balancer().connections().isPresent()) {
+            throw new InputException(
+                    "live runs do not support connections, because a live balancer chooses for each request: remove balancer.connections from "
+                            + spec.name());
+        }
         if (spec.servers().containers().isPresent()) {
             throw new InputException(
                     "live runs do not support servers in containers of an orchestrator: remove containers from "
@@ -209,7 +214,8 @@ final class ServiceMembers {
                 probes(balancer.signals().probes()),
                 HttpLimits.DEFAULT,
                 RandomStream.mix(seed - number),
-                link);
+                link,
+                spec.servers().priorities());
     }
 
     private List<ServerPlace> places(int balancer, List<ProcessAddress> servers) {

@@ -26,6 +26,10 @@ final class SystemPlans {
     static SystemPlan of(DiscoverySpec discovery, int balancers) {
         return switch (discovery) {
             case ZooKeeperSpec zooKeeper -> zooKeeper(zooKeeper);
+            case EtcdSpec etcd
+            when etcd.keepAliveNanos().isPresent() ->
+                throw new InputException(
+                        "live runs do not support keepalive-time, because their clients use etcd's JSON gateway: remove it");
             case EtcdSpec etcd ->
                 new EtcdPlan(
                         etcd.ttlNanos() / SECOND,
@@ -73,10 +77,6 @@ final class SystemPlans {
         ConsulPlan.CheckKind kind = check.ttlNanos().isPresent()
                 ? ConsulPlan.CheckKind.TTL
                 : check.tcp().isPresent() ? ConsulPlan.CheckKind.TCP : ConsulPlan.CheckKind.HTTP;
-        if (kind != ConsulPlan.CheckKind.TTL && check.everyNanos() < SECOND) {
-            throw new InputException("in a live run check.interval must be at least 1s, Consul's minimum, not "
-                    + check.everyNanos() / MILLI + "ms");
-        }
         return new ConsulPlan.Check(
                 kind,
                 check.everyNanos(),

@@ -108,7 +108,8 @@ class RegistryMembersTest {
             { etcd: {} } | network: { loss: 1% } | remove network
             { etcd: {} } | nodes: { group: { protocol: raft, count: 3, spares: [n3] } } | changes of members
             { etcd: { heartbeat-interval: 1500us } } | '' | whole milliseconds, not 1.5ms
-            { consul: { check: { interval: 500ms } } } | '' | at least 1s
+            { etcd: { keepalive-time: 10s } } | '' | do not support keepalive-time
+            { etcd: {} }, connections: {} | '' | do not support connections
             { consul: { read: dns, dns_config: { service_ttl: 5s } } } | '' | several balancers share
             """)
     void whatTheRealSystemCannotDoIsRefused(String discovery, String more, String reason) {

@@ -139,6 +139,10 @@ final class DiscoveryNeeds implements RemarkRule {
                             what + "etcd's minimum of 1.5 election timeouts in whole seconds",
                             "raise it, or lower election-timeout")));
         } else if (discovery instanceof ConsulSpec consul) {
+            long every = consul.check().everyNanos();
+            instead(consul.check().intervalNanos().orElse(every), every)
+                    .ifPresent(what -> all.add(
+                            new Remark(prefix + "consul.check.interval", what + "Consul's minimum", "raise it")));
             instead(consul.waitNanos(), consul.grantedWaitNanos())
                     .ifPresent(
                             what -> all.add(new Remark(prefix + "consul.wait", what + "Consul's maximum", "lower it")));

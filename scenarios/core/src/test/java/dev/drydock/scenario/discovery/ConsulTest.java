@@ -33,6 +33,7 @@ class ConsulTest {
     @ParameterizedTest
     @CsvSource({
         "'', crash, 0, 10",
+        "'interval: 100ms', crash, 0, 1",
         "'', blackHole, 10, 20",
         "'', sinkhole, 0, 10",
         "'timeout: 2s', pause, 2, 12",
@@ -116,9 +117,9 @@ class ConsulTest {
 
     @Test
     void cachesOfDnsAddUp() {
-        String quick = "check: { interval: 10ms }, read: dns, refresh: 1s";
+        String quick = "check: { ttl: 30ms }, read: dns, refresh: 1s";
 
-        assertFill(consul(quick, "{ at: 15s, crash: s3 }").with("duration=18s").seconds(20, DEAD), 0, 1);
+        assertFill(consul(quick, "{ at: 15s, crash: s3 }").with("duration=18s").seconds(20, DEAD), 0.02, 1.03);
         assertFill(
                 consul(quick + ", dns_config: { service_ttl: 4s }", "{ at: 15s, crash: s3 }")
                         .with("duration=22s")

@@ -94,7 +94,7 @@ class ReferenceTest {
             whole = whole.replace("      #count: 10\n", "      count: 100\n");
         }
         if (text.contains("\n        maxIdle:")) {
-            whole = whole.replace("protocol: grpc", "protocol: http1");
+            whole = whole.replace("#protocol: grpc", "protocol: http1");
         }
         if (text.contains("\n    containers: etcd")) {
             whole = whole.replace(

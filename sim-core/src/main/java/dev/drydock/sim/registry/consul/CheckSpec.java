@@ -27,8 +27,9 @@ public record CheckSpec(
         OptionalLong ttlNanos,
 
         @About(
-                value = "Time from the end of one HTTP or TCP check to the next, or between two updates of a TTL check."
-                        + " Default: 10s, or a third of ttl.",
+                value =
+                        "Time from the end of one HTTP or TCP check to the next, at least 1s, or between two updates of a TTL check."
+                                + " Default: 10s, or a third of ttl.",
                 example = "10s")
         @Range(min = 1e6, max = 1e15)
         OptionalLong intervalNanos,
@@ -104,9 +105,11 @@ public record CheckSpec(
         }
     }
 
-    /** Returns the time between two checks or updates. */
+    /** Returns the time between two checks, with Consul's minimum, or between two updates. */
     public long everyNanos() {
-        return intervalNanos.orElse(ttlNanos.isPresent() ? ttlNanos.getAsLong() / 3 : 10 * SECOND);
+        return ttlNanos.isPresent()
+                ? intervalNanos.orElse(ttlNanos.getAsLong() / 3)
+                : Math.max(SECOND, intervalNanos.orElse(10 * SECOND));
     }
 
     /** Returns how long a server may be critical before it is deregistered, with Consul's minimum. */
