@@ -17,12 +17,12 @@
   under: services.api.balancer
   cases:
     - discovery: { consul: { gossip_lan: { probe_interval: 100ms -> 200ms, suspicion_mult: -> 2, gossip_interval: -> 1s } } }
-- given: { duration: 6s, services.api.servers.faults: [{ at: 700ms, crash: s1 }], services.api.balancer.count: 12, faults: [{ at: 500ms, pause: leader }] }
+- given: { duration: 8s, services.api.servers.faults: [{ at: 700ms, crash: s1 }], services.api.balancer.count: 20, faults: [{ at: 500ms, pause: leader }] }
   under: services.api.balancer
   cases:
     - discovery: { zookeeper: { sessionTimeout: 1s, tickTime: 100ms, syncLimit: -> 15 } }
-    - discovery: { etcd: { ttl: 1s, election-timeout: 500ms -> 600ms, heartbeat-interval: -> 20ms, pre-vote: -> false, keepalive-time: -> 1s } }
-    - discovery: { etcd: { ttl: 1s, election-timeout: 500ms, keepalive-time: 1s, keepalive-timeout: -> 1s } }
+    - discovery: { etcd: { ttl: 1s, election-timeout: 500ms -> 600ms, heartbeat-interval: -> 20ms, pre-vote: -> false, keepalive-time: -> 10s } }
+    - discovery: { etcd: { ttl: 1s, election-timeout: 500ms, keepalive-time: 10s, keepalive-timeout: -> 1s } }
 - given: { duration: 8s, services.api.servers.faults: [{ at: 700ms, crash: s1 }], services.api.balancer.count: 4, faults: [{ at: 500ms, isolate: n1 }] }
   under: services.api.balancer
   cases:

@@ -17,6 +17,9 @@ final class Job {
     /** Number of requests at the server when this one had arrived, including it. */
     int beside;
 
+    /** True for a health check. */
+    boolean check;
+
     long begun;
     long waited;
     State state = State.WAITING;

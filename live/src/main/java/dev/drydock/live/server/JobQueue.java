@@ -39,6 +39,8 @@ final class JobQueue {
     /** Number of jobs that are costs of probes. */
     private int probeCosts;
 
+    private long requestsTaken;
+
     /** Receives events of jobs. */
     interface Listener {
         /** A core starts working on a job. */
@@ -97,6 +99,7 @@ final class JobQueue {
 
     private void enter(Job job) {
         occupancy.enter(world.now());
+        requestsTaken += job.isCost() || job.check ? 0 : 1;
         if (job.isCost()) {
             probeCosts++;
         }
@@ -251,6 +254,11 @@ final class JobQueue {
             work += cores.left(job);
         }
         return Math.round(work / (part.speed() * part.cores()));
+    }
+
+    /** Returns the total number of accepted requests, without health checks. */
+    long requestsTaken() {
+        return requestsTaken;
     }
 
     /** Returns the total number of accepted jobs. */

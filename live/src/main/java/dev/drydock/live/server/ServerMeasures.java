@@ -38,7 +38,7 @@ final class ServerMeasures {
         since = now;
         busyBefore = queue.busyArea();
         presentBefore = queue.presentArea();
-        takenBefore = queue.taken();
+        takenBefore = queue.requestsTaken();
     }
 
     /** Discards the timings so far; counters continue. */
@@ -69,7 +69,7 @@ final class ServerMeasures {
 
     ProcessMeasures toProcessMeasures(JobQueue queue, int cores, long now) {
         SortedMap<String, Long> counters = new TreeMap<>();
-        counters.put("requests", queue.taken() - takenBefore);
+        counters.put("requests", queue.requestsTaken() - takenBefore);
         counters.put("requests.ok", count(Ended.OK));
         counters.put("requests.failed", count(Ended.FAILED));
         counters.put("requests.rejected", count(Ended.REJECTED));

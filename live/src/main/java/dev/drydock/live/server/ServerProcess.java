@@ -119,6 +119,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 exchange.headers().number(WorkHeaders.DEADLINE, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE),
                 exchange.headers().number(WorkHeaders.BEGUN, 0, 0, 1) == 1,
                 exchange.arrived());
+        job.check = exchange.path().equals("/healthz");
         if (open >= part.limits().requests()) {
             throw new HttpException(
                     503, "this server has reached its limit of " + part.limits().requests() + " requests");

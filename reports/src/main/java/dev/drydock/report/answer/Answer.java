@@ -62,7 +62,7 @@ public final class Answer {
                 : OF_OUTAGES.contains(run.comparing().measure());
         Stream<String> caveats = Stream.of(
                         Caveats.otherLosses(run, answer),
-                        Caveats.restarts(run, answer),
+                        Caveats.causes(run, answer),
                         Caveats.otherOverload(run),
                         Caveats.warmup(run, ofOutages).stream(),
                         Caveats.notChecked(run).stream())

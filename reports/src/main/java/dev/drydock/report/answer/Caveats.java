@@ -32,6 +32,9 @@ final class Caveats {
 
     private static final double NOTICEABLE_NANOS = 1e8;
 
+    private static final String DEAD_LISTED = "discovery.deadListed";
+    private static final List<String> CAUSES = List.of("probes.restarts", DEAD_LISTED);
+
     private Caveats() {}
 
     /** Names those of some variants that lose the most requests, unless that is few or the answer says so already. */
@@ -76,10 +79,14 @@ final class Caveats {
                 });
     }
 
-    /** Names the workloads in which probes restarted containers, in the variant with the most, unless the answer does. */
-    static Stream<String> restarts(RunRecord run, String answer) {
+    /**
+     * Names the workloads in which probes restarted containers, and other services than the first that listed dead
+     * servers, in the variant with the most, unless the answer does.
+     */
+    static Stream<String> causes(RunRecord run, String answer) {
         return Variants.measures(run).stream()
-                .filter(measure -> measure.plainName().equals("probes.restarts") && !answer.contains(measure.phrase()))
+                .filter(measure -> CAUSES.contains(measure.plainName()) && !answer.contains(measure.phrase()))
+                .filter(measure -> !measure.name().equals(DEAD_LISTED))
                 .flatMap(measure -> run.variants().stream()
                         .filter(variant -> mean(variant, measure.name()) > 0)
                         .max(Comparator.comparingDouble(variant -> mean(variant, measure.name())))

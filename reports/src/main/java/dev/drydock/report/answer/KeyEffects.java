@@ -54,15 +54,19 @@ final class KeyEffects {
         keys.forEach((effect, names) -> {
             String which = Words.listed(names, "and");
             boolean one = names.size() == 1;
+            String losses = names.stream().anyMatch(changingLosses::contains)
+                    ? (one ? ", but changes" : ", but change") + " the losses"
+                    : "";
             switch (effect) {
                 case NONE -> clauses.add(which + (one ? " does" : " do") + " not change it");
                 case SMALL_AND_NOT_SIGNIFICANT ->
-                    clauses.add(which + (one ? " has" : " have") + " no significant effect on it"
-                            + (names.stream().anyMatch(changingLosses::contains)
-                                    ? (one ? ", but changes" : ", but change") + " the losses"
-                                    : ""));
+                    clauses.add(which + (one ? " has" : " have") + " no significant effect on it" + losses);
                 case LARGE_BUT_NOT_SIGNIFICANT ->
-                    clauses.add("the trials are too few to tell whether " + which + (one ? " matters" : " matter"));
+                    clauses.add(
+                            losses.isEmpty()
+                                    ? "the trials are too few to tell whether " + which + (one ? " matters" : " matter")
+                                    : which + (one ? " has" : " have") + " no significant effect on it in so few trials"
+                                            + losses);
                 case CHANGES -> {}
             }
         });

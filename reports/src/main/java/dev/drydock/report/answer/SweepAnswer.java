@@ -156,7 +156,17 @@ final class SweepAnswer {
     }
 
     private String leftOut(Result result) {
-        return mostLeftOut(result).map(out -> " (where " + out.clause() + ")").orElse("");
+        return mostLeftOut(result)
+                .map(most -> {
+                    List<VariantRecord> alike = result.variants().stream()
+                            .filter(variant -> LeftOut.of(measure, variant)
+                                    .filter(out -> out.clause().equals(most.clause()))
+                                    .isPresent())
+                            .toList();
+                    boolean all = alike.size() == result.variants().size();
+                    return " (" + (all ? "where " : "with " + words.of(alike) + ", ") + most.clause() + ")";
+                })
+                .orElse("");
     }
 
     /** Such as {@code the service recovered in 5 of 7 variants, but not with caller = three retries or backing off}. */

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Timeline of a trial with one lane for each node, which shows the node's state over time. */
 public final class Lanes {
@@ -41,15 +42,18 @@ public final class Lanes {
     public record Lane(String node, List<Segment> segments, List<Remark> remarks) {}
 
     private static final String WORLD = "-";
+    private static final Pattern NODE = Pattern.compile("n\\d+");
     private static final Map<String, State> LISTS =
             Map.of(ListStats.STALE, State.STALE, ListStats.UNLISTED, State.UNLISTED);
 
     private Lanes() {}
 
-    /** Lanes of a trial, with {@code n2} before {@code n10}. Nodes without events have no lane. */
+    /** Lanes of a trial, with {@code n2} before {@code n10}, and servers after nodes. Nodes without events have no lane. */
     public static List<Lane> of(TrialRecord trial) {
-        Map<String, Builder> builders =
-                new TreeMap<>(Comparator.comparingInt(Lanes::trailingNumber).thenComparing(Comparator.naturalOrder()));
+        Map<String, Builder> builders = new TreeMap<>(
+                Comparator.comparing((String node) -> !NODE.matcher(node).matches())
+                        .thenComparingInt(Lanes::trailingNumber)
+                        .thenComparing(Comparator.naturalOrder()));
         for (TimelineEvent event : trial.timeline()) {
             if (!event.node().equals(WORLD)) {
                 builders.computeIfAbsent(event.node(), ignored -> new Builder()).add(event);

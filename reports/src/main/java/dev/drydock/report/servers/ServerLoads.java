@@ -41,19 +41,23 @@ public record ServerLoads(String service, int trials, List<Mean> servers) {
         }
         List<ServerLoads> all = new ArrayList<>();
         byService.forEach((service, servers) -> {
-            int trials = servers.values().stream().mapToInt(List::size).max().orElse(0);
+            int trials = (int) variant.trials().stream()
+                    .filter(trial -> trial.loads().stream()
+                            .anyMatch(load -> load.service().equals(service)))
+                    .count();
             all.add(new ServerLoads(
                     service,
                     trials,
-                    servers.values().stream().map(ServerLoads::mean).toList()));
+                    servers.values().stream().map(loads -> mean(loads, trials)).toList()));
         });
         return all;
     }
 
-    private static Mean mean(List<ServerLoad> loads) {
+    /** A container that only some trials have got no requests in the others; how busy it was is of its own time. */
+    private static Mean mean(List<ServerLoad> loads, int trials) {
         return new Mean(
                 loads.get(0).server(),
-                loads.stream().mapToDouble(ServerLoad::requests).average().orElse(0),
+                loads.stream().mapToDouble(ServerLoad::requests).sum() / trials,
                 loads.stream().mapToDouble(ServerLoad::utilisation).average().orElse(0),
                 loads.stream().mapToDouble(ServerLoad::inSystem).average().orElse(0));
     }

@@ -2,7 +2,6 @@ package dev.drydock.scenario;
 
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.raft.RaftOptions;
-import dev.drydock.raft.read.ReadMode;
 import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.node.ClockSpec;
 import dev.drydock.sim.node.CpuSpec;
@@ -67,7 +66,6 @@ public final class RegistryGroup {
         return raft.withTimes(
                         elections.electionTimeout(),
                         usualHeartbeat ? Duration.ofNanos(elections.heartbeatNanos()) : raft.heartbeat())
-                .withPreVote(raft.preVote() && elections.preVote())
-                .withCheckQuorum(raft.checkQuorum() && (elections.checkQuorum() || raft.reads() == ReadMode.LEASE));
+                .withPreVote(raft.preVote() && elections.preVote());
     }
 }

@@ -51,6 +51,32 @@ class ConnectionsTest {
     }
 
     @Test
+    void clientsShareTheStateOfTheirProxy() {
+        for (String policy : List.of("round-robin", "haproxy-leastconn")) {
+            TrialRecord record = run(
+                    4,
+                    STEADY,
+                    "servers: { count: 4 }",
+                    "balancer: { policy: %s, count: 8, assign: round-robin, connections: {} }".formatted(policy));
+
+            assertThat(requests(record)).as(policy).allMatch(count -> count >= 99 && count <= 100);
+        }
+    }
+
+    @Test
+    void podsThatGetAMachineLateAreNewServers() {
+        TrialRecord record = trial("""
+                duration: 90s
+                machines: { count: 2, cpu: 2, faults: [ { at: 0s, for: 40s, crash: m2 } ] }
+                nodes: { orchestrator: kubernetes, containers: { web: { replicas: 4, cpu: 1 } } }
+                services: { api: { %s, servers: { containers: web }, balancer: { count: 20, connections: {} } } }
+                measure: { warmup: 70s }
+                """.formatted(STEADY));
+
+        assertThat(of(record, "connections.serversWithout")).isEqualTo(2);
+    }
+
+    @Test
     void leastConnectionsCountsConnectionsAndAChannelPoolUsesAllInTurn() {
         TrialRecord record = run(
                 4,

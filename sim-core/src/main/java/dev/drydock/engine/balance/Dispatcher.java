@@ -82,6 +82,16 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
     /** Returns the servers listed for this balancer. */
     public abstract Roster roster();
 
+    /** Returns the roster that learns how its attempts end: its own, or that of a proxy which it shares. */
+    public Roster judge() {
+        return roster();
+    }
+
+    /** Returns false if its policy is that of another balancer, which tells it the servers. */
+    protected boolean ownsPolicy() {
+        return true;
+    }
+
     /** Returns the request of this number. */
     protected abstract R request(int number);
 
@@ -207,7 +217,7 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
             if (choosesPerAttempt()) {
                 policy.finished(server, ended, now - attempt.sentAt(), now);
             }
-            roster().finished(server, ended, now - attempt.sentAt());
+            judge().finished(server, ended, now - attempt.sentAt());
         }
     }
 
@@ -260,7 +270,9 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
     @Override
     public void servers(Servers among) {
         servers = among;
-        policy.servers(among, world.now());
+        if (ownsPolicy()) {
+            policy.servers(among, world.now());
+        }
     }
 
     /** Returns the servers that may currently be chosen. */

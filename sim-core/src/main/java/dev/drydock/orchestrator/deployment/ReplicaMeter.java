@@ -226,7 +226,7 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
                                 Measures.SERVING_LEAST,
                                 "Serving, minimum",
                                 "Smallest share of the wanted replicas that served, once all had served; a replica"
-                                        + " serves if it gets requests and answers them.")
+                                        + " serves if balancers list it and it can answer, whether or not clients are connected to it.")
                         .preferring(Better.HIGHER)
                         .phrased("lowest share of serving replicas"),
                 Measure.share(

@@ -41,6 +41,11 @@ public interface PolicyProvider<O extends Record> {
         return false;
     }
 
+    /** Returns true if each balancer uses only a part of the servers, so that balancers cannot share one policy. */
+    default boolean takesSubset() {
+        return false;
+    }
+
     /** Returns true if the policy does not spread requests, but stays with one server for as long as it may. */
     default boolean isSticky() {
         return false;

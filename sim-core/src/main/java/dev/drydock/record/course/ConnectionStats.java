@@ -2,6 +2,7 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.Track;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -33,7 +34,7 @@ public final class ConnectionStats {
     private final Gauge open;
     private final Gauge unconnected;
     private final Gauge waiting;
-    private final long[] events = new long[Event.values().length];
+    private final Map<Event, long[]> events = new EnumMap<>(Event.class);
     private long attempts;
     private long sent;
     private double ages;
@@ -84,7 +85,11 @@ public final class ConnectionStats {
 
     /** Counts an event. */
     public void count(Event event, long now) {
-        events[event.ordinal()] += isMeasured(now) ? 1 : 0;
+        counter(event)[0] += isMeasured(now) ? 1 : 0;
+    }
+
+    private long[] counter(Event event) {
+        return events.computeIfAbsent(event, any -> new long[1]);
     }
 
     /** Changes the number of open connections. */
@@ -126,7 +131,7 @@ public final class ConnectionStats {
         measures.put(prefix + UNCONNECTED, unconnected.measured / (end - warmup));
         for (Event event : Event.values()) {
             if (event != Event.LOOKUP || looksUp) {
-                measures.put(prefix + event.measure, (double) events[event.ordinal()]);
+                measures.put(prefix + event.measure, (double) counter(event)[0]);
             }
         }
         if (attempts > 0) {

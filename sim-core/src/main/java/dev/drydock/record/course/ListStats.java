@@ -294,7 +294,7 @@ public final class ListStats {
                         .phrased("time for which a dead server was listed")
                         .stated("a dead server was listed for %s")
                         .ranked(191)
-                        .answering(15)
+                        .answering(5)
                         .tolerating(0.25),
                 Measure.period(
                                 Mistake.DEAD_LISTED.measure + LONGEST,

@@ -30,6 +30,8 @@ import org.HdrHistogram.Histogram;
 
 /** A cluster in a simulation, which may contain other parts. */
 public final class ClusterRun<S, M extends Message> implements Part {
+    private static final long PROMPT_NANOS = 1_000_000_000;
+
     private final ClusterSpec spec;
     private final Cluster<S, M> cluster;
     private final SortedMap<String, Double> cost = new TreeMap<>();
@@ -149,11 +151,22 @@ public final class ClusterRun<S, M extends Message> implements Part {
             measures.remove(Measures.LASTING_LEADER);
         }
         if (hastened) {
+            discountFirstElection(measures);
             List.of(Measures.FIRST_TIMEOUT, Measures.FIRST_LEADER, Measures.LASTING_LEADER, Measures.SPLIT)
                     .forEach(measures::remove);
         }
         if (cluster.recorder.operations != null) {
             cluster.recorder.operations.measure(end, measures);
+        }
+    }
+
+    /** An election that succeeds at once stands for one long before the trial, and is no time without a leader. */
+    private void discountFirstElection(Map<String, Double> measures) {
+        double gap = (double) cluster.recorder.leadership.firstLeader()
+                - spec.measure().warmupNanos();
+        if (gap > 0 && cluster.recorder.leadership.firstLeader() < PROMPT_NANOS) {
+            measures.computeIfPresent(Measures.LEADERLESS_TOTAL, (name, total) -> Math.max(0, total - gap));
+            measures.computeIfPresent(Measures.LEADERLESS_LONGEST, (name, longest) -> longest <= gap ? 0.0 : longest);
         }
     }
 

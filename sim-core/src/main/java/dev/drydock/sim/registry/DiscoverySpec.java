@@ -9,11 +9,11 @@ import java.util.Optional;
 public interface DiscoverySpec {
 
     /**
-     * The settings that give a Raft group the elections of a system.
+     * The settings that give a Raft group the elections of a system. In all systems a leader without a majority steps down.
      *
      * @param heartbeatNanos below the shortest election timeout
      */
-    record Elections(TimeRange electionTimeout, long heartbeatNanos, boolean preVote, boolean checkQuorum) {}
+    record Elections(TimeRange electionTimeout, long heartbeatNanos, boolean preVote) {}
 
     /** Returns the name of the registry in sentences, such as {@code ZooKeeper}. */
     String system();

@@ -89,5 +89,10 @@ public final class DeterministicSubsetting extends CountingPolicy {
                     new Options(20, Choice.TWO_CHOICES),
                     (options, setup) -> new DeterministicSubsetting(options, setup));
         }
+
+        @Override
+        public boolean takesSubset() {
+            return true;
+        }
     }
 }

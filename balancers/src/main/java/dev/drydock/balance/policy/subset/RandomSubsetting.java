@@ -74,5 +74,10 @@ public final class RandomSubsetting extends CountingPolicy {
                     new Options(20, Choice.TWO_CHOICES),
                     RandomSubsetting::new);
         }
+
+        @Override
+        public boolean takesSubset() {
+            return true;
+        }
     }
 }

@@ -94,7 +94,7 @@ final class ListReplay {
     private void became(long nanos, int server, Condition condition) {
         at(nanos, now -> {
             lists.became(server, MeteredDiscovery.stateOf(condition), now);
-            staleness.up(server, !condition.down() && !condition.drained(), now);
+            staleness.up(server, MeteredDiscovery.stateOf(condition) == ListStats.State.ANSWERS, now);
         });
     }
 

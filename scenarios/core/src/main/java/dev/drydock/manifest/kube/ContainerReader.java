@@ -67,16 +67,15 @@ final class ContainerReader {
             own = range.defaulted(own);
         }
         needs.add(own);
-        Part readiness = part.at("readinessProbe");
         return new ContainerSpec(
                 name,
                 image(part),
                 Needs.resources(own.requests()),
                 Needs.resources(own.limits()),
                 Optional.empty(),
-                probe(part.at("startupProbe"), readiness, true),
-                probe(readiness, readiness, false),
-                probe(part.at("livenessProbe"), readiness, true),
+                probe(part.at("startupProbe"), part, true),
+                probe(part.at("readinessProbe"), part, false),
+                probe(part.at("livenessProbe"), part, true),
                 graceNanos,
                 RestartPolicy.NO,
                 behaviour);
@@ -93,7 +92,7 @@ final class ContainerReader {
     }
 
     /** Reads a probe. One that makes the same request as the readiness probe fails for the same needs. */
-    private static Optional<HealthCheck> probe(Part part, Part readiness, boolean onceIsEnough) {
+    private static Optional<HealthCheck> probe(Part part, Part container, boolean onceIsEnough) {
         if (!part.isPresent()) {
             return Optional.empty();
         }
@@ -119,7 +118,34 @@ final class ContainerReader {
                 0,
                 interval,
                 isQueued(part),
-                HANDLERS.stream().allMatch(handler -> part.at(handler).hasValueOf(readiness.at(handler)))));
+                !part.at("tcpSocket").isPresent()
+                        && request(part, container).equals(request(container.at("readinessProbe"), container))));
+    }
+
+    /** Returns what a probe asks, with the defaults filled in and a named port as its number. */
+    private static List<Object> request(Part probe, Part container) {
+        Part http = probe.at("httpGet");
+        Part grpc = probe.at("grpc");
+        String port = word((http.isPresent() ? http : grpc).at("port"));
+        String number = container.written().flatMap(whole -> whole.under("ports")).stream()
+                .flatMap(ports -> ports.elements().stream())
+                .filter(each -> each.under("name")
+                        .flatMap(YamlValue::text)
+                        .filter(port::equals)
+                        .isPresent())
+                .flatMap(each -> each.under("containerPort").flatMap(YamlValue::text).stream())
+                .findFirst()
+                .orElse(port);
+        return List.of(
+                http.isPresent(),
+                number,
+                word(http.at("path")).replaceFirst("^/", ""),
+                word(grpc.at("service")),
+                words(probe.at("exec").at("command")));
+    }
+
+    private static String word(Part part) {
+        return part.written().flatMap(YamlValue::text).orElse("");
     }
 
     /** True if the server must answer a probe; the kernel accepts the connection of a tcpSocket probe by itself. */

@@ -8,7 +8,6 @@ import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -90,11 +89,6 @@ final class Part {
 
     boolean isEmptyMap() {
         return present && nearest.isMap() && nearest.entries().isEmpty();
-    }
-
-    /** True if both are missing, or have the same value. */
-    boolean hasValueOf(Part other) {
-        return present == other.present && (!present || Objects.equals(nearest.plain(), other.nearest.plain()));
     }
 
     /** The elements of a list. */

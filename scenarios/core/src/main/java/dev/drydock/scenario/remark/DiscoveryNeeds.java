@@ -57,8 +57,8 @@ final class DiscoveryNeeds implements RemarkRule {
             "the options under nodes set the elections of the group",
             "remove nodes.raft.electionTimeout and use Raft");
 
-    private static final Need<VariantView> MULTIPLIER = new Need<>(
-            "consul.performance.raft_multiplier",
+    private static final Need<VariantView> TIMEOUTS = new Need<>(
+            "consul.performance.raft_multiplier etcd.election-timeout",
             DiscoveryNeeds::usesSystemsElections,
             "does not change the elections: the options under nodes set them",
             "remove nodes.raft.electionTimeout and use Raft");
@@ -69,7 +69,7 @@ final class DiscoveryNeeds implements RemarkRule {
             String prefix = prefix(service);
             DiscoverySpec discovery = service.balancer().discovery().orElse(null);
             ELECTIONS.check(view, prefix, view);
-            MULTIPLIER.check(view, prefix, view);
+            TIMEOUTS.check(view, prefix, view);
             if (discovery instanceof EtcdSpec etcd) {
                 PINGS.check(etcd, prefix + "etcd.", view);
             } else if (discovery instanceof ConsulSpec consul) {
@@ -138,6 +138,9 @@ final class DiscoveryNeeds implements RemarkRule {
                             prefix + "etcd.ttl",
                             what + "etcd's minimum of 1.5 election timeouts in whole seconds",
                             "raise it, or lower election-timeout")));
+            instead(etcd.keepAliveNanos().orElse(0), etcd.pingNanos().orElse(0))
+                    .ifPresent(what ->
+                            all.add(new Remark(prefix + "etcd.keepalive-time", what + "gRPC's minimum", "raise it")));
         } else if (discovery instanceof ConsulSpec consul) {
             long every = consul.check().everyNanos();
             instead(consul.check().intervalNanos().orElse(every), every)

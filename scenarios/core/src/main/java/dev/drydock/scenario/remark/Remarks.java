@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds settings that have no effect, and values that are easily misunderstood. With several variants, a setting is
- * only reported if it has no effect in any of them, because a sweep may include the others on purpose. A key that
+ * only reported if it has no effect in any of those that have it, because a sweep may include the others on purpose. A key that
  * has its default is never reported.
  */
 public final class Remarks {
@@ -27,11 +27,16 @@ public final class Remarks {
     private final List<RemarkRule> rules;
     /** Easily misunderstood values of any variant, by key. */
     private final SortedMap<String, Set<Remark>> unclear = new TreeMap<>();
-    /** Settings without effect in every variant so far, by key; null before the first variant. */
+    /** Settings without effect in every variant so far that sets them, by key; null before the first variant. */
     private SortedMap<String, Remark> common;
 
     /** Keys of {@link #common} whose value is not their default in at least one variant. */
     private final Set<String> changed = new HashSet<>();
+
+    /** Keys about which any variant has had a remark. */
+    private final Set<String> seen = new HashSet<>();
+
+    private final List<VariantView> earlier = new ArrayList<>();
 
     /** Errors in every variant so far, by key. */
     private final SortedMap<String, String> refusals = new TreeMap<>();
@@ -82,20 +87,24 @@ public final class Remarks {
         Stream.concat(ScaledProfiles.remarks(variant).stream(), DiscoveryNeeds.replaced(view).stream())
                 .forEach(remark -> unclear.computeIfAbsent(remark.key(), each -> new LinkedHashSet<>())
                         .add(remark));
-        if (common != null && common.isEmpty() && refusals.isEmpty()) {
-            return;
-        }
         rules.forEach(rule -> rule.check(view));
         if (common == null) {
-            common = new TreeMap<>(view.remarks());
+            common = new TreeMap<>();
             refusals.putAll(view.refusals());
             first = document;
-        } else {
-            common.keySet().retainAll(view.remarks().keySet());
-            refusals.keySet().retainAll(view.refusals().keySet());
         }
+        refusals.keySet().retainAll(view.refusals().keySet());
+        common.keySet().removeIf(key -> view.isSet(key) && !view.remarks().containsKey(key));
+        view.remarks().forEach((key, remark) -> {
+            if (seen.add(key) && earlier.stream().noneMatch(other -> other.isSet(key))) {
+                common.put(key, remark);
+            }
+        });
+        earlier.add(view);
         for (String key : common.keySet()) {
-            if (!changed.contains(key) && (view.isDropped(key) || !isDefault(key, document, variant))) {
+            if (!changed.contains(key)
+                    && view.isSet(key)
+                    && (view.isDropped(key) || !isDefault(key, document, variant))) {
                 changed.add(key);
             }
         }

@@ -139,7 +139,7 @@ final class ComparisonSetup {
         }
         if (by != null) {
             key = swept(by);
-        } else if (service.isPresent()) {
+        } else if (service.isPresent() && (policies != null || hasPolicy(service.get()))) {
             key = "services." + service.get().name() + ".balancer.policy";
             if (policies != null || !isInSweep()) {
                 policies(service.get().name(), policies, withReferences);
@@ -151,6 +151,12 @@ final class ComparisonSetup {
             throw new InputException(key + " has only one value, so there is nothing to compare; name several"
                     + (service.isPresent() ? ", such as --policies random,two-choices" : " in a list"));
         }
+    }
+
+    /** False if the orchestrator of its containers chooses, so that another key must be meant. */
+    private boolean hasPolicy(ServiceSpec service) {
+        return !service.balancer().policies().isEmpty()
+                || keys().contains("services." + service.name() + ".balancer.policy");
     }
 
     /** The service with several policies, or else the first that receives requests. */
@@ -177,7 +183,8 @@ final class ComparisonSetup {
         List<String> keys = keys();
         if (keys.isEmpty()) {
             throw new InputException("there is nothing to compare: the scenario must name several protocols,"
-                    + " such as nodes.group.protocol: [raft, multi-paxos], or sweep a key");
+                    + " such as nodes.group.protocol: [raft, multi-paxos], or sweep a key"
+                    + (balanced().isPresent() ? "; --policies random,two-choices compares policies" : ""));
         }
         if (keys.size() > 1 && !keys.contains(PROTOCOL)) {
             throw new InputException(

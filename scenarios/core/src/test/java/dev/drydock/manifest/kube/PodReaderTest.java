@@ -54,6 +54,24 @@ class PodReaderTest {
     }
 
     @Test
+    void aProbeSeesNeedsIfItMakesTheRequestOfTheReadinessProbeHoweverThatIsWritten() {
+        ContainerSpec named =
+                only(accepted(deployment("", "", """
+            ports: [ { name: http, containerPort: 8080 } ]
+            readinessProbe: { httpGet: { path: /, port: 8080 } }
+            livenessProbe: { httpGet: { port: http } }
+            startupProbe: { httpGet: { path: /started, port: http } }
+            """))).containers().get(0);
+        ContainerSpec tcp = only(accepted(deployment("", "", "readinessProbe: { tcpSocket: { port: 80 } }")))
+                .containers()
+                .get(0);
+
+        assertThat(named.liveness().orElseThrow().deep()).isTrue();
+        assertThat(named.startup().orElseThrow().deep()).isFalse();
+        assertThat(tcp.readiness().orElseThrow().deep()).isFalse();
+    }
+
+    @Test
     void probesThatTheServerRefuses() {
         assertThat(told(read(deployment("", "", "readinessProbe: { periodSeconds: 5 }")), Kind.ERROR))
                 .singleElement()

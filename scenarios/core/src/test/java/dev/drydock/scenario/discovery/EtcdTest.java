@@ -64,14 +64,14 @@ class EtcdTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"isolate, require-leader: true", "pause, 'keepalive-time: 1s, keepalive-timeout: 1s'"})
+    @CsvSource({"isolate, require-leader: true", "pause, 'keepalive-time: 10s, keepalive-timeout: 1s'"})
     void aWatchOnAMemberThatIsLostIsSilentUnlessTheClientLooks(String fault, String cure) {
         String lost = "{ at: 4s, " + fault + ": n1 }";
 
         assertThat(killed("ttl: 3s").nodeFaults(lost).trials(20))
                 .anyMatch(trial -> trial.censored().containsKey(DEAD));
         assertThat(killed("ttl: 3s, " + cure).nodeFaults(lost).seconds(20, DEAD).getMax())
-                .isLessThan(8);
+                .isLessThan(11);
     }
 
     @Test

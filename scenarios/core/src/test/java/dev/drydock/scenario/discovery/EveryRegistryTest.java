@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.record.TrialRecord;
+import dev.drydock.scenario.text.Mistakes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -29,7 +30,50 @@ class EveryRegistryTest {
                 .containsEntry("discovery.stale", 0.0)
                 .containsEntry("discovery.expired", 0.0)
                 .doesNotContainKeys("discovery.deadListed", "discovery.newWait", "firstLeader");
-        assertThat(measures.get("leaderless.total")).isLessThan(1e7);
+        assertThat(measures).containsEntry("leaderless.total", 0.0).containsEntry("leaderless.longest", 0.0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"zookeeper: { sessionTimeout: 4s }", "etcd: { ttl: 4s }", "consul: { check: { ttl: 4s } }"})
+    void onlyLongPausesForGarbageCollectionRemoveLivingServers(String system) {
+        for (String lasting : List.of("200ms", "8s")) {
+            double removed = Registry.of(system)
+                    .with("services.api.servers.pauses={ every: { exponential: 10s }, lasting: " + lasting + " }")
+                    .trials(1)
+                    .getFirst()
+                    .measures()
+                    .get("discovery.livingRemoved");
+
+            assertThat(removed > 0).as(lasting).isEqualTo(lasting.equals("8s"));
+        }
+    }
+
+    @Test
+    void aListIsStaleForAsLongAsItHasAFrozenServer() {
+        Map<String, Double> measures = Registry.of("etcd: {}")
+                .serverFaults("{ at: 5s, pause: s3 }")
+                .trials(1)
+                .getFirst()
+                .measures();
+
+        assertThat(measures.get("discovery.stale") * 60e9).isCloseTo(measures.get("discovery.deadListed"), within(1e3));
+    }
+
+    @Test
+    void checksAreNotCountedAsRequests() {
+        TrialRecord trial =
+                Registry.of("consul: { check: { interval: 1s } }").trials(1).getFirst();
+
+        assertThat(trial.loads().stream().mapToLong(load -> load.requests()).sum())
+                .isBetween(59L, 60L);
+    }
+
+    @Test
+    void aKeyWithoutEffectInOneValueOfASweepIsReported() throws Mistakes {
+        Registry swept = Registry.of("etcd: {}")
+                .with("sweep.services.api.balancer.discovery={ e: { etcd: {} }, c: { consul: { refresh: 60s } } }");
+
+        assertThat(swept.load().remarks().toString()).contains("consul.refresh has no effect");
     }
 
     @ParameterizedTest

@@ -107,6 +107,27 @@ class ZooKeeperTest {
                 .isBetween(2.6, 2.95);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'crash: [n1, n2]', 38, 41.5", "'partition: [n1, n2, n3]', 27, 32"})
+    void aLeaderWithoutAMajorityStepsDownAndNoSessionExpires(String fault, double least, double most) {
+        Registry registry =
+                Registry.of("zookeeper: { sessionTimeout: 20s }").nodeFaults("{ at: 5s, for: 39s, " + fault + " }");
+
+        for (TrialRecord trial : registry.trials(10)) {
+            assertThat(trial.measures().get("leaderless.total") / 1e9).isBetween(least, most);
+            assertThat(trial.measures()).containsEntry("discovery.expired", 0.0);
+        }
+    }
+
+    @Test
+    void theClientsOfALeaderThatIsCutOffMoveAndKeepTheirSessions() {
+        assertThat(Registry.of("zookeeper: {}")
+                        .nodeFaults("{ at: 5s, isolate: leader }")
+                        .over(10, trial -> trial.measures().get("discovery.expired"))
+                        .getMax())
+                .isZero();
+    }
+
     @Test
     void sessionsOutliveTheirNodeAndALeader() {
         assertThat(Registry.of("zookeeper: { sessionTimeout: 4s }")

@@ -84,7 +84,9 @@ final class Agent implements Registrant {
     }
 
     @Override
-    public void paused(boolean paused) {}
+    public void paused(boolean paused) {
+        check.paused(paused);
+    }
 
     @Override
     public void became(Condition condition) {

@@ -19,6 +19,7 @@ final class HealthCheck {
     private Condition server = Condition.WELL;
     private boolean passing;
     private boolean running;
+    private boolean frozen;
     /** The number of equal results in a row: positive for successes, negative for failures. */
     private int streak;
 
@@ -59,16 +60,27 @@ final class HealthCheck {
         withdraw.run();
     }
 
-    /** Records the faults of the server. One that resumes sends the update that is overdue. */
+    /** Records the faults of the server. */
     void became(Condition condition) {
         server = condition;
+        catchUp();
+    }
+
+    /** Records that the server has frozen or resumed. */
+    void paused(boolean paused) {
+        frozen = paused;
+        catchUp();
+    }
+
+    /** A server that runs again sends the update that is overdue. */
+    private void catchUp() {
         if (running && spec.ttlNanos().isPresent() && !next.isArmed() && updates()) {
             next.arm(0);
         }
     }
 
     private boolean updates() {
-        return !server.down() && !server.paused();
+        return !server.down() && !frozen;
     }
 
     private void run() {

@@ -42,7 +42,7 @@ public record EtcdSpec(
 
         @About(
                 value =
-                        "Time between two pings of a balancer to its member. Default: none, as in the Go client, so that"
+                        "Time between two pings of a balancer to its member, at least 10s. Default: none, as in the Go client, so that"
                                 + " a watch on a frozen member stays there.",
                 key = "keepalive-time",
                 example = "10s")
@@ -87,6 +87,13 @@ public record EtcdSpec(
         return Math.max(ttlNanos, Math.ceilDiv(3 * electionNanos / 2, SECOND) * SECOND);
     }
 
+    /** Returns the time between two pings, with the minimum of grpc-go. */
+    public OptionalLong pingNanos() {
+        return keepAliveNanos.isEmpty()
+                ? keepAliveNanos
+                : OptionalLong.of(Math.max(10 * SECOND, keepAliveNanos.getAsLong()));
+    }
+
     @Override
     public String system() {
         return "etcd";
@@ -99,8 +106,7 @@ public record EtcdSpec(
 
     @Override
     public Optional<Elections> elections() {
-        return Optional.of(
-                new Elections(new TimeRange(electionNanos, 2 * electionNanos), heartbeatNanos, preVote, true));
+        return Optional.of(new Elections(new TimeRange(electionNanos, 2 * electionNanos), heartbeatNanos, preVote));
     }
 
     @Override

@@ -36,6 +36,7 @@ final class KeepAlive implements Registrant {
     private long lease;
     private long latest = Catalog.FIRST_SESSION;
     private long sentAt;
+    private long dueAt;
     /** When the lease counts as lost. */
     private long deadline;
     /** When the member counts as stuck; -1 while no request is unanswered. */
@@ -61,8 +62,13 @@ final class KeepAlive implements Registrant {
         running = true;
         lease = listed ? Catalog.FIRST_SESSION : NONE;
         deadline = ensemble.now() + ttlNanos;
+        sendIn(listed ? ensemble.upTo(periodNanos) : 0);
+    }
+
+    private void sendIn(long nanos) {
+        dueAt = ensemble.now() + nanos;
         if (!frozen) {
-            loop.arm(listed ? ensemble.upTo(periodNanos) : 0);
+            loop.arm(nanos);
         }
     }
 
@@ -78,7 +84,7 @@ final class KeepAlive implements Registrant {
         Connection over = connected();
         sentAt = now;
         stuckAt = stuckAt < 0 ? now + requestNanos : stuckAt;
-        loop.arm(LOOP_NANOS);
+        sendIn(LOOP_NANOS);
         if (lease == NONE) {
             register(over);
         } else {
@@ -110,9 +116,7 @@ final class KeepAlive implements Registrant {
         // The client compares its deadlines with the clock once a second.
         deadline = ensemble.now() + ttlNanos + ensemble.upTo(SECOND);
         lease = found ? lease : NONE;
-        if (!frozen) {
-            loop.arm(found ? Math.max(0, sentAt + periodNanos - ensemble.now()) : 0);
-        }
+        sendIn(found ? Math.max(0, sentAt + periodNanos - ensemble.now()) : 0);
     }
 
     /** Opens a connection if there is none; gRPC passes over members that refuse connections. */
@@ -162,7 +166,7 @@ final class KeepAlive implements Registrant {
         if (paused) {
             loop.cancel();
         } else if (running) {
-            loop.arm(0);
+            sendIn(Math.max(0, dueAt - ensemble.now()));
         }
     }
 }

@@ -55,7 +55,7 @@ final class PrefixWatch {
                 stream(over, from);
             }
         });
-        spec.keepAliveNanos().ifPresent(every -> ping.arm(ensemble.upTo(every)));
+        spec.pingNanos().ifPresent(every -> ping.arm(ensemble.upTo(every)));
     }
 
     private void ping() {
@@ -63,7 +63,7 @@ final class PrefixWatch {
         retry.arm(spec.keepAliveTimeoutNanos());
         over.toNode(() -> over.toClient(() -> {
             retry.cancel();
-            ping.arm(spec.keepAliveNanos().orElseThrow());
+            ping.arm(spec.pingNanos().orElseThrow());
         }));
     }
 

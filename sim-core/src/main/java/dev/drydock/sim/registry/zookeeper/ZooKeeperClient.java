@@ -29,6 +29,7 @@ abstract class ZooKeeperClient {
     private boolean established;
     private boolean frozen;
     private long heardAt;
+    private long pingAt;
     private int attempts;
 
     ZooKeeperClient(Ensemble ensemble, List<ZooKeeperNode> nodes, int client, ZooKeeperSpec spec) {
@@ -58,7 +59,7 @@ abstract class ZooKeeperClient {
             attached(nodes.get(target.index()), connection);
             established = true;
             heard();
-            ping.arm(ensemble.upTo(timeoutNanos / 3));
+            pingIn(ensemble.upTo(timeoutNanos / 3));
         }
     }
 
@@ -92,16 +93,21 @@ abstract class ZooKeeperClient {
         over.toClient(() -> {
             established = true;
             attempts = 0;
+            heard();
             if (!frozen) {
-                heard();
-                ping.arm(timeoutNanos / 3);
+                pingIn(timeoutNanos / 3);
             }
         });
     }
 
+    private void pingIn(long nanos) {
+        pingAt = ensemble.now() + nanos;
+        ping.arm(nanos);
+    }
+
     private void ping() {
         Connection over = connection;
-        ping.arm(timeoutNanos / 3);
+        pingIn(timeoutNanos / 3);
         over.toNode(() -> {
             pinged(nodes.get(over.member().index()));
             over.toClient(this::heard);
@@ -109,8 +115,8 @@ abstract class ZooKeeperClient {
     }
 
     private void heard() {
+        heardAt = ensemble.now();
         if (!frozen) {
-            heardAt = ensemble.now();
             silence.arm(2 * timeoutNanos / 3);
         }
     }
@@ -154,7 +160,7 @@ abstract class ZooKeeperClient {
         long left = heardAt + 2 * timeoutNanos / 3 - ensemble.now();
         if (running && established && left > 0) {
             silence.arm(left);
-            ping();
+            pingIn(Math.max(0, pingAt - ensemble.now()));
         } else if (running) {
             lost();
         }

@@ -25,12 +25,10 @@ public record ZooKeeperSpec(
         @Range(min = 1e7, max = 3600e9)
         long tickNanos,
 
-        @About(value = "The shortest session timeout. Default: 2 ticks.", example = "4s")
-        @Range(min = 1e7, max = 1e15)
+        @About(value = "The shortest session timeout. Default: 2 ticks.", example = "4s") @Range(min = 1e7, max = 1e15)
         OptionalLong minSessionTimeoutNanos,
 
-        @About(value = "The longest session timeout. Default: 20 ticks.", example = "60s")
-        @Range(min = 1e7, max = 1e15)
+        @About(value = "The longest session timeout. Default: 20 ticks.", example = "60s") @Range(min = 1e7, max = 1e15)
         OptionalLong maxSessionTimeoutNanos,
 
         @About("Number of ticks for which leader and followers wait for each other on an open connection.")
@@ -87,7 +85,7 @@ public record ZooKeeperSpec(
      */
     @Override
     public Optional<Elections> elections() {
-        return Optional.of(new Elections(TimeRange.millis(450, 1_050), 100_000_000, true, false));
+        return Optional.of(new Elections(TimeRange.millis(450, 1_050), 100_000_000, true));
     }
 
     @Override

@@ -43,19 +43,23 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     private final Arrivals arrivals;
     private final Roster roster;
     private final Prober prober;
+    /** Null if it has a policy of its own. */
+    private final Balancer proxy;
     /** Null if tracing is off. */
     AttemptTrace trace;
     /** Null if nobody watches. */
     WatchedChoices watched;
 
-    Balancer(Balancers all, int number) {
+    /** Creates a balancer that uses the policy and the view of health of a proxy, or its own if that is null. */
+    Balancer(Balancers all, int number, Balancer proxy) {
         super(
                 all.simulation,
                 setup(all, number),
-                setup -> policy(all.spec, setup),
+                setup -> proxy == null ? policy(all.spec, setup) : proxy.policy(),
                 all.spec.caller(),
                 all.simulation.stream(name(all, number) + "/caller"));
         this.all = all;
+        this.proxy = proxy;
         this.simulation = all.simulation;
         this.servers = all.servers;
         this.jobs = servers.jobs();
@@ -69,7 +73,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
                 this,
                 setup(),
                 all.zones.all(),
-                all.spec.balancer().health().orElse(null),
+                proxy == null ? all.spec.balancer().health().orElse(null) : null,
                 all.notes);
         this.prober = new Prober(all, this, distances, simulation.stream(name(all, number) + "/probes"));
     }
@@ -137,6 +141,16 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
                 default -> arrived(jobs.at((int) argument), (Ended) payload);
             }
         }
+    }
+
+    @Override
+    protected final boolean ownsPolicy() {
+        return proxy == null;
+    }
+
+    @Override
+    public final Roster judge() {
+        return proxy == null ? roster : proxy.roster;
     }
 
     @Override

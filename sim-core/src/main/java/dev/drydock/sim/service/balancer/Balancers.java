@@ -24,8 +24,9 @@ import dev.drydock.sim.service.traffic.RequestTarget;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /** The balancers of one service and their requests in progress. Each request goes to one of them. */
@@ -92,11 +93,28 @@ public final class Balancers implements RequestTarget {
                 text -> timeline.add(new TimelineEvent(simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, text)));
         this.endpoints =
                 spec.balancer().connections().isPresent() ? new Endpoints(simulation, spec, window, servers) : null;
-        this.all = IntStream.range(0, count)
-                .mapToObj(
-                        number -> endpoints == null ? new Balancer(this, number) : new ConnectedBalancer(this, number))
-                .toList();
+        this.all = create(count);
         reports.listeners(all);
+    }
+
+    private List<Balancer> create(int count) {
+        boolean shares = spec.balancer()
+                .connections()
+                .filter(connections -> connections.sharesProxy(spec.balancer().policy()))
+                .isPresent();
+        Map<Integer, Balancer> proxies = new TreeMap<>();
+        List<Balancer> created = new ArrayList<>();
+        for (int number = 0; number < count; number++) {
+            Integer zone = zones.ofBalancers().get(number);
+            Balancer balancer = endpoints == null
+                    ? new Balancer(this, number, null)
+                    : new ConnectedBalancer(this, number, proxies.get(zone));
+            created.add(balancer);
+            if (shares) {
+                proxies.putIfAbsent(zone, balancer);
+            }
+        }
+        return List.copyOf(created);
     }
 
     /** Sets what counts the requests that wrong lists cost; null for nothing. */

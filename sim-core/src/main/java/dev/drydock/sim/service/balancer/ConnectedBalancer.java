@@ -16,8 +16,8 @@ final class ConnectedBalancer extends Balancer {
     private final boolean perAttempt;
     private final Client client;
 
-    ConnectedBalancer(Balancers all, int number) {
-        super(all, number);
+    ConnectedBalancer(Balancers all, int number, Balancer proxy) {
+        super(all, number, proxy);
         BalancerSpec spec = all.spec.balancer();
         this.perAttempt = !spec.connections().orElseThrow().choosesPerConnection(spec.policy());
         this.client =

@@ -14,6 +14,9 @@ import dev.drydock.sim.service.spec.ConnectionSpec;
 
 /** The connections of one balancer. */
 public abstract sealed class Client permits SharedPool, PoolPerServer {
+    /** Servers that are listed within this time of the first one start together with it. */
+    private static final long START_NANOS = 15_000_000_000L;
+
     final Endpoints endpoints;
     final Simulation simulation;
     final Rules rules;
@@ -22,7 +25,9 @@ public abstract sealed class Client permits SharedPool, PoolPerServer {
     final RandomStream random;
     /** Null if it always has the current list. */
     private NameCache names;
-    /** True until the list is complete for the first time, or loses a server. */
+    /** When the list first had a server; -1 until then. */
+    private long firstListed = -1;
+    /** True until the list is complete for the first time, or loses a server, or the start is over. */
     private boolean starting = true;
 
     private int listed;
@@ -96,9 +101,11 @@ public abstract sealed class Client permits SharedPool, PoolPerServer {
 
     /**
      * In a trial, clients and servers start together, which they rarely do in production. So that a client does not stay
-     * with whichever server was ready first, it starts afresh once all are listed.
+     * with whichever server was ready first, it starts afresh once all are listed. A server that comes much later is a new one.
      */
     private void listed(int[] servers) {
+        firstListed = firstListed < 0 && servers.length > 0 ? simulation.now() : firstListed;
+        starting &= firstListed < 0 || simulation.now() - firstListed <= START_NANOS;
         // Faults at time 0 come after the first list.
         boolean complete = (starting || simulation.now() == 0) && servers.length >= endpoints.expected();
         starting &= !complete && servers.length >= listed;

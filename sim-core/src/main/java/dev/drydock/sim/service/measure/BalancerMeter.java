@@ -93,7 +93,7 @@ public final class BalancerMeter {
         now.put(STALE, stale == null ? 0 : stale.getAsDouble());
         now.put(EXPIRED, discovery == null ? 0 : (double) discovery.expired());
         for (Balancer balancer : balancers.all()) {
-            now.merge(PANIC, (double) balancer.roster().panicNanos(), Double::sum);
+            now.merge(PANIC, (double) balancer.judge().panicNanos(), Double::sum);
             now.merge(EJECTIONS, (double) balancer.roster().ejections(), Double::sum);
             now.merge(PROBES, (double) balancer.probes(), Double::sum);
             now.merge(SENT, (double) balancer.distances().sent(), Double::sum);
@@ -148,7 +148,7 @@ public final class BalancerMeter {
                 Measure.share(
                                 Measures.STALE,
                                 "Stale server list",
-                                "Share of time in which a balancer's list differed from the servers that were up.")
+                                "Share of time in which a balancer's list differed from the servers that could answer.")
                         .phrased("share of time with a stale server list")
                         .ranked(200),
                 Measure.count(

@@ -8,6 +8,7 @@ import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.Discovery;
 import dev.drydock.sim.registry.Staleness;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.stream.IntStream;
 
 /** Stands between one service and its registry, and measures how well the lists match the servers. */
 public final class MeteredDiscovery implements Discovery {
@@ -23,6 +24,7 @@ public final class MeteredDiscovery implements Discovery {
         this.name = spec.name();
         this.directory = directory;
         this.staleness = new Staleness(spec.balancer().count());
+        IntStream.range(0, spec.servers().servers().size()).forEach(server -> staleness.up(server, true, 0));
         this.lists = new ListStats(
                 window, spec.servers().servers().size(), spec.balancer().count());
     }
@@ -51,19 +53,19 @@ public final class MeteredDiscovery implements Discovery {
 
     @Override
     public void became(String service, int server, Condition condition) {
-        lists.became(server, stateOf(condition), simulation.now());
+        ListStats.State state = stateOf(condition);
+        lists.became(server, state, simulation.now());
+        staleness.up(server, state == ListStats.State.ANSWERS, simulation.now());
         directory.became(service, server, condition);
     }
 
     @Override
     public void up(String service, int server) {
-        staleness.up(server, true, simulation.now());
         directory.up(service, server);
     }
 
     @Override
     public void down(String service, int server) {
-        staleness.up(server, false, simulation.now());
         directory.down(service, server);
     }
 
@@ -74,7 +76,6 @@ public final class MeteredDiscovery implements Discovery {
 
     @Override
     public void leaves(String service, int server) {
-        staleness.up(server, false, simulation.now());
         directory.leaves(service, server);
     }
 
@@ -83,7 +84,7 @@ public final class MeteredDiscovery implements Discovery {
         return lists;
     }
 
-    /** Returns how long a balancer's list has differed from the servers that were up, as a mean in nanoseconds. */
+    /** Returns how long a balancer's list has differed from the servers that could answer, as a mean in nanoseconds. */
     public double staleNanos() {
         return staleness.meanNanos(simulation.now());
     }

@@ -41,9 +41,7 @@ final class FaultEffects {
         if (next.drained() && !before.drained()) {
             discovery.leaves(service, server.number);
         }
-        if (next.paused() != before.paused()) {
-            discovery.paused(service, server.number, next.paused());
-        }
+        server.reportFreeze();
         if (next.down() && !before.down()) {
             downSince = server.simulation.now();
             discovery.down(service, server.number);

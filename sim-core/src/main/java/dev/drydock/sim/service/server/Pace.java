@@ -118,6 +118,11 @@ final class Pace extends Entity {
                 pausedNow
                         ? pauses.lasting().sample(pausing)
                         : Math.max(1, pauses.every().sample(pausing)));
+        server.reportFreeze();
+    }
+
+    boolean isPausing() {
+        return pausedNow;
     }
 
     private void apply() {

@@ -45,6 +45,10 @@ public abstract class SimServer extends Entity {
     private double rate;
 
     private double share = 1;
+    /** As last reported to discovery. */
+    private boolean frozen;
+    /** Number of accepted jobs that were neither checks nor the cost of probes. */
+    private long requests;
     /** Null if the speed only changes because of faults. */
     private Pace pace;
     /** Null until the first fault. */
@@ -178,6 +182,7 @@ public abstract class SimServer extends Entity {
     /** Registers a job at the server. */
     final void enter(Job job) {
         occupancy.enter(simulation.now());
+        requests += job.request >= Job.NOBODY ? 1 : 0;
         if (job.request != Job.PROBE) {
             all.holds(number, 1);
         }
@@ -298,6 +303,15 @@ public abstract class SimServer extends Entity {
         all.observer.cameUp(this);
     }
 
+    /** Tells discovery if the process has frozen or resumed, by a fault or for a pause of its own. */
+    final void reportFreeze() {
+        boolean now = condition().paused() || (pace != null && pace.isPausing());
+        if (now != frozen) {
+            frozen = now;
+            all.discovery.paused(all.spec.name(), number, now);
+        }
+    }
+
     /** Starts the changes of speed, at the start of the run. */
     public final void start() {
         if (!spec.changes().equals(SpeedChanges.NONE)) {
@@ -365,6 +379,11 @@ public abstract class SimServer extends Entity {
     /** Returns the number of jobs accepted so far. */
     public final long taken() {
         return occupancy.taken();
+    }
+
+    /** Returns the number of requests accepted so far, without health checks. */
+    public final long requests() {
+        return requests;
     }
 
     /** Returns the number of accepted jobs that have left. */

@@ -180,6 +180,13 @@ public record ConnectionSpec(
                 || (modeWith(policy) == Mode.CLIENT && policy.provider().isSticky());
     }
 
+    /** Returns true if the clients of a zone go through one proxy, whose policy and health checks they share. */
+    public boolean sharesProxy(PolicySpec<?> policy) {
+        return modeWith(policy) == Mode.TCP_PROXY
+                && !policy.provider().isSticky()
+                && !policy.provider().takesSubset();
+    }
+
     /** Returns the most connections in a pool. */
     public int poolSize() {
         return size.orElse(protocol == Protocol.GRPC ? 1 : Integer.MAX_VALUE);
