@@ -14,6 +14,7 @@ import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Compares the server faults of a simulated trial with those of a live run of the same scenario and seed. */
@@ -43,7 +44,8 @@ class ServerFaultsInBothWorldsTest {
                         "        - { at: 10ms..90ms, every: 50ms, for: { exponential: 80ms }, slow: 3 of all }")
                 .services()
                 .orElseThrow();
-        ServiceMembers live = new ServiceMembers(spec.services().getFirst(), spec.measure(), SEED, OPTIONS);
+        ServiceMembers live =
+                new ServiceMembers(spec.services().getFirst(), spec.measure(), SEED, OPTIONS, Optional.empty());
 
         ServerFaults faults = live.faults(new RandomStreams(SEED));
         Simulation clock = new Simulation(SEED);

@@ -130,6 +130,20 @@ class ScenarioRunTest {
     }
 
     @Test
+    void containersWithoutAPolicyAreComparedByTheSweptKey() {
+        ScenarioRun run = read("""
+                scenario: x
+                machines: {}
+                nodes: { orchestrator: swarm, containers: { web: {} } }
+                services: { api: { traffic: { arrivals: { poisson: 5/s } }, servers: { containers: web } } }
+                sweep: { nodes.containers.web.replicas: [1, 2] }
+                """, "duration=10s", "measure.trials=1");
+
+        assertThat(run.compared(ComparisonChoices.USUAL).run().comparing().key())
+                .isEqualTo("nodes.containers.web.replicas");
+    }
+
+    @Test
     void aComparisonIsRepeatedByTheCommandThatCompares() {
         ScenarioRun run = read(SERVICE, "measure.trials=1");
 
