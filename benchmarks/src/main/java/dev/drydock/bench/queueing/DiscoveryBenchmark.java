@@ -31,25 +31,14 @@ import org.openjdk.jmh.annotations.Warmup;
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 2, time = 2)
-@Measurement(iterations = 3, time = 2)
+@Warmup(iterations = 3, time = 2)
+@Measurement(iterations = 8, time = 2)
 @Fork(
         value = 1,
         jvmArgs = {"-Xms2g", "-Xmx2g"})
 @State(Scope.Thread)
 public class DiscoveryBenchmark {
     private static final int REQUESTS = 2_400_000;
-
-    private static final String SCENARIO = """
-            scenario: A thousand servers
-            duration: 30s
-            services:
-              api:
-                traffic: { arrivals: { poisson: 80000/s } }
-                work: { exponential: 10ms }
-                servers: { count: 1000, faults: [ { at: 5s, for: 15s, crash: 10 of all } ] }
-                balancer: { policy: round-robin, count: %d, %s }
-            """;
 
     /** With {@code client}, 10 balancers are connected to every server; with {@code tcp-proxy}, 100 have 100 connections each. */
     @Param({"client", "tcp-proxy"})
@@ -65,7 +54,16 @@ public class DiscoveryBenchmark {
         boolean client = mode.equals("client");
         String keys = "discovery: { %s: { %s } }, connections: { mode: %s, size: %d }"
                 .formatted(registry, registry.equals("zookeeper") ? "sessionTimeout: 10s" : "", mode, client ? 1 : 100);
-        String text = SCENARIO.formatted(client ? 10 : 100, registry.equals("none") ? "" : keys);
+        String text = """
+            scenario: A thousand servers
+            duration: 30s
+            services:
+              api:
+                traffic: { arrivals: { poisson: 80000/s } }
+                work: { exponential: 10ms }
+                servers: { count: 1000, faults: [ { at: 5s, for: 15s, crash: 10 of all } ] }
+                balancer: { policy: round-robin, count: %d, %s }
+            """.formatted(client ? 10 : 100, registry.equals("none") ? "" : keys);
         Protocols protocols = Protocols.builtIn();
         spec = new ScenarioLoader(protocols)
                 .load(new ScenarioText("benchmark", text), List.of())
