@@ -7,7 +7,7 @@ interface Entry {
     /**
      * Registers the server if it is not registered, or else renews the entry.
      *
-     * @param steady true if the server stands for one that has been running for long. It is then listed at once, and
+     * @param steady true to treat the server as if it had been up for a long time. It is then listed at once, and
      *     its renewals get a random phase, so that faults at a fixed time do not always meet the same one
      * @return the time until the next call, in nanoseconds
      */

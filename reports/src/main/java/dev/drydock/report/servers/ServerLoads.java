@@ -53,7 +53,7 @@ public record ServerLoads(String service, int trials, List<Mean> servers) {
         return all;
     }
 
-    /** A container that only some trials have got no requests in the others; how busy it was is of its own time. */
+    /** Averages requests over all trials, and utilisation over the trials in which the server existed. */
     private static Mean mean(List<ServerLoad> loads, int trials) {
         return new Mean(
                 loads.get(0).server(),

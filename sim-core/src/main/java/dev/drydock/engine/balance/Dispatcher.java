@@ -74,7 +74,7 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
         return policy;
     }
 
-    /** Returns true if the policy is told of each attempt; otherwise the subclass tells it of connections. */
+    /** Returns true if the policy tracks attempts, and false if the subclass reports connections to it instead. */
     protected boolean choosesPerAttempt() {
         return true;
     }

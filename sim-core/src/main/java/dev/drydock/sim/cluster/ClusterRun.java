@@ -160,7 +160,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
         }
     }
 
-    /** An election that succeeds at once stands for one long before the trial, and is no time without a leader. */
+    /** Does not count an immediate first election as leaderless time: it represents one held before the trial. */
     private void discountFirstElection(Map<String, Double> measures) {
         double gap = (double) cluster.recorder.leadership.firstLeader()
                 - spec.measure().warmupNanos();

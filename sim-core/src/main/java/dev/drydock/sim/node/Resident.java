@@ -17,7 +17,7 @@ public interface Resident {
      */
     StateMachine machine(int node);
 
-    /** True if it makes a node stand at once, so that the first election says nothing about the protocol. */
+    /** True if it starts the first election immediately, so that its timing says nothing about the protocol. */
     default boolean hastensFirstElection() {
         return false;
     }

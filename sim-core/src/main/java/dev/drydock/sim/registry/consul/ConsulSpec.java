@@ -158,7 +158,8 @@ public record ConsulSpec(
 
     /**
      * Covers two rounds, which Consul 1.7 needs: the first candidate is refused by followers that still have a leader,
-     * and they then stand in the same term. A round takes one to two seconds times the multiplier, the first up to three.
+     * and they then become candidates in the same term. A round takes one to two seconds times the multiplier, the
+     * first up to three.
      */
     @Override
     public Optional<Elections> elections() {

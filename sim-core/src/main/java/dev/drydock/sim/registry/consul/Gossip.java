@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * of living machines succeed and are not simulated; when one dies, the times of the first probes that reach it are drawn.
  */
 final class Gossip {
-    /** In a larger cluster this many agents, which go round faster, stand for all. */
+    /** A larger cluster is modelled by this many agents that probe more often. */
     private static final int MOST_PROBERS = 100;
 
     private final Ensemble ensemble;

@@ -52,7 +52,7 @@ final class EtcdNode {
             check.cancel();
         } else if (leases == null || term != member.term()) {
             term = member.term();
-            // The first leader stands for one that was elected long before the trial.
+            // Treat the first leader as if it had been elected long before the trial.
             long extra = ensemble.now() < electionNanos ? 0 : electionNanos;
             leases = new Leases(ensemble, member, this::renewedUntil, extra);
             check.arm(ensemble.upTo(CHECK_NANOS));

@@ -38,7 +38,7 @@ final class ZooKeeperNode {
     private long term;
     /** Null unless it leads. */
     private Leases expiries;
-    /** True until the first election, which stands for one long before the trial and so disturbs no client. */
+    /** True until the first election, which is treated as held before the trial and so disconnects no client. */
     private boolean atStart = true;
 
     private record Session(Instance instance, long number, Connection connection) {}
