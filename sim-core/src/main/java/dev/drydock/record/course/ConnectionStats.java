@@ -1,7 +1,6 @@
 package dev.drydock.record.course;
 
 import dev.drydock.record.Measure;
-import dev.drydock.record.Track;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ public final class ConnectionStats {
 
     private final long warmup;
     private final long end;
-    private final long interval;
     private final boolean looksUp;
     private final Gauge open;
     private final Gauge unconnected;
@@ -39,31 +37,6 @@ public final class ConnectionStats {
     private long sent;
     private double ages;
 
-    /** A number that changes in steps. */
-    private final class Gauge {
-        final IntervalMeans means = new IntervalMeans(0, interval, end);
-        long value;
-        long changed;
-        double area;
-        /** The part of the area between the end of the warm-up and the end of the load. */
-        double measured;
-
-        void add(int more, long now) {
-            means.advance(now, value, changed, area);
-            area += (double) value * (now - changed);
-            measured += (double) value * Math.max(0, Math.min(now, end) - Math.max(changed, warmup));
-            changed = now;
-            value += more;
-        }
-
-        Track track(String name, String title, String service) {
-            List<Double> rounded = means.means().stream()
-                    .map(mean -> Math.round(mean * 1e3) / 1e3)
-                    .toList();
-            return new Track(name, title, Measure.Unit.COUNT, service, interval, rounded);
-        }
-    }
-
     /**
      * Creates statistics for this part of the trial.
      *
@@ -72,11 +45,10 @@ public final class ConnectionStats {
     public ConnectionStats(Window window, boolean looksUp) {
         this.warmup = window.warmupNanos();
         this.end = window.endNanos();
-        this.interval = window.intervalNanos();
         this.looksUp = looksUp;
-        this.open = new Gauge();
-        this.unconnected = new Gauge();
-        this.waiting = new Gauge();
+        this.open = new Gauge(window);
+        this.unconnected = new Gauge(window);
+        this.waiting = new Gauge(window);
     }
 
     private boolean isMeasured(long now) {
@@ -127,8 +99,8 @@ public final class ConnectionStats {
 
     /** Adds the measures, after {@link #markEnd}. */
     public void measure(String prefix, Map<String, Double> measures) {
-        measures.put(prefix + OPEN, open.measured / (end - warmup));
-        measures.put(prefix + UNCONNECTED, unconnected.measured / (end - warmup));
+        measures.put(prefix + OPEN, open.mean());
+        measures.put(prefix + UNCONNECTED, unconnected.mean());
         for (Event event : Event.values()) {
             if (event != Event.LOOKUP || looksUp) {
                 measures.put(prefix + event.measure, (double) counter(event)[0]);
@@ -136,7 +108,7 @@ public final class ConnectionStats {
         }
         if (attempts > 0) {
             // By Little's law, so that attempts that never get a connection count as well.
-            measures.put(prefix + WAIT, waiting.measured / attempts);
+            measures.put(prefix + WAIT, waiting.measured() / attempts);
         }
         if (sent > 0) {
             measures.put(prefix + AGE, ages / sent);

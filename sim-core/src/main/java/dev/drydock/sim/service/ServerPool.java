@@ -5,8 +5,6 @@ import dev.drydock.engine.server.Trouble;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Staleness;
-import dev.drydock.sim.service.balancer.Balancers;
-import dev.drydock.sim.service.information.ServerReports;
 import dev.drydock.sim.service.server.DirectChecks;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
@@ -33,8 +31,7 @@ public final class ServerPool {
 
     private final Simulation simulation;
     private final SimServers servers;
-    private final ServerReports reports;
-    private final Balancers balancers;
+    private final Users users;
     /** Specification of every server. */
     private final ServerSpec usual;
 
@@ -68,13 +65,23 @@ public final class ServerPool {
         }
     }
 
-    ServerPool(
-            Simulation simulation, ServerSpec usual, SimServers servers, ServerReports reports, Balancers balancers) {
+    /** What sends requests to the servers. */
+    interface Users {
+        /** There is a new server, which has not started. */
+        default void opened(ServerSpec server) {}
+
+        /** Requests are now routed to the servers with these numbers. */
+        default void listed(int[] numbers) {}
+
+        /** A server that is up has been listed for the first time. */
+        void introduced(SimServer server);
+    }
+
+    ServerPool(Simulation simulation, ServerSpec usual, SimServers servers, Users users) {
         this.simulation = simulation;
         this.usual = usual;
         this.servers = servers;
-        this.reports = reports;
-        this.balancers = balancers;
+        this.users = users;
     }
 
     /**
@@ -88,7 +95,7 @@ public final class ServerPool {
         ServerSpec spec = new ServerSpec(usual.cores(), usual.speed(), usual.weight(), zone, usual.changes());
         int server = servers.count();
         SimServer opened = servers.add(spec);
-        balancers.zones().add(spec);
+        users.opened(spec);
         speed(server, speed);
         opened.start();
         causes.add(EnumSet.noneOf(Cause.class));
@@ -172,12 +179,12 @@ public final class ServerPool {
     public void list(int[] numbers) {
         listed = numbers.clone();
         staleness.listed(0, listed, simulation.now());
-        balancers.all().forEach(balancer -> balancer.roster().listed(listed));
+        users.listed(listed);
         for (int server : listed) {
             if (!introduced[server]) {
                 introduced[server] = true;
                 if (servers.at(server).speaks()) {
-                    reports.cameUp(servers.at(server));
+                    users.introduced(servers.at(server));
                 }
             }
         }

@@ -23,7 +23,6 @@ import dev.drydock.sim.service.measure.BalancerMeter;
 import dev.drydock.sim.service.measure.ServerMeter;
 import dev.drydock.sim.service.measure.ServiceLaws;
 import dev.drydock.sim.service.server.SimServers;
-import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
@@ -66,7 +65,8 @@ public final class Services implements Part {
         long end = spec.measure().durationNanos();
         for (ServiceSpec each : spec.services()) {
             boolean listed = directory != null && each.balancer().discovery().isPresent();
-            Service service = new Service(simulation, each, spec.measure().window(), listed ? directory : null);
+            Service service =
+                    new BalancedService(simulation, each, spec.measure().window(), listed ? directory : null);
             services.add(service);
             if (each.traffic().isPresent()) {
                 traffic.put(each.name(), new ServiceTraffic(simulation, each, service.entry(), end));
@@ -76,11 +76,7 @@ public final class Services implements Part {
             ServiceSpec each = services.get(i).spec;
             faults.add(new ServerFaults(each, prefix(i), end, simulation::stream));
         }
-        for (Service service : services) {
-            service.calls(service.spec.calls().calls().stream()
-                    .map(call -> named(call.service()))
-                    .toList());
-        }
+        services.forEach(service -> service.connect(this::named));
     }
 
     private Service named(String name) {
@@ -97,7 +93,7 @@ public final class Services implements Part {
             services.get(i).watch(witness, i);
         }
         if (tracing.on()) {
-            services.forEach(service -> service.balancers.trace(tracing));
+            services.forEach(service -> service.trace(tracing));
         }
     }
 
@@ -123,8 +119,8 @@ public final class Services implements Part {
      */
     public ServerPool pool(String name) {
         for (Service service : services) {
-            if (service.spec.name().equals(name) && service.pool != null) {
-                return service.pool;
+            if (service.spec.name().equals(name) && service.pool() != null) {
+                return service.pool();
             }
         }
         throw new IllegalArgumentException("there is no service " + name + " whose servers are containers");
@@ -177,10 +173,7 @@ public final class Services implements Part {
     public void record(Recording recording) {
         for (int i = 0; i < services.size(); i++) {
             Service service = services.get(i);
-            if (service.lists != null) {
-                service.lists.record(service.spec.name(), recording);
-            }
-            service.balancers.endpoints().ifPresent(each -> each.stats().record(service.spec.name(), recording));
+            service.record(recording);
             service.stats.record(service.spec.name(), prefix(i), offered(service), recording);
         }
     }
@@ -188,9 +181,7 @@ public final class Services implements Part {
     @Override
     public void censored(Map<String, Double> measures, Map<String, Double> times) {
         for (int i = 0; i < services.size(); i++) {
-            if (services.get(i).lists != null) {
-                services.get(i).lists.censored(prefix(i), times);
-            }
+            services.get(i).censored(prefix(i), times);
         }
     }
 
@@ -241,11 +232,7 @@ public final class Services implements Part {
         List<TimelineEvent> timeline = new ArrayList<>();
         for (int i = 0; i < services.size(); i++) {
             timeline.addAll(faults.get(i).timeline());
-            timeline.addAll(services.get(i).balancers.timeline());
-            if (services.get(i).lists != null) {
-                String prefix = prefix(i);
-                timeline.addAll(services.get(i).lists.timeline(server -> prefix + ServerSpec.name(server)));
-            }
+            timeline.addAll(services.get(i).timeline(prefix(i)));
         }
         timeline.sort(Comparator.comparingLong(TimelineEvent::timeNanos));
         return timeline;

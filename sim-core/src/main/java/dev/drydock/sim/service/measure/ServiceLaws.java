@@ -1,13 +1,9 @@
 package dev.drydock.sim.service.measure;
 
-import dev.drydock.engine.balance.Dispatcher;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.service.balancer.Balancers;
-import dev.drydock.sim.service.call.FanOut;
-import dev.drydock.sim.service.connection.Endpoints;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.ServerSpec;
@@ -16,18 +12,9 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/**
- * Laws that hold in every run of every service, whatever its distributions; checked at the end of each run.
- *
- * @param fanOut null if a request asks one server
- */
+/** Laws that hold in every run of every service, whatever its distributions; checked at the end of each run. */
 public record ServiceLaws(
-        Simulation simulation,
-        String service,
-        ServiceStats stats,
-        SimServers servers,
-        Balancers balancers,
-        FanOut fanOut) {
+        Simulation simulation, String service, ServiceStats stats, SimServers servers, InProgress inProgress) {
     /** Relative error allowed in large sums of floating-point numbers. */
     private static final double TOLERANCE = 1e-6;
 
@@ -59,22 +46,9 @@ public record ServiceLaws(
      * every server. Returns a description of the first difference, or null.
      */
     private String notConserved() {
-        long should = stats.begun() - stats.over();
-        int underWay = fanOut == null ? balancers.underWay() : fanOut.underWay();
-        if (should != underWay) {
-            return should + " requests should be under way, " + underWay + " are";
-        }
-        if (fanOut != null && fanOut.legs() != balancers.underWay()) {
-            return fanOut.legs() + " legs should be under way, " + balancers.underWay() + " are";
-        }
-        long inFlight = balancers.all().stream().mapToLong(Dispatcher::inFlight).sum();
-        if (inFlight > servers.jobs().size()) {
-            return "balancers wait for " + inFlight + " attempts, "
-                    + servers.jobs().size() + " are under way";
-        }
-        long connected = balancers.endpoints().map(Endpoints::attempts).orElse(inFlight);
-        if (connected != inFlight) {
-            return "balancers wait for " + inFlight + " attempts, their connections and pools hold " + connected;
+        String difference = inProgress.notConserved(stats.begun() - stats.over());
+        if (difference != null) {
+            return difference;
         }
         for (SimServer server : servers.all()) {
             if (server.taken() - server.departed() != server.present()) {
@@ -87,7 +61,7 @@ public record ServiceLaws(
 
     /** Returns when each request in progress arrived. */
     public LongStream arrivals() {
-        return fanOut == null ? balancers.arrivals() : fanOut.arrivals();
+        return inProgress.arrivals();
     }
 
     /**
