@@ -29,7 +29,7 @@ public record TrialSpec(
     public TrialSpec {
         further = List.copyOf(further);
         if (cluster.isEmpty() && services.isEmpty() && deployment.isEmpty()) {
-            throw new IllegalArgumentException("a scenario must have nodes: or services:");
+            throw new IllegalArgumentException("a scenario must have nodes:, services: or queues:");
         }
         services = services.isPresent() ? Optional.of(ContainerBindings.on(deployment, services.get())) : services;
         if (cluster.isPresent()) {

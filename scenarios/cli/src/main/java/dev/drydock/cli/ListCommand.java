@@ -118,7 +118,7 @@ final class ListCommand implements Callable<Integer> {
             section(
                     out,
                     "Balancing policies (services.NAME.balancer.policy)",
-                    scenario.protocols().policies().values().stream()
+                    scenario.protocols().policiesAndBrokers().values().stream()
                             .map(each -> new Item(each.name(), each.summary(), each.source())));
             out.println();
         }

@@ -14,10 +14,10 @@ final class PolicyText {
     private PolicyText() {}
 
     static void print(PrintWriter out, String name, Protocols protocols) {
-        PolicyProvider<?> policy = protocols.policies().get(name);
+        PolicyProvider<?> policy = protocols.policiesAndBrokers().get(name);
         if (policy == null) {
             throw new InputException("unknown policy '" + name + "'"
-                    + Unknown.question(name, protocols.policies().keySet(), "policies"));
+                    + Unknown.question(name, protocols.policiesAndBrokers().keySet(), "policies"));
         }
         out.println(name + ": " + policy.summary());
         out.println("Source: " + policy.source());

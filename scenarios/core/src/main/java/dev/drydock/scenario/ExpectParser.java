@@ -36,7 +36,7 @@ public final class ExpectParser {
     private static final Pattern SPLIT = Pattern.compile("([^<>=!]+?)\\s*(<=|>=|!=|==|<|>|=)\\s*(.*)");
     private static final Pattern EITHER = Pattern.compile("(\\S+)\\s+or\\s+not");
     private static final Pattern CONTRARY = Pattern.compile("not\\s+(\\S+)");
-    private static final Pattern CALL = Pattern.compile("([A-Za-z0-9]+)\\s*\\(\\s*([A-Za-z0-9]*)\\s*\\)");
+    private static final Pattern CALL = Pattern.compile("([A-Za-z0-9]+)\\s*\\(\\s*([A-Za-z0-9.-]*)\\s*\\)");
 
     private ExpectParser() {}
 
@@ -126,7 +126,8 @@ public final class ExpectParser {
         Matcher call = CALL.matcher(text);
         String name = text;
         if (call.matches()) {
-            if (!Measures.SERVICE_TIMES.contains(call.group(2))) {
+            if (!Measures.SERVICE_TIMES.contains(
+                    call.group(2).substring(call.group(2).indexOf('.') + 1))) {
                 require("figure", call.group(1), Measures.LATENCY_FIGURES);
                 require("kind of operation", call.group(2), Measures.OPERATION_KINDS);
             }

@@ -10,6 +10,7 @@ import dev.drydock.record.MeasureProvider;
 import dev.drydock.record.Measures;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.sim.orchestration.OrchestratorProvider;
+import dev.drydock.sim.service.spec.Brokers;
 import dev.drydock.trial.PartProvider;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -180,6 +181,13 @@ public record Protocols(
                 Measures.catalogue().with(declared),
                 Collections.unmodifiableSortedMap(sections),
                 List.copyOf(jars));
+    }
+
+    /** Returns all that can be named as the policy of a service: the policies, and the brokers that servers can pull from. */
+    public SortedMap<String, PolicyProvider<?>> policiesAndBrokers() {
+        SortedMap<String, PolicyProvider<?>> all = new TreeMap<>(policies);
+        Brokers.ALL.forEach(broker -> all.putIfAbsent(broker.name(), broker));
+        return all;
     }
 
     private int size() {

@@ -79,4 +79,9 @@ public interface ServiceWitness {
 
     /** A balancer has answered a request. */
     void over(long now, int service, int request, Ended how);
+
+    /** Returns the witness of the messages of a service whose servers pull from a broker; null for none. */
+    default QueueWitness queue(int service) {
+        return null;
+    }
 }

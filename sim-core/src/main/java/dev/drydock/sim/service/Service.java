@@ -1,6 +1,7 @@
 package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
@@ -64,6 +65,14 @@ abstract class Service {
 
     /** Adds its tracks, other than those of its requests. */
     abstract void record(Recording recording);
+
+    /** Ends what is still being measured when the trial is over. */
+    void close(long now) {}
+
+    /** Returns how the load was spread over its servers. */
+    List<ServerLoad> loads() {
+        return serverMeter.loads();
+    }
 
     /** Adds the times that had not ended with the load. */
     void censored(String prefix, Map<String, Double> times) {}

@@ -12,8 +12,10 @@ import dev.drydock.record.course.CallStats;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.ConnectionStats;
 import dev.drydock.record.course.ListStats;
+import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
+import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.registry.Directory;
@@ -22,6 +24,7 @@ import dev.drydock.sim.service.fault.ServerFaults;
 import dev.drydock.sim.service.measure.BalancerMeter;
 import dev.drydock.sim.service.measure.ServerMeter;
 import dev.drydock.sim.service.measure.ServiceLaws;
+import dev.drydock.sim.service.queue.QueueLaws;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
@@ -40,7 +43,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/** All services of one simulation and their traffic. */
+/** All services and queues of one simulation, and their traffic. */
 public final class Services implements Part {
     private final Simulation simulation;
     private final ServicesSpec spec;
@@ -65,8 +68,10 @@ public final class Services implements Part {
         long end = spec.measure().durationNanos();
         for (ServiceSpec each : spec.services()) {
             boolean listed = directory != null && each.balancer().discovery().isPresent();
-            Service service =
-                    new BalancedService(simulation, each, spec.measure().window(), listed ? directory : null);
+            Window window = spec.measure().window();
+            Service service = each.broker().isPresent()
+                    ? new QueuedService(simulation, each, window, isAwaited(each))
+                    : new BalancedService(simulation, each, window, listed ? directory : null);
             services.add(service);
             if (each.traffic().isPresent()) {
                 traffic.put(each.name(), new ServiceTraffic(simulation, each, service.entry(), end));
@@ -77,6 +82,20 @@ public final class Services implements Part {
             faults.add(new ServerFaults(each, prefix(i), end, simulation::stream));
         }
         services.forEach(service -> service.connect(this::named));
+    }
+
+    /** Returns true if clients of a closed loop, or other services, wait for its answers. */
+    private boolean isAwaited(ServiceSpec service) {
+        return service.traffic()
+                        .filter(each -> each.arrivals() instanceof ArrivalSpec.Closed)
+                        .isPresent()
+                || spec.services().stream()
+                        .flatMap(each -> each.calls().calls().stream())
+                        .anyMatch(call -> call.service().equals(service.name()));
+    }
+
+    private Stream<QueuedService> queues() {
+        return services.stream().filter(QueuedService.class::isInstance).map(QueuedService.class::cast);
     }
 
     private Service named(String name) {
@@ -100,7 +119,14 @@ public final class Services implements Part {
     /** Starts the traffic. */
     @Override
     public void start() {
-        services.forEach(Service::start);
+        // Dead letters of a backlog may go to any service, so those without a broker start first.
+        services.stream().filter(BalancedService.class::isInstance).forEach(Service::start);
+        queues().forEach(queue -> queue.spec
+                .queue()
+                .map(each -> each.contents().backlog())
+                .filter(count -> count > 0)
+                .ifPresent(count -> traffic.get(queue.spec.name()).preload(count)));
+        queues().forEach(Service::start);
         for (int i = 0; i < services.size(); i++) {
             SimServers servers = services.get(i).servers;
             faults.get(i)
@@ -158,6 +184,7 @@ public final class Services implements Part {
     public void measure(Map<String, Double> measures) {
         if (!measured) {
             measured = true;
+            services.forEach(service -> service.close(simulation.now()));
             // If the trial ended earlier, it had no event left that could have answered them.
             services.forEach(service -> service.bookkeeping()
                     .arrivals()
@@ -209,9 +236,7 @@ public final class Services implements Part {
     /** Returns how the load was spread over the servers of all services; empty if there are too many. */
     @Override
     public List<ServerLoad> loads() {
-        return services.stream()
-                .flatMap(service -> service.serverMeter.loads().stream())
-                .toList();
+        return services.stream().flatMap(service -> service.loads().stream()).toList();
     }
 
     /** Returns what callers of the first service with traffic measured, interval by interval. */
@@ -223,7 +248,9 @@ public final class Services implements Part {
     /** Returns the faults of the servers of all services with their durations. */
     @Override
     public List<FaultBand> bands() {
-        return faults.stream().flatMap(each -> each.bands().stream()).toList();
+        return Stream.concat(faults.stream(), queues().map(QueuedService::outages))
+                .flatMap(each -> each.bands().stream())
+                .toList();
     }
 
     /** Returns, in order, when servers crashed, started, paused and continued, and which ones balancers used. */
@@ -249,6 +276,7 @@ public final class Services implements Part {
             stuckClients(service).ifPresent(missing::add);
         }
         faults.forEach(each -> missing.addAll(each.tooLate()));
+        queues().forEach(queue -> missing.addAll(queue.outages().tooLate()));
         return missing;
     }
 
@@ -274,10 +302,14 @@ public final class Services implements Part {
                         + " on; a caller.timeout would free them");
     }
 
-    /** Returns the verdicts on conservation and Little's law. */
+    /** Returns the verdicts on the laws of queues, on conservation and on Little's law. */
     @Override
     public List<Verdict> verdicts() {
-        return ServiceLaws.verdicts(services.stream().map(Service::bookkeeping).toList());
+        List<Verdict> verdicts = new ArrayList<>(
+                QueueLaws.verdicts(queues().map(QueuedService::laws).toList()));
+        verdicts.addAll(
+                ServiceLaws.verdicts(services.stream().map(Service::bookkeeping).toList()));
+        return verdicts;
     }
 
     /** Returns the prefix of a service's measures: none for the first one with traffic, its name for the others. */
@@ -304,6 +336,7 @@ public final class Services implements Part {
                         ListStats.measures(),
                         ConnectionStats.measures(),
                         KeyMoves.measures(),
+                        QueueMeasures.all(),
                         ServiceStats.latencyMeasures())
                 .flatMap(List::stream)
                 .map(Measure::ownable)

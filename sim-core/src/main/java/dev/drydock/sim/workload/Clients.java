@@ -81,7 +81,7 @@ public final class Clients extends Entity implements Network.Receiver {
                 ? each.think().orElse(null)
                 : null;
         this.loop = spec.arrivals() instanceof ArrivalSpec.Closed each
-                ? new InstantLoop(each.clients(), "workload", "network.latency")
+                ? new InstantLoop(each.clients(), "workload.arrivals", "network.latency")
                 : null;
     }
 

@@ -14,7 +14,7 @@ public final class InstantLoop {
     private static final long SMALLEST_BLOCK = 50_000;
 
     private final long blockSize;
-    private final String section;
+    private final String arrivalsKey;
     private final String latencyKey;
 
     private long instant = -1;
@@ -29,12 +29,12 @@ public final class InstantLoop {
     /**
      * Creates the detector of one loop.
      *
-     * @param section the part of the scenario that has its {@code arrivals}
+     * @param arrivalsKey the key of its arrivals
      * @param latencyKey the key that makes its requests take time
      */
-    public InstantLoop(int clients, String section, String latencyKey) {
+    public InstantLoop(int clients, String arrivalsKey, String latencyKey) {
         this.blockSize = Math.max(SMALLEST_BLOCK, 4L * clients);
-        this.section = section;
+        this.arrivalsKey = arrivalsKey;
         this.latencyKey = latencyKey;
     }
 
@@ -70,7 +70,7 @@ public final class InstantLoop {
         if (requests % blockSize == 0 && clients >= clientsBefore) {
             throw new InputException("a closed loop must take time, but its clients sent " + requests
                     + " requests while the clock stood still, because each was answered or refused at once: set "
-                    + section + ".arrivals.closed.think above 0s, such as 1ms (or " + latencyKey
+                    + arrivalsKey + ".closed.think above 0s, such as 1ms (or " + latencyKey
                     + ", if the requests reach a server)");
         }
     }

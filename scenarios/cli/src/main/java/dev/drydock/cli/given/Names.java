@@ -60,7 +60,7 @@ public abstract class Names implements Iterable<String> {
     /** Balancing policies. */
     public static final class Policies extends Names {
         Policies() {
-            super(() -> Protocols.builtIn().policies().keySet());
+            super(() -> Protocols.builtIn().policiesAndBrokers().keySet());
         }
     }
 
@@ -84,7 +84,7 @@ public abstract class Names implements Iterable<String> {
     public static final class Described extends Names {
         Described() {
             super(() -> union(
-                    Protocols.builtIn().policies().keySet(),
+                    Protocols.builtIn().policiesAndBrokers().keySet(),
                     Protocols.builtIn().placements().keySet()));
         }
     }

@@ -79,6 +79,10 @@ final class ServiceMembers {
                     "live runs do not support requests to several servers or to other services: remove fanOut and"
                             + " calls from " + spec.name());
         }
+        if (spec.broker().isPresent()) {
+            throw new InputException("live runs do not support queues, and " + spec.name() + " uses "
+                    + spec.broker().get().system() + "; simulate it with drydock run");
+        }
         if (spec.balancer().connections().isPresent()) {
             throw new InputException(
                     "live runs do not support connections, because a live balancer chooses for each request: remove balancer.connections from "

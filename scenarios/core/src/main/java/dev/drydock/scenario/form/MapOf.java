@@ -1,5 +1,6 @@
 package dev.drydock.scenario.form;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,5 +40,12 @@ public final class MapOf {
     /** True if any of these keys has a value. */
     public boolean hasAny(List<String> keys) {
         return keys.stream().anyMatch(values::containsKey);
+    }
+
+    /** Returns these values and the defaults of further keys. */
+    MapOf withDefaults(List<? extends Key<?, ?>> keys) {
+        Map<String, Object> all = new LinkedHashMap<>(values);
+        keys.forEach(key -> key.whenAbsent().ifPresent(value -> all.put(key.name(), value)));
+        return new MapOf(all, written);
     }
 }

@@ -15,10 +15,34 @@ import java.util.function.Function;
  * @param expected for messages: {@code a map with the keys read, write and cas}
  * @param keys in the order in which they are printed
  * @param build may throw an IllegalArgumentException, whose message is shown to the user
+ * @param misnomers returns the error about a key that it lacks but recognises, such as the name of a setting in another system
  */
-public record RecordForm<R>(String expected, List<Key<R, ?>> keys, Function<MapOf, R> build) implements Form<R> {
+public record RecordForm<R>(
+        String expected, List<Key<R, ?>> keys, Function<MapOf, R> build, Function<String, Optional<String>> misnomers)
+        implements Form<R> {
     public RecordForm {
         keys = List.copyOf(keys);
+    }
+
+    /** Creates a form that recognises no other keys. */
+    public RecordForm(String expected, List<Key<R, ?>> keys, Function<MapOf, R> build) {
+        this(expected, keys, build, name -> Optional.empty());
+    }
+
+    /** Returns the same form with errors of its own about some unknown keys. */
+    public RecordForm<R> recognising(Function<String, Optional<String>> errors) {
+        return new RecordForm<>(expected, keys, build, errors);
+    }
+
+    /** Returns the same form without some keys, which then have their defaults. */
+    public RecordForm<R> without(String... names) {
+        List<String> left = List.of(names);
+        return new RecordForm<>(
+                expected,
+                keys.stream().filter(key -> !left.contains(key.name())).toList(),
+                map -> build.apply(map.withDefaults(
+                        keys.stream().filter(key -> left.contains(key.name())).toList())),
+                misnomers);
     }
 
     /** Starts the definition of a form. */
@@ -38,7 +62,8 @@ public record RecordForm<R>(String expected, List<Key<R, ?>> keys, Function<MapO
                 keys.stream()
                         .<Key<R, ?>>map(key -> key.name().equals(name) ? key.with(form) : key)
                         .toList(),
-                build);
+                build,
+                misnomers);
     }
 
     @Override
@@ -51,7 +76,7 @@ public record RecordForm<R>(String expected, List<Key<R, ?>> keys, Function<MapO
         for (String name : entries.keySet()) {
             if (!names().contains(name)) {
                 wrong = true;
-                value.mistakeAtKey(name, unknown(name));
+                value.mistakeAtKey(name, misnomers.apply(name).orElseGet(() -> unknown(name)));
             }
         }
         Map<String, Object> values = new LinkedHashMap<>();

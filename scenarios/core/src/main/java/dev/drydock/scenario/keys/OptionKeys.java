@@ -112,7 +112,11 @@ final class OptionKeys {
             check.accept(options);
             return options;
         });
-        return new RecordForm<>(what + " such as " + example(form.keys()), form.keys(), form.build());
+        return new RecordForm<>(
+                what + " such as " + example(form.keys()),
+                form.keys(),
+                form.build(),
+                name -> BrokerSettings.error(type, name));
     }
 
     /** Returns a map with the required keys or, if there are none, with the first key. */

@@ -7,6 +7,7 @@ import dev.drydock.scenario.form.ChoiceForm;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.NamedForm;
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import java.util.List;
 
@@ -15,8 +16,9 @@ final class PolicyKeys {
     private PolicyKeys() {}
 
     static Form<PolicySpec<?>> form(Protocols protocols) {
-        List<PlugIn<PolicySpec<?>>> plugIns =
-                protocols.policies().values().stream().map(PolicyKeys::plugIn).toList();
+        List<PlugIn<PolicySpec<?>>> plugIns = protocols.policiesAndBrokers().values().stream()
+                .map(PolicyKeys::plugIn)
+                .toList();
         return new NamedForm<>(
                 "policy",
                 new ChoiceForm<>(
@@ -29,8 +31,10 @@ final class PolicyKeys {
     @SuppressWarnings("unchecked") // The options are read in the form of the provider's own record.
     private static <O extends Record> PlugIn<PolicySpec<?>> plugIn(PolicyProvider<O> provider) {
         return new PlugIn<>(provider.name(), provider.summary(), provider.defaults(), options -> {
-            // Throws if the options contradict each other.
-            provider.create((O) options, new Setup(0, 1, 0, new RandomStream(0)));
+            if (!(options instanceof BrokerSpec)) {
+                // Throws if the options contradict each other.
+                provider.create((O) options, new Setup(0, 1, 0, new RandomStream(0)));
+            }
             return new PolicySpec<>(provider, (O) options);
         });
     }

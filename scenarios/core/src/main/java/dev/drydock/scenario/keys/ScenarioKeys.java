@@ -8,6 +8,7 @@ import static dev.drydock.scenario.form.Forms.count;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.scenario.ContainerLimits;
+import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.ExpectParser;
 import dev.drydock.scenario.Measuring;
@@ -26,6 +27,7 @@ import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.form.ScalarForm;
 import dev.drydock.scenario.form.SchemaDefinitions;
 import dev.drydock.sim.network.NetworkSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -176,7 +178,18 @@ public final class ScenarioKeys {
                         ServiceKeys.form(protocols),
                         List.of(),
                         "Balanced services by name. Default: none.",
-                        Scenario::services)
+                        scenario -> scenario.services().stream()
+                                .filter(each -> each.queue().isEmpty())
+                                .toList())
+                .optional(
+                        "queues",
+                        QueueKeys.form(),
+                        "Message queues by name, as in RabbitMQ or Kafka. Default: none.",
+                        "{ orders: { rabbitmq: {}, publish: { poisson: 50/s }, consumers: {} } }",
+                        scenario -> Optional.of(scenario.services().stream()
+                                        .filter(each -> each.queue().isPresent())
+                                        .toList())
+                                .filter(queues -> !queues.isEmpty()))
                 .optional(
                         "workload",
                         WorkloadKeys.FORM,
@@ -253,6 +266,9 @@ public final class ScenarioKeys {
         protocols.parts().keySet().forEach(key -> map.<Record>maybe(key).ifPresent(options -> parts.put(key, options)));
         long duration = map.the("duration");
         Measuring measure = map.the("measure");
+        List<ServiceSpec> services = ServiceKeys.together(
+                map.the("services"), map.<List<ServiceSpec>>maybe("queues").orElse(List.of()));
+        EntryMeasures entry = new EntryMeasures(services, protocols.measures());
         return new Scenario(
                 map.the("scenario"),
                 map.the("about"),
@@ -261,15 +277,17 @@ public final class ScenarioKeys {
                 map.the("network"),
                 map.maybe("machines"),
                 map.maybe("nodes"),
-                map.the("services"),
+                services,
                 map.maybe("workload"),
                 map.the("faults"),
                 map.the("operator"),
-                measure.lasting(duration),
-                map.the("expect"),
+                entry.plain(measure.lasting(duration)),
+                map.<List<Expect>>the("expect").stream().map(entry::plain).toList(),
                 map.maybe("live"),
                 map.the("sweep"),
-                map.<List<String>>maybe("answer").orElse(List.of()),
+                map.<List<String>>maybe("answer").orElse(List.of()).stream()
+                        .map(entry::plain)
+                        .toList(),
                 parts);
     }
 

@@ -6,6 +6,8 @@ import dev.drydock.engine.server.Discipline;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Range;
 import dev.drydock.scenario.form.Form;
+import dev.drydock.scenario.form.ListForm;
+import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.sim.service.spec.ContainerServers;
 import dev.drydock.sim.service.spec.ServerFault;
 import dev.drydock.sim.service.spec.ServerSpec;
@@ -21,6 +23,18 @@ final class ServerKeys {
 
     static final Form<ServersSpec> FORM = OptionKeys.of(Servers.class).as(Servers::spec, Servers::of);
     static final ServersSpec DEFAULT = new ServersSpec(List.of(ServerSpec.DEFAULTS), Optional.empty(), Discipline.FIFO);
+
+    /** Returns the keys of servers that are consumers, with those of no use to a broker left out. */
+    static RecordForm<ServersSpec> ofConsumers() {
+        RecordForm<Servers> form = OptionKeys.of(Servers.class)
+                .without("weight", "overprovisioning", "queue", "discipline", "admission")
+                .with(
+                        "groups",
+                        new ListForm<>(OptionKeys.of(Group.class).without("weight", "priority", "backup"), false));
+        return RecordForm.<ServersSpec>of(form.expected())
+                .including(form, Servers::of)
+                .build(map -> form.build().apply(map).spec());
+    }
 
     /** Equal servers. */
     private record Group(

@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The keys under {@code services}. Those of a service and its balancers are described here rather than on their records,
@@ -46,10 +47,19 @@ final class ServiceKeys {
         return new MapForm<>("names of services", service(protocols)).as(ServiceKeys::named, ServiceKeys::byName);
     }
 
-    private static List<ServiceSpec> named(Map<String, ServiceSpec> services) {
+    /** Gives services or queues their names. */
+    static List<ServiceSpec> named(Map<String, ServiceSpec> services) {
         List<ServiceSpec> named = new ArrayList<>();
-        services.forEach((name, service) -> named.add(service.withName(name).withStreams(streams(named.size()))));
+        services.forEach((name, service) -> named.add(service.withName(name)));
         return named;
+    }
+
+    /** Returns the services and then the queues, each with its random streams. */
+    static List<ServiceSpec> together(List<ServiceSpec> services, List<ServiceSpec> queues) {
+        List<ServiceSpec> all = new ArrayList<>();
+        Stream.concat(services.stream(), queues.stream())
+                .forEach(each -> all.add(each.withStreams(streams(all.size()))));
+        return all;
     }
 
     /** Identifies random streams by a service's place in the file. That of the first is the usual name, which stored runs have used. */
@@ -57,7 +67,7 @@ final class ServiceKeys {
         return place == 0 ? "api" : String.valueOf(place + 1);
     }
 
-    private static Map<String, ServiceSpec> byName(List<ServiceSpec> services) {
+    static Map<String, ServiceSpec> byName(List<ServiceSpec> services) {
         Map<String, ServiceSpec> byName = new LinkedHashMap<>();
         services.forEach(service -> byName.put(service.name(), service));
         return byName;
@@ -77,7 +87,7 @@ final class ServiceKeys {
                         "How long a core of speed 1 works on a request. Default: exponential with mean 10ms, or as"
                                 + " recorded in the trace of the arrivals.",
                         "{ exponential: 10ms }",
-                        service -> containsWork(service.traffic()) ? Optional.empty() : Optional.of(service.work()))
+                        ServiceKeys::writtenWork)
                 .optional(
                         "workPer",
                         Forms.constant("a value", WorkPer.class),
@@ -146,7 +156,12 @@ final class ServiceKeys {
         return traffic.isPresent() && traffic.get().containsWork();
     }
 
-    private static Distribution work(Optional<TrafficSpec> traffic, Optional<Distribution> said) {
+    /** Returns the work as a file states it; empty if a trace contains it. */
+    static Optional<Distribution> writtenWork(ServiceSpec service) {
+        return containsWork(service.traffic()) ? Optional.empty() : Optional.of(service.work());
+    }
+
+    static Distribution work(Optional<TrafficSpec> traffic, Optional<Distribution> said) {
         if (!containsWork(traffic)) {
             return said.orElse(new Drawn(new TimeShape.Exponential(10_000_000)));
         }

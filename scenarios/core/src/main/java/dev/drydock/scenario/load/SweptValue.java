@@ -73,6 +73,14 @@ record SweptValue(String label, Setting setting) {
                         .values()
                         .forEach(
                                 service -> policies(service).ifPresent(several -> swept.put(several.path(), several))));
+        document.root()
+                .under("queues")
+                .ifPresent(queues -> queues.entries()
+                        .values()
+                        .forEach(queue -> queue.under("consumers")
+                                .flatMap(consumers -> consumers.under("prefetch"))
+                                .filter(prefetch -> prefetch.elements().size() > 1)
+                                .ifPresent(several -> swept.put(several.path(), several))));
         document.root().under("sweep").ifPresent(sweep -> swept.putAll(sweep.entries()));
         return swept;
     }

@@ -4,6 +4,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
@@ -40,7 +41,10 @@ final class ComparisonSetup {
         this.protocols = run.protocols();
         this.settings = new ArrayList<>(run.settings());
         this.loaded = run.loaded();
-        this.measure = choices.measure() == null ? null : checked(choices.measure(), loaded.scenario());
+        this.measure = choices.measure() == null
+                ? null
+                : new EntryMeasures(loaded.scenario().services(), protocols.measures())
+                        .plain(checked(choices.measure(), loaded.scenario()));
         if (loaded.scenario().measure().trials() == 1 && choices.trials() != 1) {
             set("--trials ", "measure.trials", Integer.toString(choices.trials()));
         }
@@ -84,11 +88,13 @@ final class ComparisonSetup {
         }
         Optional<String> other = entries.stream()
                 .skip(1)
-                .filter(name -> key.startsWith("services." + name + "."))
+                .filter(name -> key.startsWith("services." + name + ".") || key.startsWith("queues." + name + "."))
                 .map(name -> name + "." + TAIL)
                 .findFirst()
                 .or(() -> Optional.of(ofGroup)
-                        .filter(any -> scenario.workload().isPresent() && !key.startsWith("services.")));
+                        .filter(any -> scenario.workload().isPresent()
+                                && !key.startsWith("services.")
+                                && !key.startsWith("queues.")));
         return other.map(usual -> scenario.answer().stream()
                         .filter(name -> protocols
                                 .measures()
@@ -161,7 +167,9 @@ final class ComparisonSetup {
 
     /** The service with several policies, or else the first that receives requests. */
     private Optional<ServiceSpec> balanced() {
-        List<ServiceSpec> services = loaded.scenario().services();
+        List<ServiceSpec> services = loaded.scenario().services().stream()
+                .filter(service -> service.queue().isEmpty())
+                .toList();
         return services.stream()
                 .filter(service -> service.balancer().policies().size() > 1)
                 .findFirst()
@@ -204,7 +212,7 @@ final class ComparisonSetup {
         List<String> all = new ArrayList<>(
                 wanted == null
                         ? written(service)
-                        : PolicyList.of(wanted, protocols.policies().keySet()));
+                        : PolicyList.of(wanted, protocols.policiesAndBrokers().keySet()));
         boolean oracle = all.contains(BEST);
         if (withReferences && all.size() + (all.contains(WORST) ? 0 : 1) > 1) {
             for (String name : List.of(WORST, BEST)) {

@@ -60,6 +60,9 @@ public final class Job extends Attempt {
     /** Load that its server reports with the answer; null if it reports none. */
     public Load load;
 
+    /** Whether it is a poison message, which calls no other service. */
+    public boolean poisoned;
+
     /** Is notified of its outcome; null for the cost of a probe. */
     JobSender sender;
     /** Whether it was cancelled before it reached its server. */

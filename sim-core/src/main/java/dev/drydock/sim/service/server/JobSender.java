@@ -11,6 +11,9 @@ public interface JobSender {
     /** A job has left its server; the answer is still in transit. */
     void left(Job job, Ended ended);
 
+    /** A job that is still needed will never be answered. Only a sender inside the server's own process can know that. */
+    default void lost(Job job) {}
+
     /** A job that was no longer needed has ended. */
     void abandoned(Job job);
 }

@@ -29,6 +29,7 @@ public final class Jobs {
         job.deadline = deadline;
         job.waited = 0;
         job.stopped = false;
+        job.poisoned = false;
         job.priority = 0;
         return job;
     }

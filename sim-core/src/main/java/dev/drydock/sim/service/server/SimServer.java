@@ -53,6 +53,8 @@ public abstract class SimServer extends Entity {
     private Pace pace;
     /** Null until the first fault. */
     private FaultEffects faultEffects;
+    /** Counts the messages that its consumers have fetched ahead, as if they were busy cores; null until there are any. */
+    private Occupancy prefetched;
 
     SimServer(SimServers all, int number, ServerSpec spec) {
         super(all.simulation);
@@ -221,6 +223,7 @@ public abstract class SimServer extends Entity {
     final void lose(Job job) {
         if (job.request >= 0) {
             job.state = Job.LOST;
+            job.sender.lost(job);
         } else if (job.request == Job.NOBODY) {
             job.sender.abandoned(job);
         } else {
@@ -406,8 +409,17 @@ public abstract class SimServer extends Entity {
         return occupancy.busyArea(simulation.now());
     }
 
-    /** Returns the integral over time of the number of jobs at the server, in nanoseconds. */
+    /** Changes the number of messages that wait at the server's consumers, and are not jobs yet. */
+    public final void prefetched(int change) {
+        if (prefetched == null) {
+            prefetched = new Occupancy(simulation.now());
+        }
+        prefetched.busy(change, simulation.now());
+    }
+
+    /** Returns the integral over time of the number of jobs and prefetched messages at the server, in nanoseconds. */
     public final double presentArea() {
-        return occupancy.presentArea(simulation.now());
+        double jobs = occupancy.presentArea(simulation.now());
+        return prefetched == null ? jobs : jobs + prefetched.busyArea(simulation.now());
     }
 }

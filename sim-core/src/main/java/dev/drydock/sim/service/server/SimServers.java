@@ -98,7 +98,7 @@ public final class SimServers {
 
     /** Returns true if a job needs other services, even if it is no longer needed itself. */
     boolean asksOthers(Job job) {
-        return downstream != null && job.request >= Job.NOBODY;
+        return downstream != null && job.request >= Job.NOBODY && !job.poisoned;
     }
 
     /** Returns true if cores wait for other services. */

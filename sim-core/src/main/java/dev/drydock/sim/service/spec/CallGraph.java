@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Calls between services. They must name existing services and have no cycles, in which a request would never end. */
 final class CallGraph {
@@ -24,18 +25,31 @@ final class CallGraph {
         if (path.contains(service.name())) {
             List<String> circle = new ArrayList<>(path.subList(path.indexOf(service.name()), path.size()));
             circle.add(service.name());
+            boolean deadLetters = IntStream.range(1, circle.size())
+                    .anyMatch(i -> !calls(byName.get(circle.get(i - 1)), circle.get(i)));
             throw new IllegalArgumentException(
-                    "services must not call each other in a cycle: " + String.join(" calls ", circle));
+                    deadLetters
+                            ? "dead letters must not return to their queue, as they would by "
+                                    + String.join(", ", circle) + ": delayed retries are not modelled"
+                            : "services must not call each other in a cycle: " + String.join(" calls ", circle));
         }
         path.add(service.name());
-        for (CallSpec call : service.calls().calls()) {
-            ServiceSpec callee = byName.get(call.service());
+        for (String target : service.targets()) {
+            ServiceSpec callee = byName.get(target);
             if (callee == null) {
-                throw new IllegalArgumentException(service.name() + " calls the service '" + call.service()
-                        + "', which does not exist; the services are " + String.join(", ", byName.keySet()));
+                boolean queues =
+                        byName.values().stream().anyMatch(each -> each.queue().isPresent());
+                throw new IllegalArgumentException(service.name()
+                        + (calls(service, target) ? " calls the service '" : " sends dead letters to '") + target
+                        + "', which does not exist; the services " + (queues ? "and queues " : "") + "are "
+                        + String.join(", ", byName.keySet()));
             }
             visit(callee, path);
         }
         path.removeLast();
+    }
+
+    private static boolean calls(ServiceSpec service, String target) {
+        return service.calls().calls().stream().anyMatch(call -> call.service().equals(target));
     }
 }

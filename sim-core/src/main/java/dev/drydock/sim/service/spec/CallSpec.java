@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param need all when empty
  */
 public record CallSpec(
-        @About(value = "The service that is called.", example = "db")
+        @About(value = "The service that is called, or the queue that is published to.", example = "db")
         String service,
 
         @About(value = "Number of requests sent there.", key = "fanOut", byDefault = "1") @Range(min = 1, max = 100_000)

@@ -3,7 +3,9 @@ package dev.drydock.sim.service.spec;
 import dev.drydock.protocol.balance.CallerFactory;
 import dev.drydock.sim.random.Distribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One service: servers that do the same work, and their balancers.
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param caller timeouts, retries and the like; each request is sent once, and waited for, when empty
  * @param workPer whether retries and hedges repeat the work of the first attempt
  * @param streams identifies its random streams, so that a new name changes no draw; empty to use the name
+ * @param queue present if it is a queue, whose policy is a broker and whose servers are consumers
  */
 @RecordBuilder
 public record ServiceSpec(
@@ -28,14 +31,17 @@ public record ServiceSpec(
         CallsSpec calls,
         Optional<CallerFactory> caller,
         WorkPer workPer,
-        String streams)
+        String streams,
+        Optional<QueueSpec> queue)
         implements ServiceSpecBuilder.With {
     private static final long MOST_CONNECTIONS = 1_000_000;
 
     /** @throws IllegalArgumentException with a sentence for the user */
     public ServiceSpec {
         if (!name.matches("[A-Za-z][A-Za-z0-9-]*")) {
-            throw new IllegalArgumentException("the name of a service must be a word such as api, not '" + name + "'");
+            throw new IllegalArgumentException("the name of a "
+                    + (queue.isPresent() ? "queue must be a word such as orders" : "service must be a word such as api")
+                    + ", not '" + name + "'");
         }
         if (traffic.isPresent() && traffic.get().load().isPresent() && !Double.isFinite(work.mean())) {
             throw new IllegalArgumentException("the load of " + name + " cannot be set: its work has no finite mean");
@@ -51,6 +57,7 @@ public record ServiceSpec(
                     + " contains the work of a request, but a request asks several servers: give the work for"
                     + " each server instead");
         }
+        BrokerLimits.check(servers, balancer, fanOut.isPresent(), caller.isPresent());
         int count = servers.servers().size();
         if (servers.containers().isPresent() && balancer.discovery().isPresent()) {
             throw new IllegalArgumentException("the servers of " + name
@@ -111,7 +118,35 @@ public record ServiceSpec(
             CallsSpec calls,
             Optional<CallerFactory> caller,
             WorkPer workPer) {
-        this(name, traffic, work, servers, balancer, fanOut, calls, caller, workPer, "");
+        this(name, traffic, work, servers, balancer, fanOut, calls, caller, workPer, "", Optional.empty());
+    }
+
+    /** Returns the broker that its servers pull from; empty if its policy, or the first of several, chooses servers. */
+    public Optional<BrokerSpec> broker() {
+        return balancer.policies().stream()
+                .limit(1)
+                .<Object>map(PolicySpec::options)
+                .filter(BrokerSpec.class::isInstance)
+                .map(BrokerSpec.class::cast)
+                .findFirst();
+    }
+
+    /** Returns the names of the services and queues that it sends requests or dead letters to. */
+    public List<String> targets() {
+        return Stream.concat(
+                        calls.calls().stream().map(CallSpec::service),
+                        broker().flatMap(BrokerSpec::deadLetters).stream())
+                .toList();
+    }
+
+    /** Returns its path in scenario files, such as {@code services.api}. */
+    public String key() {
+        return (queue.isPresent() ? "queues." : "services.") + name;
+    }
+
+    /** Returns the path of its servers in scenario files. */
+    public String serversKey() {
+        return key() + (queue.isPresent() ? ".consumers" : ".servers");
     }
 
     /** Returns the name that this service has in the names of random streams. */

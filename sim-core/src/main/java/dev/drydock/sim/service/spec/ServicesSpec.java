@@ -28,11 +28,16 @@ public record ServicesSpec(List<ServiceSpec> services, MeasureSpec measure) {
                         "the balancer of " + service.name() + " needs a policy, such as random");
             }
             if (!names.add(service.name())) {
-                throw new IllegalArgumentException("two services have the name " + service.name());
+                throw new IllegalArgumentException(
+                        (service.queue().isPresent() ? "a service and a queue" : "two services") + " have the name "
+                                + service.name());
             }
         }
         if (services.stream().allMatch(service -> service.traffic().isEmpty())) {
-            throw new IllegalArgumentException("at least one service needs traffic");
+            throw new IllegalArgumentException(
+                    services.stream().anyMatch(service -> service.queue().isPresent())
+                            ? "at least one queue needs publish or a backlog, or one service needs traffic"
+                            : "at least one service needs traffic");
         }
         new CallGraph(services).check();
         requireOneRegistry(services);

@@ -34,4 +34,10 @@ public final class KeySource {
     public static long hash(int rank) {
         return RandomStream.mix(RandomStream.mix(rank + 1L));
     }
+
+    /** Returns the rank of a key by its {@linkplain #hash hash}; -1 for the key of a request that has its own. */
+    public static int rank(long key) {
+        long rank = RandomStream.unmix(RandomStream.unmix(key)) - 1;
+        return rank >= 0 && rank < Integer.MAX_VALUE ? (int) rank : -1;
+    }
 }

@@ -39,10 +39,23 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
         this.needsSeeds = spec.drawsParts() || spec.drawsAttempts();
         this.demands = new RequestDraws(spec, simulation::stream);
         this.arrivals = demands.clients() > 0 ? null : demands.arrivals();
-        String section = "services." + spec.name();
+        boolean queue = spec.queue().isPresent();
         this.loop = arrivals == null
-                ? new InstantLoop(demands.clients(), section + ".traffic", section + ".balancer.latency")
+                ? new InstantLoop(
+                        demands.clients(),
+                        spec.key() + (queue ? ".publish" : ".traffic.arrivals"),
+                        spec.key() + (queue ? ".latency" : ".balancer.latency"))
                 : null;
+    }
+
+    /** Sends requests at once, for which no client waits. */
+    public void preload(int count) {
+        RequestOrigin nobody = (tag, ended, waited) -> {};
+        for (int i = 0; i < count; i++) {
+            demands.next(demand, needsSeeds);
+            sent++;
+            service.begin(demand, nobody, 0);
+        }
     }
 
     /** Starts the arrivals. */

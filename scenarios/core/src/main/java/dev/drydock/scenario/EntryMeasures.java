@@ -1,0 +1,65 @@
+package dev.drydock.scenario;
+
+import dev.drydock.record.MeasureCatalogue;
+import dev.drydock.sim.service.Services;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The measures of the first service or queue with traffic have no prefix. People may write one all the same: {@code orders.redelivered}
+ * then means {@code redelivered}.
+ */
+public final class EntryMeasures {
+    /** Empty if nothing has traffic. */
+    private final Optional<String> entry;
+
+    private final MeasureCatalogue measures;
+
+    public EntryMeasures(List<ServiceSpec> services, MeasureCatalogue measures) {
+        this.entry = services.stream()
+                .filter(each -> each.traffic().isPresent())
+                .map(ServiceSpec::name)
+                .findFirst();
+        this.measures = measures;
+    }
+
+    /** Returns the name under which a measure is recorded. A workload with the same name keeps its own measures. */
+    public String plain(String name) {
+        return measures.named(name)
+                .filter(measure -> entry.equals(Optional.of(measure.owner())))
+                .map(measure -> name.substring(measure.owner().length() + 1))
+                .filter(plain -> Services.measures().stream()
+                        .anyMatch(each -> each.name().equals(plain)))
+                .orElse(name);
+    }
+
+    /** Returns an expectation about the measure that is recorded. */
+    public Expect plain(Expect expect) {
+        return switch (expect) {
+            case Expect.Bound bound ->
+                new Expect.Bound(
+                        bound.text(),
+                        measures.named(plain(bound.measure().name())).orElseThrow(),
+                        bound.comparison(),
+                        bound.bound());
+            case Expect.With with -> new Expect.With(with.text(), plain(with.claim()), with.settings());
+            default -> expect;
+        };
+    }
+
+    /** Returns settings whose precision is about the measures that are recorded. */
+    public Measuring plain(Measuring measuring) {
+        Map<String, Double> bounds = new LinkedHashMap<>();
+        measuring.precision().bounds().forEach((name, bound) -> bounds.put(plain(name), bound));
+        return new Measuring(
+                measuring.warmupNanos(),
+                measuring.trials(),
+                measuring.intervalNanos(),
+                measuring.confidence(),
+                measuring.untilLeader(),
+                new Precision(bounds, measuring.precision().maxTrials()));
+    }
+}

@@ -1,0 +1,206 @@
+package dev.drydock.scenario.keys;
+
+import static dev.drydock.scenario.keys.TimeForms.DISTRIBUTION;
+
+import dev.drydock.scenario.form.Form;
+import dev.drydock.scenario.form.Forms;
+import dev.drydock.scenario.form.MapForm;
+import dev.drydock.scenario.form.MapOf;
+import dev.drydock.scenario.form.OneOrMoreForm;
+import dev.drydock.scenario.form.RecordForm;
+import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.spec.BalancerSpec;
+import dev.drydock.sim.service.spec.Brokers;
+import dev.drydock.sim.service.spec.CallsSpec;
+import dev.drydock.sim.service.spec.KafkaSpec;
+import dev.drydock.sim.service.spec.PolicySpec;
+import dev.drydock.sim.service.spec.QueueSpec;
+import dev.drydock.sim.service.spec.RabbitMqSpec;
+import dev.drydock.sim.service.spec.ServersSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.TrafficSpec;
+import dev.drydock.sim.workload.ArrivalSpec;
+import dev.drydock.sim.workload.KeySpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The keys under {@code queues}. Each queue becomes a service whose policy is its broker and whose servers are its consumers. */
+final class QueueKeys {
+    private static final RecordForm<ServersSpec> SERVERS = ServerKeys.ofConsumers();
+    private static final RecordForm<CallsSpec> CALLS =
+            OptionKeys.of(CallsSpec.class).without("holdsCore");
+    private static final RecordForm<QueueSpec.Contents> CONTENTS = OptionKeys.of(QueueSpec.Contents.class);
+    private static final Form<Integer> PREFETCH =
+            Forms.INTEGER.as(count -> RabbitMqSpec.DEFAULTS.withPrefetch(count).prefetch(), count -> count);
+
+    /** The arrivals of a queue that has nothing but its backlog. */
+    private static final ArrivalSpec NO_ARRIVALS = new ArrivalSpec.Trace(List.of());
+
+    /** What is written under {@code consumers}. */
+    private record Consumers(
+            ServersSpec servers, Optional<Distribution> work, Optional<List<Integer>> prefetch, CallsSpec calls) {
+        static final Consumers NONE =
+                new Consumers(ServerKeys.DEFAULT, Optional.empty(), Optional.empty(), CallsSpec.NONE);
+
+        static Optional<Consumers> of(ServiceSpec queue) {
+            List<Integer> windows = queue.balancer().policies().stream()
+                    .flatMap(policy -> policy.options() instanceof RabbitMqSpec rabbit
+                            ? Stream.of(rabbit.prefetch())
+                            : Stream.empty())
+                    .toList();
+            return Optional.of(new Consumers(
+                            queue.servers(),
+                            ServiceKeys.writtenWork(queue),
+                            Optional.of(windows).filter(all -> all.size() > 1),
+                            queue.calls()))
+                    .filter(all -> queue.queue().orElseThrow().consumed());
+        }
+    }
+
+    private QueueKeys() {}
+
+    /** Returns the form of {@code queues}. */
+    static Form<List<ServiceSpec>> form() {
+        return new MapForm<>("names of queues", queue()).as(ServiceKeys::named, ServiceKeys::byName);
+    }
+
+    private static RecordForm<Consumers> consumers() {
+        return RecordForm.<Consumers>of("consumers, a map with keys such as count and work")
+                .optional(
+                        "work",
+                        DISTRIBUTION,
+                        "How long a core of speed 1 works on a message. Default: exponential with mean 10ms, or as recorded in the trace"
+                                + " of publish.",
+                        "{ exponential: 10ms }",
+                        Consumers::work)
+                .optional(
+                        "prefetch",
+                        new OneOrMoreForm<>(PREFETCH),
+                        "The same as rabbitmq.prefetch. Several in a list: each makes a variant.",
+                        "10",
+                        Consumers::prefetch)
+                .including(SERVERS, Consumers::servers)
+                .including(CALLS, Consumers::calls)
+                .build(map -> new Consumers(
+                        SERVERS.build().apply(map),
+                        map.maybe("work"),
+                        map.maybe("prefetch"),
+                        CALLS.build().apply(map)))
+                .recognising(name -> name.equals("concurrency")
+                        ? Optional.of("must be written as cores: each core of a server is one consumer")
+                        : BrokerSettings.misplaced(name));
+    }
+
+    private static RecordForm<ServiceSpec> queue() {
+        return RecordForm.<ServiceSpec>of("a queue, a map with keys such as rabbitmq, publish and consumers")
+                .optional(
+                        "rabbitmq",
+                        OptionKeys.of(RabbitMqSpec.class),
+                        "A queue of RabbitMQ. Either this or kafka is required.",
+                        "{ prefetch: 10 }",
+                        queue -> broker(queue, RabbitMqSpec.class)
+                                .map(rabbit ->
+                                        queue.balancer().policies().size() > 1 ? rabbit.withPrefetch(0) : rabbit))
+                .optional(
+                        "kafka",
+                        OptionKeys.of(KafkaSpec.class),
+                        "Topics of Kafka with one consumer group.",
+                        "{ partitions: 12 }",
+                        queue -> broker(queue, KafkaSpec.class))
+                .optional(
+                        "publish",
+                        ArrivalKeys.FORM,
+                        "When messages are published from outside. Default: only services and other queues publish.",
+                        "{ poisson: 150/s }",
+                        queue -> queue.traffic()
+                                .map(TrafficSpec::arrivals)
+                                .filter(arrivals -> !arrivals.equals(NO_ARRIVALS)))
+                .optional(
+                        "keys",
+                        OptionForms.choice(KeySpec.class),
+                        "Keys of the messages from outside. Default: those of keyNames, equally popular; without these, each message has its own.",
+                        "{ zipf: { count: 1000, exponent: 0.99 } }",
+                        queue -> queue.traffic().flatMap(TrafficSpec::keys))
+                .optional(
+                        "consumers",
+                        consumers(),
+                        "The servers that handle the messages; each core is one consumer. Default: none, as for a queue of dead letters.",
+                        "{ count: 3, work: 10ms }",
+                        Consumers::of)
+                .optional(
+                        "latency",
+                        DISTRIBUTION,
+                        "One-way delay between the broker and its clients. Default: none.",
+                        "1ms",
+                        queue -> queue.balancer().latency())
+                .including(CONTENTS, queue -> queue.queue().orElseThrow().contents())
+                .build(QueueKeys::queue)
+                .recognising(BrokerSettings::misplaced);
+    }
+
+    private static <B> Optional<B> broker(ServiceSpec queue, Class<B> system) {
+        return queue.broker().filter(system::isInstance).map(system::cast);
+    }
+
+    private static ServiceSpec queue(MapOf map) {
+        Optional<Consumers> given = map.maybe("consumers");
+        Consumers consumers = given.orElse(Consumers.NONE);
+        QueueSpec.Contents contents = CONTENTS.build().apply(map);
+        Optional<TrafficSpec> traffic = traffic(map, contents);
+        return new ServiceSpec(
+                "queue",
+                traffic,
+                ServiceKeys.work(traffic, consumers.work),
+                consumers.servers,
+                new BalancerSpec(brokers(map, consumers.prefetch), 1, map.maybe("latency")),
+                Optional.empty(),
+                consumers.calls,
+                Optional.empty(),
+                ServiceSpec.usualWorkPer(traffic),
+                "",
+                Optional.of(new QueueSpec(given.isPresent(), contents)));
+    }
+
+    private static Optional<TrafficSpec> traffic(MapOf map, QueueSpec.Contents contents) {
+        int names = contents.keyNames().size();
+        Optional<KeySpec> keys = map.<KeySpec>maybe("keys")
+                .or(() -> Optional.of(names).filter(count -> count > 0).map(KeySpec.Uniform::new));
+        Optional<TrafficSpec> traffic = map.<ArrivalSpec>maybe("publish")
+                .or(() -> Optional.of(NO_ARRIVALS).filter(none -> contents.backlog() > 0))
+                .map(arrivals -> new TrafficSpec(arrivals, Optional.empty(), keys, List.of()));
+        if (traffic.isEmpty() && map.isWritten("keys")) {
+            throw new IllegalArgumentException(
+                    "keys needs publish or a backlog; messages from a service have the keys of its traffic");
+        }
+        if (contents.backlog() > 0 && traffic.orElseThrow().containsWork()) {
+            throw new IllegalArgumentException(
+                    "the trace contains the work of each message, but none for a backlog: remove backlog");
+        }
+        return traffic;
+    }
+
+    private static List<PolicySpec<?>> brokers(MapOf map, Optional<List<Integer>> prefetch) {
+        Optional<RabbitMqSpec> rabbit = map.maybe("rabbitmq");
+        Optional<KafkaSpec> kafka = map.maybe("kafka");
+        if (rabbit.isPresent() == kafka.isPresent()) {
+            throw new IllegalArgumentException(
+                    rabbit.isPresent()
+                            ? "must have either rabbitmq or kafka, not both; to compare them, list them as policies of a service"
+                            : "must name its broker, such as rabbitmq: {} or kafka: { partitions: 12 }");
+        }
+        if (prefetch.isEmpty()) {
+            return List.of(Brokers.policy(rabbit.isPresent() ? rabbit.get() : kafka.get()));
+        }
+        if (kafka.isPresent()) {
+            throw new IllegalArgumentException(
+                    "consumers.prefetch is a setting of RabbitMQ; in Kafka, use kafka.maxPollRecords");
+        }
+        if (rabbit.get().prefetch() != 0) {
+            throw new IllegalArgumentException("prefetch must be under either rabbitmq or consumers, not both");
+        }
+        return prefetch.get().stream()
+                .<PolicySpec<?>>map(count -> Brokers.policy(rabbit.get().withPrefetch(count)))
+                .toList();
+    }
+}

@@ -1,0 +1,118 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Measure;
+import java.util.List;
+
+/** Declares what {@link QueueStats} measures. Counts include the time after the load, in which the queue drains. */
+public final class QueueMeasures {
+    public static final String LENGTH_MEAN = "length.mean";
+    public static final String LENGTH_MAX = "length.max";
+    public static final String AGE = "age.max";
+    public static final String UNACKED = "unacked.mean";
+    public static final String LAG_MEAN = "lag.mean";
+    public static final String LAG_MAX = "lag.max";
+    public static final String CATCH_UP = "catchUp";
+    public static final String REDELIVERED = "redelivered";
+    public static final String DUPLICATES = "duplicates";
+    public static final String DEAD_LETTERS = "deadLetters";
+    public static final String REFUSED = "refused";
+    public static final String LOSSES = "losses";
+    public static final String REBALANCES = "rebalances";
+    public static final String PAUSE_MAX = "pause.max";
+    public static final String PAUSE_TOTAL = "pause.total";
+
+    private QueueMeasures() {}
+
+    /** Returns the declarations. */
+    public static List<Measure> all() {
+        return Measure.group(
+                "Queue",
+                Measure.count(
+                                LENGTH_MEAN,
+                                "Queue length, mean",
+                                "Mean number of messages that wait at the broker: ready in RabbitMQ, not yet handled in Kafka.")
+                        .phrased("mean length of the queue"),
+                Measure.count(LENGTH_MAX, "Queue length, max", "Max number of messages that waited at the broker.")
+                        .phrased("max length of the queue")
+                        .ranked(122),
+                Measure.time(
+                                AGE,
+                                "Oldest message",
+                                "Max age that a message reached before it was done or given up, or when the trial ended.")
+                        .phrased("age of the oldest message")
+                        .ranked(123),
+                Measure.count(
+                                UNACKED,
+                                "Unacknowledged, mean",
+                                "Mean number of messages that consumers of RabbitMQ hold.")
+                        .preferring(Measure.Better.NEITHER)
+                        .phrased("mean number of unacknowledged messages"),
+                Measure.count(
+                                LAG_MEAN,
+                                "Lag, mean",
+                                "Mean of Kafka's lag: the end of the log minus the committed offset, over all partitions.")
+                        .phrased("mean lag"),
+                Measure.count(LAG_MAX, "Lag, max", "Max of Kafka's lag, over all partitions together.")
+                        .phrased("max lag")
+                        .ranked(121),
+                Measure.period(
+                                CATCH_UP,
+                                "Time to catch up",
+                                "Time from the max length until the queue was next empty, if there are faults, outages, containers or a backlog.")
+                        .with(traits -> traits.ifUnended("the consumers did not catch up within %s")),
+                Measure.count(
+                                REDELIVERED,
+                                "Redeliveries",
+                                "Number of deliveries of messages that had been delivered before.")
+                        .phrased("number of redeliveries")
+                        .stated("there were %s redeliveries")
+                        .ranked(124)
+                        .with(traits -> traits.ifZero("no message was redelivered")),
+                Measure.count(
+                                DUPLICATES,
+                                "Duplicates",
+                                "Number of times a message was handled successfully although it had been before.")
+                        .phrased("number of duplicates")
+                        .stated("there were %s duplicates")
+                        .ranked(125)
+                        .with(traits -> traits.ifZero("no message was handled twice")),
+                Measure.count(
+                                DEAD_LETTERS,
+                                "Dead letters",
+                                "Number of messages that expired, overflowed, were rejected, or reached a limit of deliveries or attempts.")
+                        .phrased("number of dead letters")
+                        .stated("%s messages became dead letters")
+                        .ranked(126)
+                        .with(traits -> traits.ifZero("no message became a dead letter")),
+                Measure.count(
+                                REFUSED,
+                                "Refused messages",
+                                "Number of messages that the broker did not confirm, because the queue was full or the broker down.")
+                        .phrased("number of refused messages")
+                        .stated("the broker refused %s messages")
+                        .with(traits -> traits.ifZero("the broker confirmed every message")),
+                Measure.count(
+                                LOSSES,
+                                "Confirmed but lost",
+                                "Number of confirmed messages that vanished: neither handled nor dead letters.")
+                        .phrased("number of confirmed messages that were lost")
+                        .stated("%s confirmed messages were lost")
+                        .with(traits -> traits.ifZero("no confirmed message vanished")),
+                Measure.count(
+                                REBALANCES,
+                                "Rebalances",
+                                "Number of times Kafka's consumer group began to change its assignment.")
+                        .phrased("number of rebalances"),
+                Measure.time(
+                                PAUSE_MAX,
+                                "Partition paused, longest",
+                                "Longest time in which a partition had no consumer, or one that was dead or frozen.")
+                        .phrased("longest pause of a partition")
+                        .ranked(127),
+                Measure.time(
+                                PAUSE_TOTAL,
+                                "Partition paused, total",
+                                "Total time during the load in which a partition had no working consumer; the mean over partitions.")
+                        .phrased("total pause of a partition"));
+    }
+}

@@ -1,0 +1,168 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.Track;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What a queue measures besides the times and outcomes of its messages, which are in {@link ServiceStats}. */
+public final class QueueStats {
+    private final Window window;
+    /** 0 for a queue without partitions. */
+    private final int partitions;
+
+    private final Gauge length;
+    private final Gauge held;
+    private final Gauge paused;
+    private final Ages ages;
+    private final Tallies[] events = new Tallies[Event.values().length];
+    private long peak;
+    private long peakAt;
+    /** Negative until the queue has been empty after its peak. */
+    private long catchUp;
+
+    private long longestPause;
+
+    /** What is counted. */
+    public enum Event {
+        REDELIVERY(QueueMeasures.REDELIVERED, "Redeliveries"),
+        DUPLICATE(QueueMeasures.DUPLICATES, "Duplicates"),
+        DEAD_LETTER(QueueMeasures.DEAD_LETTERS, "Dead letters"),
+        REFUSAL(QueueMeasures.REFUSED, "Refused messages"),
+        LOSS(QueueMeasures.LOSSES, "Confirmed but lost"),
+        REBALANCE(QueueMeasures.REBALANCES, "Rebalances");
+
+        private final String measure;
+        private final String title;
+
+        Event(String measure, String title) {
+            this.measure = measure;
+            this.title = title;
+        }
+    }
+
+    /** Creates the statistics of a queue with this number of partitions; 0 if it has none. */
+    public QueueStats(Window window, int partitions) {
+        this.window = window;
+        this.partitions = partitions;
+        this.length = new Gauge(window);
+        this.held = new Gauge(window);
+        this.paused = new Gauge(window);
+        this.ages = new Ages(window);
+        Arrays.setAll(events, each -> new Tallies(window));
+    }
+
+    /** Changes the number of messages that wait for a delivery. */
+    public void length(int more, long now) {
+        length.add(more, now);
+        if (now >= window.warmupNanos() && now < window.endNanos()) {
+            if (length.value() > peak) {
+                peak = length.value();
+                peakAt = now;
+                catchUp = -1;
+            } else if (catchUp < 0 && length.value() == 0) {
+                catchUp = now - peakAt;
+            }
+        }
+    }
+
+    /** Returns the number of messages that wait for a delivery. */
+    public long length() {
+        return length.value();
+    }
+
+    /** Changes the number of messages that the broker holds, delivered or not. */
+    public void held(int more, long now) {
+        held.add(more, now);
+    }
+
+    /** Returns the number of messages that the broker holds: ready and unacknowledged ones, or the lag. */
+    public long held() {
+        return held.value();
+    }
+
+    /** Counts an event. */
+    public void count(Event event, long now) {
+        events[event.ordinal()].add(now);
+    }
+
+    /** Notes a message that is done or given up, or that the trial has left. */
+    public void ended(long published, long now) {
+        ages.ended(published, now);
+    }
+
+    /** Notes that a partition has no working consumer from now on. */
+    public void pauseBegins(long now) {
+        paused.add(1, now);
+    }
+
+    /** Notes that a partition has a consumer again, or that the trial is over. */
+    public void pauseEnds(long since, long now) {
+        paused.add(-1, now);
+        longestPause = Math.max(longestPause, now - Math.max(since, window.warmupNanos()));
+    }
+
+    /**
+     * Adds the measures, at the end of the trial.
+     *
+     * @param disturbed whether a backlog is to be expected, so that the time to catch up means something
+     */
+    public void measure(String prefix, boolean disturbed, long now, Map<String, Double> measures) {
+        List.of(length, held, paused).forEach(gauge -> gauge.add(0, now));
+        measures.put(prefix + QueueMeasures.LENGTH_MEAN, length.mean());
+        measures.put(prefix + QueueMeasures.LENGTH_MAX, (double) length.max());
+        measures.put(prefix + QueueMeasures.AGE, (double) ages.max());
+        if (disturbed && catchUp >= 0) {
+            measures.put(prefix + QueueMeasures.CATCH_UP, (double) catchUp);
+        }
+        for (Event event : counted()) {
+            measures.put(prefix + event.measure, (double) events[event.ordinal()].total());
+        }
+        if (partitions == 0) {
+            measures.put(prefix + QueueMeasures.UNACKED, Math.max(0, held.mean() - length.mean()));
+        } else {
+            measures.put(prefix + QueueMeasures.LAG_MEAN, held.mean());
+            measures.put(prefix + QueueMeasures.LAG_MAX, (double) held.max());
+            measures.put(prefix + QueueMeasures.PAUSE_MAX, (double) longestPause);
+            measures.put(prefix + QueueMeasures.PAUSE_TOTAL, paused.measured() / partitions);
+        }
+    }
+
+    private List<Event> counted() {
+        return Stream.of(Event.values())
+                .filter(event -> event != Event.REBALANCE || partitions > 0)
+                .toList();
+    }
+
+    /** Adds the time to catch up if the consumers had not at the end of the load. */
+    public void censored(String prefix, Map<String, Double> times) {
+        if (catchUp < 0) {
+            times.put(prefix + QueueMeasures.CATCH_UP, (double) (window.endNanos() - peakAt));
+        }
+    }
+
+    /** Adds the tracks, after {@link #measure}. */
+    public void record(String queue, Recording recording) {
+        recording.add(length.track("length", "Queue length", queue));
+        if (partitions == 0) {
+            recording.add(held.track("messages", "Messages, ready or unacknowledged", queue));
+        } else {
+            recording.add(held.track("lag", "Lag", queue));
+            recording.add(paused.track("paused", "Partitions without a working consumer", queue));
+        }
+        recording.add(new Track(
+                "age",
+                "Age of the oldest message",
+                Measure.Unit.NANOSECONDS,
+                queue,
+                window.intervalNanos(),
+                ages.values()));
+        for (Event event : counted()) {
+            if (event != Event.REBALANCE) {
+                recording.add(events[event.ordinal()].track(event.measure, event.title, queue));
+            }
+        }
+    }
+}

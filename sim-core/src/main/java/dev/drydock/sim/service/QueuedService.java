@@ -1,0 +1,195 @@
+package dev.drydock.sim.service;
+
+import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.record.Measures;
+import dev.drydock.record.ServerLoad;
+import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.course.Recording;
+import dev.drydock.record.course.Window;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.service.measure.InProgress;
+import dev.drydock.sim.service.queue.Broker;
+import dev.drydock.sim.service.queue.Consumers;
+import dev.drydock.sim.service.queue.DeadLetters;
+import dev.drydock.sim.service.queue.Outages;
+import dev.drydock.sim.service.queue.QueueLaws;
+import dev.drydock.sim.service.queue.QueueParts;
+import dev.drydock.sim.service.queue.kafka.Kafka;
+import dev.drydock.sim.service.queue.rabbitmq.RabbitMq;
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.spec.BrokerSpec;
+import dev.drydock.sim.service.spec.KafkaSpec;
+import dev.drydock.sim.service.spec.PolicySpec;
+import dev.drydock.sim.service.spec.QueueSpec;
+import dev.drydock.sim.service.spec.RabbitMqSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.traffic.RequestTarget;
+import dev.drydock.sim.trace.Tracing;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+
+/** A queue, or a service whose servers pull its requests from a broker. */
+final class QueuedService extends Service implements ServerPool.Users, InProgress {
+    private final QueueParts parts;
+    private final Broker broker;
+    private final Consumers consumers;
+    private final Outages outages;
+    private final boolean consumed;
+    /** Null if all servers exist from the start. */
+    private final ServerPool pool;
+    /** Null if dead letters are discarded. */
+    private DeadLetters deadLetters;
+
+    /**
+     * Creates the parts of a queue.
+     *
+     * @param awaited whether any publisher waits for an answer
+     */
+    QueuedService(Simulation simulation, ServiceSpec spec, Window window, boolean awaited) {
+        super(simulation, spec, window);
+        this.parts = QueueParts.of(simulation, spec, window, servers, stats, awaited);
+        this.broker = switch (spec.broker().orElseThrow()) {
+            case RabbitMqSpec rabbit -> new RabbitMq(parts, rabbit);
+            case KafkaSpec kafka -> new Kafka(parts, kafka);
+        };
+        this.consumers = new Consumers(parts, broker);
+        this.outages = new Outages(parts, window.endNanos());
+        this.consumed = spec.queue().orElse(QueueSpec.PLAIN).consumed();
+        this.pool = spec.servers().containers().isPresent()
+                ? new ServerPool(simulation, spec.servers().servers().getFirst(), servers, this)
+                : null;
+        servers.observer(consumers);
+    }
+
+    @Override
+    RequestTarget entry() {
+        return broker;
+    }
+
+    @Override
+    ServerPool pool() {
+        return pool;
+    }
+
+    @Override
+    public void introduced(SimServer server) {
+        consumers.cameUp(server);
+    }
+
+    @Override
+    void connect(Function<String, Service> named) {
+        super.connect(named);
+        spec.broker().flatMap(BrokerSpec::deadLetters).map(named).ifPresent(target -> {
+            deadLetters = new DeadLetters(
+                    target.spec, target.entry(), simulation.stream("service/" + spec.streamName() + "/dead-letters"));
+            parts.ledger().forwardDeadLetters(deadLetters::send);
+        });
+    }
+
+    @Override
+    long sentTo(Service other) {
+        return super.sentTo(other) + (deadLetters == null ? 0 : deadLetters.sentTo(other.spec.name()));
+    }
+
+    @Override
+    void start() {
+        if (consumed) {
+            servers.start(new KnownServers(0));
+        }
+        outages.start(simulation, broker);
+    }
+
+    @Override
+    void watch(ServiceWitness witness, int number) {
+        PolicySpec<?> policy = spec.balancer().policy();
+        witness.service(
+                number,
+                new ServiceWitness.Described(
+                        spec.name(),
+                        1,
+                        policy.provider().name(),
+                        policy.provider().summary()));
+        parts.ledger().watch(witness.queue(number));
+    }
+
+    @Override
+    void trace(Tracing tracing) {}
+
+    @Override
+    InProgress inProgress() {
+        return this;
+    }
+
+    @Override
+    public LongStream arrivals() {
+        return broker.open();
+    }
+
+    @Override
+    public String notConserved(long expected) {
+        long open = broker.laws().open();
+        return open == expected ? null : expected + " messages should be under way, " + open + " are";
+    }
+
+    /** Takes stock when the trial is over. */
+    @Override
+    void close(long now) {
+        broker.close(now);
+    }
+
+    QueueLaws laws() {
+        return broker.laws();
+    }
+
+    @Override
+    void measure(String prefix, Map<String, Double> measures) {
+        if (consumed) {
+            super.measure(prefix, measures);
+        } else {
+            Map<String, Double> all = new TreeMap<>();
+            stats.measure(prefix, all);
+            // A queue of dead letters is meant to keep them.
+            all.keySet().removeIf(name -> spec.traffic().isEmpty() && !name.equals(prefix + Measures.ARRIVALS));
+            measures.putAll(all);
+        }
+        parts.ledger().stats().measure(prefix, isDisturbed(), simulation.now(), measures);
+    }
+
+    private boolean isDisturbed() {
+        QueueSpec.Contents contents = parts.contents();
+        return consumed
+                && (pool != null
+                        || contents.backlog() > 0
+                        || !contents.outages().isEmpty()
+                        || !spec.servers().faults().isEmpty());
+    }
+
+    @Override
+    void censored(String prefix, Map<String, Double> times) {
+        if (isDisturbed()) {
+            parts.ledger().stats().censored(prefix, times);
+        }
+    }
+
+    @Override
+    void record(Recording recording) {
+        parts.ledger().stats().record(spec.name(), recording);
+    }
+
+    @Override
+    List<TimelineEvent> timeline(String prefix) {
+        return parts.ledger().timeline();
+    }
+
+    @Override
+    List<ServerLoad> loads() {
+        return consumed ? super.loads() : List.of();
+    }
+
+    Outages outages() {
+        return outages;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.drydock.sim.service.queue;
+
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.traffic.RequestDraw;
+import dev.drydock.sim.service.traffic.RequestOrigin;
+import dev.drydock.sim.service.traffic.RequestTarget;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Holds the messages of one queue, and decides which consumer gets which. */
+public abstract class Broker implements RequestTarget {
+    private final QueueParts parts;
+    /** Number of outages in progress. */
+    private int outages;
+
+    protected Broker(QueueParts parts) {
+        this.parts = parts;
+    }
+
+    /** Stores or refuses a new message, and reports that to the ledger. */
+    protected abstract void publish(int row, long key);
+
+    /** Creates the consumer of one core of a server; it has not started. */
+    protected abstract Consumer consumer(SimServer server, int core);
+
+    protected abstract void goesDown();
+
+    protected abstract void comesUp();
+
+    /** Returns the rows of all messages that it holds, by looking where it keeps them. */
+    protected abstract IntStream held();
+
+    /** Ends the measurements that are still running when the trial is over. */
+    protected void ends(long now) {}
+
+    @Override
+    public final void begin(RequestDraw draw, RequestOrigin origin, int tag) {
+        publish(parts.ledger().publish(draw, origin, tag), draw.key);
+    }
+
+    public final boolean isDown() {
+        return outages > 0;
+    }
+
+    /** Begins or ends an outage; outages may overlap. */
+    final void outage(boolean begins) {
+        outages += begins ? 1 : -1;
+        if (begins && outages == 1) {
+            parts.remark("the broker is down");
+            goesDown();
+        } else if (outages == 0) {
+            parts.remark("the broker is back");
+            comesUp();
+        }
+    }
+
+    /** Returns when each message was published that has not ended. */
+    public final LongStream open() {
+        Messages messages = parts.ledger().messages();
+        return held().filter(row -> !messages.is(row, Messages.SETTLED)).mapToLong(messages::published);
+    }
+
+    /** Takes stock when the trial is over. */
+    public final void close(long now) {
+        ends(now);
+        open().forEach(published -> parts.ledger().stats().ended(published, now));
+        parts.ledger().laws().count(parts.ledger().messages(), held());
+    }
+
+    /** Returns the laws, after {@link #close}. */
+    public final QueueLaws laws() {
+        return parts.ledger().laws();
+    }
+}

@@ -1,0 +1,279 @@
+package dev.drydock.sim.service.queue;
+
+import dev.drydock.engine.Timer;
+import dev.drydock.engine.balance.QueueWitness.Step;
+import dev.drydock.protocol.balance.Ended;
+import dev.drydock.sim.service.queue.Messages.Extra;
+import dev.drydock.sim.service.server.Job;
+import dev.drydock.sim.service.server.JobSender;
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.spec.ServerSpec;
+
+/**
+ * One consumer: a thread on one core of a server, which handles one message at a time. This class runs the handler and follows the
+ * life of the process; a subclass is the client library of a broker.
+ */
+public abstract class Consumer implements JobSender {
+    /** What a failure costs. Without it, a message that is returned at once would stop the clock. */
+    private static final long FAILURE_NANOS = 1_000_000;
+
+    protected final QueueParts parts;
+    protected final Ledger ledger;
+    private final SimServer server;
+    private final int core;
+    private final Timer failure;
+    /** Crashes its process; null if poison only fails. */
+    Runnable crash;
+
+    private Phase phase = Phase.OFF;
+    /** Whether its process is up, and has not been asked to stop. */
+    private boolean wanted;
+
+    private boolean frozen;
+    /** The message in the handler; -1 for none. */
+    private int row = -1;
+
+    private int partition;
+    private long started;
+    /** Whether the handler hangs, and does no work. */
+    private boolean hung;
+    /** Null unless the handler runs. */
+    private Job job;
+    /** How the handler ended; null until then. */
+    private Outcome outcome;
+
+    private boolean crashes;
+
+    private enum Phase {
+        OFF,
+        ON,
+        /** It finishes its message, and then closes. */
+        STOPPING
+    }
+
+    /** How a handler can end. */
+    public enum Outcome {
+        DONE,
+        FAILED,
+        /** It neither acknowledges the message nor rejects it. */
+        FORGOTTEN
+    }
+
+    protected Consumer(QueueParts parts, SimServer server, int core) {
+        this.parts = parts;
+        this.ledger = parts.ledger();
+        this.server = server;
+        this.core = core;
+        this.failure = parts.simulation().timer(this::conclude);
+    }
+
+    /** Its process has started. {@link #proceed} follows. */
+    protected abstract void starts();
+
+    /** It is free: takes the next message if there is one, with {@link #process}. */
+    protected abstract void proceed();
+
+    /** The handler of a message has ended. */
+    protected abstract void handled(int message, Outcome how);
+
+    /** It has been asked to stop, and takes no further message. */
+    protected void stops() {}
+
+    /** It shuts down in good order. */
+    protected abstract void closes();
+
+    /** Its process has ended without closing; if silently, its connections stay open. */
+    protected abstract void dies(boolean silently);
+
+    /** Its process has frozen or is cut off, which stops its heartbeats, or it has resumed. */
+    protected abstract void freezes(boolean now);
+
+    /** Returns its name, such as {@code s2}, or {@code s2/1} on a server with several cores. */
+    public final String name() {
+        return ServerSpec.name(server.number()) + (server.spec().cores() == 1 ? "" : "/" + (core + 1));
+    }
+
+    public final SimServer server() {
+        return server;
+    }
+
+    /** Returns the number of its core, from 0. */
+    public final int core() {
+        return core;
+    }
+
+    protected final boolean isFrozen() {
+        return frozen;
+    }
+
+    /** Returns true if it runs and has no message in its handler. */
+    protected final boolean isFree() {
+        return phase == Phase.ON && !frozen && row < 0;
+    }
+
+    /** Lets it look for something to do, if it is free. */
+    public final void wake() {
+        if (isFree()) {
+            proceed();
+        }
+    }
+
+    /** Starts the handler of a message, from this partition or from -1. */
+    protected final void process(int message, int from) {
+        Messages messages = ledger.messages();
+        messages.hold(message);
+        row = message;
+        partition = from;
+        started = parts.simulation().now();
+        hung = server.condition().stalled();
+        ledger.step(row, Step.STARTED, server.number(), "");
+        job = parts.servers().jobs().open(this, row, 0, server.number(), messages.work(row), Long.MAX_VALUE);
+        job.key = messages.get(row, Extra.KEY);
+        job.seed = messages.get(row, Extra.SEED);
+        job.poisoned = messages.is(row, Messages.POISONED);
+        server.arrive(job);
+    }
+
+    @Override
+    public final void begun(Job begun) {}
+
+    @Override
+    public final void left(Job ended, Ended how) {
+        boolean poisoned = ended.poisoned;
+        if (!takeBack(ended)) {
+            return;
+        }
+        if (how == Ended.OK && !poisoned) {
+            ledger.done(row, server.number(), started, partition);
+            outcome = Outcome.DONE;
+            conclude();
+        } else {
+            crashes = how == Ended.OK && crash != null;
+            fails(Outcome.FAILED, Step.FAILED, how == Ended.OK ? "it is poison" : "its handler or a call failed");
+        }
+    }
+
+    @Override
+    public final void lost(Job ended) {
+        boolean worked = !hung && !ended.poisoned;
+        server.withdraw(ended);
+        if (!takeBack(ended)) {
+            return;
+        }
+        if (worked && parts.spec().calls().calls().isEmpty()) {
+            ledger.done(row, server.number(), started, partition);
+            // On a machine that is cut off, the acknowledgement is only delayed.
+            outcome = frozen ? Outcome.DONE : Outcome.FORGOTTEN;
+            failure.arm(FAILURE_NANOS);
+        } else {
+            fails(frozen ? Outcome.FAILED : Outcome.FORGOTTEN, Step.INTERRUPTED, "its handler gave no result");
+        }
+    }
+
+    /** Frees a job, and returns true if its end still matters. */
+    private boolean takeBack(Job ended) {
+        boolean current = ended.equals(job);
+        abandoned(ended);
+        if (current) {
+            job = null;
+        }
+        return current && !server.condition().down();
+    }
+
+    @Override
+    public final void abandoned(Job ended) {
+        parts.servers().jobs().close(ended);
+    }
+
+    private void fails(Outcome how, Step step, String why) {
+        ledger.step(row, step, server.number(), why);
+        outcome = how;
+        failure.arm(FAILURE_NANOS);
+    }
+
+    private void conclude() {
+        if (frozen) {
+            return;
+        }
+        if (crashes) {
+            crash.run();
+            return;
+        }
+        handled(row, outcome);
+        clear();
+        next();
+    }
+
+    private void clear() {
+        ledger.messages().release(row);
+        row = -1;
+        outcome = null;
+        crashes = false;
+    }
+
+    private void next() {
+        if (frozen || row >= 0) {
+            return;
+        }
+        if (phase == Phase.STOPPING) {
+            phase = Phase.OFF;
+            closes();
+        }
+        if (phase == Phase.OFF && wanted) {
+            phase = Phase.ON;
+            starts();
+        }
+        wake();
+    }
+
+    /** Follows the state of its process, which is up. */
+    final void runs(boolean isFrozen, boolean isStopping) {
+        if (frozen == isFrozen && wanted == !isStopping) {
+            return;
+        }
+        wanted = !isStopping;
+        if (frozen != isFrozen) {
+            frozen = isFrozen;
+            if (phase != Phase.OFF) {
+                freezes(frozen);
+            }
+        }
+        if (phase == Phase.ON && isStopping && !frozen) {
+            phase = Phase.STOPPING;
+            stops();
+        }
+        if (outcome != null && !failure.isArmed()) {
+            conclude();
+        } else {
+            next();
+        }
+    }
+
+    /**
+     * Follows the end of its process.
+     *
+     * @param orderly whether the process exited by itself after it was asked to stop
+     */
+    final void ends(boolean orderly, boolean silently) {
+        if (row >= 0) {
+            if (job != null) {
+                Job running = job;
+                job = null;
+                server.cancel(running);
+            }
+            if (outcome == null) {
+                ledger.step(row, Step.INTERRUPTED, server.number(), "its process ended");
+            }
+            failure.cancel();
+            clear();
+        }
+        if (phase == Phase.STOPPING && orderly && !frozen) {
+            closes();
+        } else if (phase != Phase.OFF) {
+            dies(silently);
+        }
+        phase = Phase.OFF;
+        wanted = false;
+        frozen = false;
+    }
+}

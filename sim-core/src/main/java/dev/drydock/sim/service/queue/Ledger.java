@@ -1,0 +1,274 @@
+package dev.drydock.sim.service.queue;
+
+import dev.drydock.engine.balance.QueueWitness;
+import dev.drydock.engine.balance.QueueWitness.Step;
+import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.course.QueueStats;
+import dev.drydock.record.course.QueueStats.Event;
+import dev.drydock.record.course.ServiceStats;
+import dev.drydock.record.course.Window;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.service.queue.Messages.Extra;
+import dev.drydock.sim.service.spec.BrokerSpec;
+import dev.drydock.sim.service.spec.KafkaSpec;
+import dev.drydock.sim.service.spec.RabbitMqSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.traffic.RequestDraw;
+import dev.drydock.sim.service.traffic.RequestOrigin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Follows each message of a queue from its publisher to its end. The broker and its consumers report every step here, and it passes them on
+ * to the measures, the laws and a witness. A message is known by its row in {@link Messages}.
+ */
+public final class Ledger {
+    private static final int MOST_REMARKS = 1_000;
+
+    private final Simulation simulation;
+    private final Messages messages;
+    private final ServiceStats times;
+    private final QueueStats stats;
+    private final QueueLaws laws;
+    private final Publishers publishers;
+    private final Latency latency;
+    /** True if publishers wait for the confirmation, false if they wait until the message is done. */
+    private final boolean confirms;
+    /** Null if no message is poison. */
+    private final Poisoning poisoning;
+
+    private final List<TimelineEvent> timeline = new ArrayList<>();
+    /** Takes the key of each dead letter; null if they are discarded. */
+    private LongConsumer deadLetters;
+    /** Null if nobody watches. */
+    private QueueWitness witness;
+
+    /**
+     * Creates the ledger of a service with a broker.
+     *
+     * @param awaited whether any publisher waits for an answer
+     */
+    Ledger(
+            Simulation simulation,
+            ServiceSpec spec,
+            Window window,
+            ServiceStats times,
+            Latency latency,
+            boolean awaited) {
+        BrokerSpec broker = spec.broker().orElseThrow();
+        int partitions = broker instanceof KafkaSpec kafka ? kafka.topics() * kafka.partitions() : 0;
+        this.simulation = simulation;
+        this.messages = new Messages(spec.name(), extras(spec, broker, awaited));
+        this.times = times;
+        this.stats = new QueueStats(window, partitions);
+        this.laws = new QueueLaws(spec.name(), partitions);
+        this.publishers = new Publishers(simulation);
+        this.latency = latency;
+        this.confirms = spec.queue().isPresent();
+        this.poisoning = spec.queue()
+                .flatMap(queue -> queue.contents().poison())
+                .map(poison -> new Poisoning(poison, simulation.stream("service/" + spec.streamName() + "/poison")))
+                .orElse(null);
+    }
+
+    private static List<Extra> extras(ServiceSpec spec, BrokerSpec broker, boolean awaited) {
+        return Stream.of(Extra.values())
+                .filter(extra -> switch (extra) {
+                    case ORIGIN -> awaited;
+                    case KEY -> !spec.targets().isEmpty();
+                    case SEED -> spec.drawsParts();
+                    case EXPIRY ->
+                        broker instanceof RabbitMqSpec rabbit
+                                && rabbit.expiration().isPresent();
+                })
+                .toList();
+    }
+
+    public Messages messages() {
+        return messages;
+    }
+
+    public QueueStats stats() {
+        return stats;
+    }
+
+    /** Sets what takes the key of each dead letter. */
+    public void forwardDeadLetters(LongConsumer target) {
+        deadLetters = target;
+    }
+
+    /** Reports every step to a witness as well. */
+    public void watch(QueueWitness watching) {
+        witness = watching;
+    }
+
+    /** Returns true if there is a witness. */
+    public boolean isWatched() {
+        return witness != null;
+    }
+
+    /** Adds a message that is published now, and returns its row. The broker must store it or refuse it. */
+    int publish(RequestDraw draw, RequestOrigin origin, int tag) {
+        long now = simulation.now();
+        boolean poisoned = poisoning != null && poisoning.next(now);
+        int row = messages.open(now, draw.work, poisoned);
+        if (messages.has(Extra.ORIGIN)) {
+            messages.set(row, Extra.ORIGIN, publishers.ticket(origin, tag));
+        }
+        messages.set(row, Extra.KEY, draw.key);
+        messages.set(row, Extra.SEED, draw.seed);
+        times.began(now);
+        laws.published++;
+        if (witness != null) {
+            witness.published(now, row, messages.serial(row), poisoned);
+        }
+        return row;
+    }
+
+    /** The broker has stored and confirmed a message; the arguments are as in {@link QueueWitness#stored}. */
+    public void stored(int row, int partition, long offset, String key) {
+        laws.confirmed++;
+        stats.held(1, simulation.now());
+        waits(row, true);
+        if (confirms) {
+            answer(row, Ended.OK);
+        }
+        if (witness != null) {
+            witness.stored(simulation.now(), row, partition, offset, key);
+        }
+    }
+
+    /** The broker has not accepted a message, and does not keep it. */
+    public void refused(int row, Ended how, String why) {
+        stats.count(Event.REFUSAL, simulation.now());
+        step(row, Step.REFUSED, -1, why);
+        if (confirms) {
+            answer(row, how);
+        }
+        settle(row, how, 0, -1);
+        laws.gone++;
+        messages.release(row);
+    }
+
+    /** A message goes to a consumer on this server. */
+    public void delivered(int row, int server) {
+        if (messages.deliver(row) > 0) {
+            stats.count(Event.REDELIVERY, simulation.now());
+        }
+        waits(row, false);
+        step(row, Step.DELIVERED, server, "");
+    }
+
+    /** A message waits for a delivery again, if it had been delivered. */
+    public void returned(int row, int server, String why) {
+        if (waits(row, true)) {
+            step(row, Step.RETURNED, server, why);
+        }
+    }
+
+    private boolean waits(int row, boolean now) {
+        boolean changes = messages.mark(row, Messages.OUT, !now);
+        if (changes) {
+            stats.length(now ? 1 : -1, simulation.now());
+        }
+        return changes;
+    }
+
+    /**
+     * A handler has finished a message successfully.
+     *
+     * @param started when the handler started
+     * @param partition -1 in a queue without partitions
+     */
+    void done(int row, int server, long started, int partition) {
+        simulation.progressed();
+        if (messages.mark(row, Messages.DONE, true)) {
+            step(row, Step.DONE, server, "");
+            settle(row, Ended.OK, started - messages.published(row), partition);
+        } else {
+            stats.count(Event.DUPLICATE, simulation.now());
+            step(row, Step.DONE_AGAIN, server, "");
+        }
+    }
+
+    /** A message is given up by a rule of the queue. The broker holds it until it is {@linkplain #removed removed}. */
+    public void deadLetter(int row, Ended how, int partition, String why) {
+        simulation.progressed();
+        stats.count(Event.DEAD_LETTER, simulation.now());
+        laws.deadLetters++;
+        step(row, Step.DEAD_LETTERED, -1, why);
+        settle(row, how, 0, partition);
+        if (deadLetters != null) {
+            deadLetters.accept(messages.get(row, Extra.KEY));
+        }
+    }
+
+    /**
+     * The broker no longer has a message that it had confirmed. Unless the message has ended, that is a loss.
+     *
+     * @param why a clause, such as {@code it was acknowledged}
+     */
+    public void removed(int row, String why) {
+        long now = simulation.now();
+        if (!messages.is(row, Messages.SETTLED)) {
+            stats.count(Event.LOSS, now);
+            laws.lost(messages.serial(row), now, why);
+            step(row, Step.LOST, -1, why);
+            settle(row, Ended.FAILED, 0, -1);
+        } else if (witness != null && messages.is(row, Messages.DONE)) {
+            step(row, Step.ACKNOWLEDGED, -1, why);
+        }
+        waits(row, false);
+        stats.held(-1, now);
+        laws.gone++;
+        messages.release(row);
+    }
+
+    private void settle(int row, Ended how, long waited, int partition) {
+        if (messages.mark(row, Messages.SETTLED, true)) {
+            times.ended(simulation.now(), messages.published(row), waited, how);
+            stats.ended(messages.published(row), simulation.now());
+            laws.settled++;
+            if (partition >= 0) {
+                laws.ended(partition, messages.serial(row));
+            }
+            if (!confirms) {
+                answer(row, how);
+            }
+        }
+    }
+
+    private void answer(int row, Ended how) {
+        if (messages.has(Extra.ORIGIN)) {
+            publishers.answer(messages.get(row, Extra.ORIGIN), how, confirms ? latency.roundTrip() : latency.oneWay());
+        }
+    }
+
+    void step(int row, Step step, int server, String why) {
+        if (witness != null) {
+            witness.step(simulation.now(), row, step, server, why);
+        }
+    }
+
+    /** Notes an event of the broker or of a consumer for the timeline. */
+    public void remark(String text) {
+        if (timeline.size() < MOST_REMARKS) {
+            timeline.add(new TimelineEvent(simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, text));
+        }
+        if (witness != null) {
+            witness.remark(simulation.now(), text);
+        }
+    }
+
+    /** Returns the remarks in order. */
+    public List<TimelineEvent> timeline() {
+        return timeline;
+    }
+
+    QueueLaws laws() {
+        return laws;
+    }
+}

@@ -1,0 +1,140 @@
+package dev.drydock.sim.service.queue;
+
+import dev.drydock.record.Evidence;
+import dev.drydock.record.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** The laws of one queue. They compare what its broker reported with what the broker holds at the end. */
+public final class QueueLaws {
+    public static final String ACCOUNTED = "Every message is accounted for";
+    public static final String NOT_LOST = "Nothing confirmed is lost";
+    public static final String IN_ORDER = "Order within a partition";
+
+    private final String queue;
+    /** By partition: the serial number of the message that ended last. */
+    private final long[] latest;
+
+    long published;
+    long confirmed;
+    /** Number of messages that the broker refused, or no longer has. */
+    long gone;
+
+    long settled;
+    long deadLetters;
+    private long lost;
+    private String firstLoss;
+    private long ordered;
+    private String disorder;
+    private long held;
+    private long open;
+
+    QueueLaws(String queue, int partitions) {
+        this.queue = queue;
+        this.latest = new long[partitions];
+    }
+
+    /** Notes a confirmed message that the broker dropped before it had ended. */
+    void lost(long serial, long now, String why) {
+        if (lost++ == 0) {
+            firstLoss = String.format(Locale.ROOT, "message %,d at %.3f s, because %s", serial, now / 1e9, why);
+        }
+    }
+
+    /** Notes that a message of a partition is done for the first time, or given up. */
+    void ended(int partition, long serial) {
+        ordered++;
+        if (serial < latest[partition] && disorder == null) {
+            disorder = String.format(
+                    Locale.ROOT,
+                    "in partition %d, message %,d ended after message %,d, which was published later",
+                    partition,
+                    serial,
+                    latest[partition]);
+        }
+        latest[partition] = serial;
+    }
+
+    /** Counts what the broker holds at the end of the trial. */
+    void count(Messages messages, IntStream rows) {
+        held = 0;
+        open = 0;
+        rows.forEach(row -> {
+            held++;
+            open += messages.is(row, Messages.SETTLED) ? 0 : 1;
+        });
+    }
+
+    /** Returns the number of messages that the broker holds and that have not ended. */
+    public long open() {
+        return open;
+    }
+
+    private String unaccounted() {
+        return published == gone + held
+                ? null
+                : String.format(
+                        Locale.ROOT,
+                        "%,d messages were published and %,d have left, but the broker holds %,d",
+                        published,
+                        gone,
+                        held);
+    }
+
+    private String losses() {
+        if (lost > 0) {
+            return new Evidence(lost, "confirmed message").words()
+                    + (lost == 1 ? " was lost: " : " were lost, first ")
+                    + firstLoss;
+        }
+        long missing = published - settled - open;
+        return missing <= 0
+                ? null
+                : "the broker no longer has " + new Evidence(missing, "message").words() + " that no consumer handled";
+    }
+
+    /** Returns whether the laws held in all these queues; nothing if there are none. */
+    public static List<Verdict> verdicts(List<QueueLaws> queues) {
+        List<Verdict> verdicts = new ArrayList<>();
+        if (!queues.isEmpty()) {
+            verdicts.add(verdict(
+                    ACCOUNTED,
+                    queues,
+                    QueueLaws::unaccounted,
+                    new Evidence(
+                            queues.stream().mapToLong(each -> each.published).sum(), "message"),
+                    "each of %s was refused, acknowledged, dead-lettered or reported as lost, or is still held"));
+            boolean dead = queues.stream().anyMatch(each -> each.deadLetters > 0);
+            verdicts.add(verdict(
+                    NOT_LOST,
+                    queues,
+                    QueueLaws::losses,
+                    new Evidence(
+                            queues.stream().mapToLong(each -> each.confirmed).sum(), "confirmed message"),
+                    "each of %s was handled" + (dead ? ", became a dead letter," : "") + " or is still held"));
+        }
+        if (queues.stream().anyMatch(each -> each.latest.length > 0)) {
+            verdicts.add(verdict(
+                    IN_ORDER,
+                    queues,
+                    each -> each.disorder,
+                    new Evidence(queues.stream().mapToLong(each -> each.ordered).sum(), "message"),
+                    "%s ended in the order of their partitions, apart from duplicates"));
+        }
+        return verdicts;
+    }
+
+    private static Verdict verdict(
+            String law, List<QueueLaws> queues, Function<QueueLaws, String> check, Evidence evidence, String held) {
+        for (QueueLaws each : queues) {
+            String wrong = check.apply(each);
+            if (wrong != null) {
+                return Verdict.broken(law, each.queue + ": " + wrong);
+            }
+        }
+        return Verdict.held(law, evidence, held);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.drydock.sim.service.queue.kafka;
+
+import dev.drydock.engine.Timer;
+import dev.drydock.protocol.balance.Ended;
+import dev.drydock.sim.service.queue.Broker;
+import dev.drydock.sim.service.queue.Consumer;
+import dev.drydock.sim.service.queue.IntQueue;
+import dev.drydock.sim.service.queue.Ledger;
+import dev.drydock.sim.service.queue.QueueParts;
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.spec.KafkaSpec;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** The partitions of one queue, and its producer, which keeps messages while the broker is down. */
+public final class Kafka extends Broker {
+    final QueueParts parts;
+    final KafkaSpec spec;
+    final List<Partition> partitions;
+    final Group group;
+    private final Ledger ledger;
+    private final Partitioner partitioner;
+    /** Messages at the producer, and their partitions. */
+    private final IntQueue unsent = new IntQueue();
+
+    private final IntQueue unsentTo = new IntQueue();
+    private final Timer deliveryTimeout;
+
+    public Kafka(QueueParts parts, KafkaSpec spec) {
+        this(parts, spec, number -> new Partition(parts, number));
+    }
+
+    Kafka(QueueParts parts, KafkaSpec spec, IntFunction<Partition> partition) {
+        super(parts);
+        this.parts = parts;
+        this.spec = spec;
+        this.ledger = parts.ledger();
+        this.partitions = IntStream.range(0, spec.topics() * spec.partitions())
+                .mapToObj(partition)
+                .toList();
+        this.partitioner = new Partitioner(
+                spec,
+                parts.contents().keyNames(),
+                parts.simulation().stream("service/" + parts.spec().streamName() + "/producer"));
+        this.group = spec.groupProtocol() == KafkaSpec.GroupProtocol.CLASSIC
+                ? new ClassicGroup(this)
+                : new IncrementalGroup(this);
+        this.deliveryTimeout = parts.simulation().timer(this::expire);
+    }
+
+    @Override
+    protected void publish(int row, long key) {
+        int partition = partitioner.next(key);
+        if (!isDown()) {
+            append(row, partitions.get(partition), ledger.isWatched() ? partitioner.name(key) : null);
+            return;
+        }
+        unsent.add(row);
+        unsentTo.add(partition);
+        if (unsent.size() == 1) {
+            deliveryTimeout.arm(spec.deliveryTimeoutNanos());
+        }
+    }
+
+    private void append(int row, Partition partition, String key) {
+        ledger.stored(row, partition.number, partition.append(row), key);
+        if (partition.owner != null) {
+            partition.owner.offer(partition);
+            partition.owner.consumer.wake();
+        }
+    }
+
+    private void expire() {
+        while (!unsent.isEmpty()) {
+            long left = ledger.messages().published(unsent.at(0))
+                    + spec.deliveryTimeoutNanos()
+                    - parts.simulation().now();
+            if (left > 0) {
+                deliveryTimeout.arm(left);
+                return;
+            }
+            unsentTo.take();
+            ledger.refused(unsent.take(), Ended.TIMED_OUT, "the broker was down for longer than deliveryTimeout");
+        }
+    }
+
+    @Override
+    protected Consumer consumer(SimServer server, int core) {
+        return new KafkaConsumer(this, server, core);
+    }
+
+    @Override
+    protected void goesDown() {
+        // Logs and offsets are on disk. Consumers notice at their next poll.
+    }
+
+    @Override
+    protected void comesUp() {
+        deliveryTimeout.cancel();
+        while (!unsent.isEmpty()) {
+            append(unsent.take(), partitions.get(unsentTo.take()), null);
+        }
+        group.resume();
+    }
+
+    @Override
+    protected IntStream held() {
+        return IntStream.concat(unsent.stream(), partitions.stream().flatMapToInt(Partition::held));
+    }
+
+    @Override
+    protected void ends(long now) {
+        partitions.forEach(partition -> partition.endPause(now));
+    }
+}

@@ -1,0 +1,201 @@
+package dev.drydock.sim.service.queue.kafka;
+
+import dev.drydock.engine.Timer;
+import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.Evidence;
+import dev.drydock.record.Outcome;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.service.queue.Consumer;
+import dev.drydock.sim.service.queue.IntQueue;
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.spec.KafkaSpec;
+import java.util.List;
+
+/**
+ * The loop of a Kafka client: poll, handle each message, poll again. After a failure it seeks back to the message that failed, as Spring's
+ * error handler does. A consumer that has been removed from its group does not know it, and finishes what it polled.
+ */
+final class KafkaConsumer extends Consumer {
+    private final Kafka kafka;
+    private final KafkaSpec spec;
+    private final Simulation simulation;
+    /** The rest of the last poll, and the partition of each message. */
+    private final IntQueue rows = new IntQueue();
+
+    private final IntQueue partitions = new IntQueue();
+    /** Set while it waits for the broker, or backs off. */
+    private final Timer pause;
+
+    private final Timer autoCommit;
+    private final Timer pollTimeout;
+    /** Null before it has joined. */
+    private Member member;
+
+    private Partition current;
+    private long nextCommit;
+    /** Whether the last poll found nothing, so that nothing has been fetched ahead. */
+    private boolean idle;
+    /** Whether the time for a poll ran out while it was frozen. */
+    private boolean overdue;
+
+    KafkaConsumer(Kafka kafka, SimServer server, int core) {
+        super(kafka.parts, server, core);
+        this.kafka = kafka;
+        this.spec = kafka.spec;
+        this.simulation = parts.simulation();
+        this.pause = simulation.timer(this::wake);
+        this.autoCommit = simulation.timer(this::wake);
+        this.pollTimeout = simulation.timer(this::pollTimedOut);
+    }
+
+    @Override
+    protected void starts() {
+        long interval = spec.autoCommitIntervalNanos();
+        nextCommit =
+                simulation.now() + (simulation.now() == 0 ? 1 + parts.random().nextLong(interval) : interval);
+        idle = true;
+    }
+
+    @Override
+    protected void proceed() {
+        if (rows.isEmpty() && !pause.isArmed()) {
+            poll();
+        }
+        if (!rows.isEmpty() && !pause.isArmed()) {
+            int row = rows.take();
+            current = kafka.partitions.get(partitions.take());
+            server().prefetched(-1);
+            ledger.delivered(row, server().number());
+            process(row, current.number);
+            ledger.messages().release(row);
+        }
+    }
+
+    private void poll() {
+        pollTimeout.cancel();
+        if (kafka.isDown()) {
+            kafka.group.awaitBroker(this);
+            return;
+        }
+        if (!isMember()) {
+            member = kafka.group.join(this);
+        }
+        commit();
+        if (pause.isArmed()) {
+            return;
+        }
+        kafka.group.polls(member);
+        member.fetch(spec.maxPollRecords(), rows, partitions);
+        if (rows.isEmpty()) {
+            idle = true;
+            if (member.hasUncommitted() && !autoCommit.isArmed()) {
+                autoCommit.arm(nextCommit - simulation.now());
+            }
+            return;
+        }
+        for (int at = 0; at < rows.size(); at++) {
+            ledger.messages().hold(rows.at(at));
+        }
+        server().prefetched(rows.size());
+        pollTimeout.arm(spec.maxPollIntervalNanos());
+        if (idle && !parts.latency().isNone()) {
+            pause.arm(parts.latency().oneWay());
+        }
+        idle = false;
+    }
+
+    private boolean isMember() {
+        return member != null && member.active;
+    }
+
+    private void commit() {
+        long late = simulation.now() - nextCommit;
+        if (spec.enableAutoCommit() && late >= 0) {
+            member.commit();
+            // An idle consumer is inside poll, where it commits on time.
+            nextCommit = simulation.now()
+                    + spec.autoCommitIntervalNanos()
+                    - (idle ? late % spec.autoCommitIntervalNanos() : 0);
+        } else if (!spec.enableAutoCommit() && member.hasUncommitted()) {
+            member.commit();
+            if (!parts.latency().isNone()) {
+                pause.arm(parts.latency().roundTrip());
+            }
+        }
+    }
+
+    @Override
+    protected void handled(int message, Outcome how) {
+        if (how == Outcome.DONE) {
+            if (isMember()) {
+                member.advance(current);
+            }
+        } else if (!isMember()) {
+            dropRest();
+        } else if (spec.maxAttempts().isPresent()
+                && ++current.failures >= spec.maxAttempts().get()) {
+            ledger.deadLetter(
+                    message,
+                    Ended.FAILED,
+                    current.number,
+                    "its consumer gave up after " + new Evidence(current.failures, "attempt").words());
+            member.advance(current);
+        } else {
+            ledger.returned(message, server().number(), "its consumer tries it again");
+            dropRest();
+            member.offer(current);
+            pause.arm(spec.backOffNanos());
+        }
+    }
+
+    /** Forgets the rest of the last poll, which will be fetched again. */
+    private void dropRest() {
+        server().prefetched(-rows.size());
+        while (!rows.isEmpty()) {
+            ledger.messages().release(rows.take());
+            Partition partition = kafka.partitions.get(partitions.take());
+            if (isMember() && !partition.equals(current)) {
+                member.offer(partition);
+            }
+        }
+    }
+
+    private void pollTimedOut() {
+        overdue = isFrozen();
+        if (!overdue && isMember()) {
+            kafka.group.remove(member, name() + " did not poll within maxPollInterval");
+        }
+    }
+
+    @Override
+    protected void closes() {
+        if (isMember() && !kafka.isDown()) {
+            member.commit();
+            if (spec.leaveGroupOnClose()) {
+                kafka.group.remove(member, name() + " left");
+            }
+        }
+        dies(false);
+    }
+
+    @Override
+    protected void dies(boolean silently) {
+        if (member != null) {
+            member.silent(true);
+            member = null;
+        }
+        dropRest();
+        overdue = false;
+        List.of(pause, autoCommit, pollTimeout).forEach(Timer::cancel);
+    }
+
+    @Override
+    protected void freezes(boolean now) {
+        if (member != null) {
+            member.silent(now);
+        }
+        if (overdue && !now) {
+            pollTimedOut();
+        }
+    }
+}

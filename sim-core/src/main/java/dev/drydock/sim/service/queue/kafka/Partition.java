@@ -1,0 +1,95 @@
+package dev.drydock.sim.service.queue.kafka;
+
+import dev.drydock.sim.service.queue.IntQueue;
+import dev.drydock.sim.service.queue.QueueParts;
+import java.util.stream.IntStream;
+
+/** One partition: its log from the committed offset on, and how far its consumer has got. */
+class Partition {
+    final int number;
+    /** Null while no member has it. */
+    Member owner;
+    /** Whether it is in its owner's list of partitions with messages to fetch. */
+    boolean fetchable;
+    /** Number of failures in a row of the next message, with the present owner. */
+    int failures;
+
+    private final QueueParts parts;
+    private final IntQueue log = new IntQueue();
+    private long committed;
+    /** Number of messages after the committed offset that the owner has finished. */
+    private int finished;
+    /** Since when it has no working consumer; negative if it has one. */
+    private long pausedSince = -1;
+
+    Partition(QueueParts parts, int number) {
+        this.parts = parts;
+        this.number = number;
+        pause(true);
+    }
+
+    /** Adds a message to the log, and returns its offset. */
+    long append(int row) {
+        log.add(row);
+        return committed + log.size() - 1;
+    }
+
+    /** Returns the number of messages that the owner has not finished. */
+    final int unread() {
+        return log.size() - finished;
+    }
+
+    /** Returns one of the messages that the owner has not finished, from 0. */
+    final int unread(int place) {
+        return log.at(finished + place);
+    }
+
+    /** Moves the owner on by one message, and returns true if that is the first since the last commit. */
+    final boolean advance() {
+        failures = 0;
+        return finished++ == 0;
+    }
+
+    /** Commits the offset that the owner has reached. */
+    void commit() {
+        for (; finished > 0; finished--) {
+            committed++;
+            parts.ledger().removed(log.take(), "its offset was committed");
+        }
+    }
+
+    /** Takes it from its owner. The next one starts at the committed offset. */
+    final void release(String why) {
+        int server = owner.consumer.server().number();
+        for (int at = 0; at <= finished && at < log.size(); at++) {
+            parts.ledger().returned(log.at(at), server, why);
+        }
+        finished = 0;
+        failures = 0;
+        fetchable = false;
+        owner = null;
+        pause(true);
+    }
+
+    /** Notes whether it is without a working consumer. */
+    final void pause(boolean paused) {
+        long now = parts.simulation().now();
+        if (paused && pausedSince < 0) {
+            pausedSince = now;
+            parts.ledger().stats().pauseBegins(now);
+        } else if (!paused) {
+            endPause(now);
+        }
+    }
+
+    final void endPause(long now) {
+        if (pausedSince >= 0) {
+            parts.ledger().stats().pauseEnds(pausedSince, now);
+            pausedSince = -1;
+        }
+    }
+
+    final IntStream held() {
+        return log.stream();
+    }
+}

@@ -1,0 +1,212 @@
+package dev.drydock.sim.service.queue.rabbitmq;
+
+import dev.drydock.engine.Timer;
+import dev.drydock.protocol.balance.Ended;
+import dev.drydock.sim.service.queue.Broker;
+import dev.drydock.sim.service.queue.Consumer;
+import dev.drydock.sim.service.queue.Ledger;
+import dev.drydock.sim.service.queue.Messages;
+import dev.drydock.sim.service.queue.Messages.Extra;
+import dev.drydock.sim.service.queue.QueueParts;
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.spec.RabbitMqSpec;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** The broker of one queue: its length, the time to live, dead letters, and whose turn it is. */
+public final class RabbitMq extends Broker {
+    final QueueParts parts;
+    final RabbitMqSpec spec;
+    private final Ledger ledger;
+    private final Messages messages;
+    private final ReadyMessages ready;
+    private final int maxLength;
+    private final int redeliveries;
+    private final long ttl;
+    private final boolean expires;
+    private final Timer expiry;
+    /** Channels that hold messages or may get some, oldest first. */
+    private final Set<Channel> channels = new LinkedHashSet<>();
+    /** Channels that may get a message, in turn. */
+    private final ArrayDeque<Channel> turns = new ArrayDeque<>();
+    /** With a single active consumer: its channel; null if there is none. */
+    private Channel active;
+
+    public RabbitMq(QueueParts parts, RabbitMqSpec spec) {
+        this(parts, spec, new ReadyMessages(spec, parts.ledger().messages()::serial));
+    }
+
+    RabbitMq(QueueParts parts, RabbitMqSpec spec, ReadyMessages ready) {
+        super(parts);
+        this.parts = parts;
+        this.spec = spec;
+        this.ledger = parts.ledger();
+        this.messages = ledger.messages();
+        this.ready = ready;
+        this.maxLength = spec.maxLength().orElse(Integer.MAX_VALUE);
+        this.redeliveries = spec.redeliveries().orElse(Integer.MAX_VALUE);
+        this.ttl = spec.messageTtlNanos().orElse(Long.MAX_VALUE / 2);
+        this.expires = spec.expires();
+        this.expiry = parts.simulation().timer(this::dispatch);
+    }
+
+    @Override
+    protected void publish(int row, long key) {
+        if (isDown()) {
+            ledger.refused(row, Ended.UNROUTED, "the broker was down");
+        } else if (ready.size() >= maxLength && spec.overflow() != RabbitMqSpec.Overflow.DROP_HEAD) {
+            boolean deadLetter = spec.overflow() == RabbitMqSpec.Overflow.REJECT_PUBLISH_DLX;
+            if (deadLetter) {
+                ledger.deadLetter(row, Ended.REJECTED, -1, "the queue was full (maxlen)");
+            }
+            ledger.refused(row, Ended.REJECTED, "the queue was full");
+        } else {
+            if (spec.expiration().isPresent()) {
+                long own = Math.min(ttl, spec.expiration().get().sample(parts.random()));
+                messages.set(row, Extra.EXPIRY, messages.published(row) + own);
+            }
+            ledger.stored(row, -1, 0, null);
+            ready.add(row);
+            dispatch();
+            dropOverflow();
+        }
+    }
+
+    private long expiryOf(int row) {
+        return spec.expiration().isPresent() ? messages.get(row, Extra.EXPIRY) : messages.published(row) + ttl;
+    }
+
+    /** Delivers messages for as long as a consumer has room, and drops those at the head that have expired. */
+    void dispatch() {
+        long now = parts.simulation().now();
+        while (ready.size() > 0 && !isDown()) {
+            long left = expires ? expiryOf(ready.head()) - now : 1;
+            // With a time to live of 0, a message is delivered only if a consumer can take it at once.
+            if (left < 0 || (left == 0 && turns.isEmpty())) {
+                deadLetter(ready.take(), Ended.TIMED_OUT, "its time to live was over (expired)");
+            } else if (turns.isEmpty()) {
+                if (expires) {
+                    expiry.arm(left);
+                }
+                return;
+            } else {
+                Channel channel = turns.poll();
+                channel.inTurn = false;
+                channel.deliver(ready.take());
+                offer(channel);
+            }
+        }
+    }
+
+    private void dropOverflow() {
+        if (ready.size() > maxLength && spec.overflow() == RabbitMqSpec.Overflow.DROP_HEAD) {
+            while (ready.size() > maxLength) {
+                deadLetter(ready.take(), Ended.REJECTED, "it was the oldest message of a full queue (maxlen)");
+            }
+            dispatch();
+        }
+    }
+
+    private void deadLetter(int row, Ended how, String why) {
+        ledger.deadLetter(row, how, -1, why);
+        ledger.removed(row, why);
+    }
+
+    /** Opens a channel for a consumer. It gets no message before the next {@link #dispatch}. */
+    Channel subscribe(RabbitConsumer consumer) {
+        Channel channel = new Channel(this, consumer);
+        channels.add(channel);
+        if (active == null) {
+            active = channel;
+        }
+        offer(channel);
+        return channel;
+    }
+
+    /** Puts a channel at the end of the line, if it has room and is not there yet. */
+    void offer(Channel channel) {
+        if (!channel.inTurn && channel.hasRoom() && (!spec.singleActiveConsumer() || channel.equals(active))) {
+            channel.inTurn = true;
+            turns.add(channel);
+        }
+    }
+
+    /** Sends nothing more to a channel. */
+    void unsubscribe(Channel channel) {
+        if (channel.inTurn) {
+            channel.inTurn = false;
+            turns.remove(channel);
+        }
+        if (channel.equals(active)) {
+            active = channels.stream().filter(Channel::isSubscribed).findFirst().orElse(null);
+            if (active != null) {
+                offer(active);
+            }
+        }
+    }
+
+    /** Forgets a closed channel that holds nothing. */
+    void forget(Channel channel) {
+        channels.remove(channel);
+    }
+
+    /** Handles a message that its consumer could not handle. */
+    void reject(int row, int server) {
+        if (!spec.requeue()) {
+            deadLetter(row, Ended.FAILED, "its consumer rejected it without requeue (rejected)");
+        } else if (mayReturn(row, server, "its consumer rejected it with requeue")) {
+            ready.requeue(row);
+        }
+    }
+
+    /** Takes back an unacknowledged message of a closed channel. */
+    void restore(int row, int server, String why) {
+        if (mayReturn(row, server, why)) {
+            ready.restore(row);
+        }
+    }
+
+    private boolean mayReturn(int row, int server, String why) {
+        ledger.returned(row, server, why);
+        if (messages.deliveries(row) <= redeliveries) {
+            return true;
+        }
+        deadLetter(row, Ended.FAILED, "it had been delivered " + messages.deliveries(row) + " times (delivery_limit)");
+        return false;
+    }
+
+    /** Goes on after messages have come back, or a consumer has room again. */
+    void resume() {
+        dropOverflow();
+        dispatch();
+    }
+
+    @Override
+    protected Consumer consumer(SimServer server, int core) {
+        return new RabbitConsumer(this, server, core);
+    }
+
+    @Override
+    protected void goesDown() {
+        String vanished = "the broker went down and the queue is not durable";
+        for (Channel channel : List.copyOf(channels)) {
+            channel.close("the broker went down");
+        }
+        while (!spec.durable() && ready.size() > 0) {
+            ledger.removed(ready.take(), vanished);
+        }
+    }
+
+    @Override
+    protected void comesUp() {
+        resume();
+    }
+
+    @Override
+    protected IntStream held() {
+        return IntStream.concat(ready.stream(), channels.stream().flatMapToInt(Channel::held));
+    }
+}

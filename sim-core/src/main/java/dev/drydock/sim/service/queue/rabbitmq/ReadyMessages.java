@@ -1,0 +1,99 @@
+package dev.drydock.sim.service.queue.rabbitmq;
+
+import dev.drydock.sim.service.queue.IntQueue;
+import dev.drydock.sim.service.spec.RabbitMqSpec;
+import java.util.Arrays;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/** The messages of a queue that wait for a delivery, and where those that come back are placed. */
+class ReadyMessages {
+    private final IntToLongFunction serial;
+    private final boolean classic;
+    private final boolean limited;
+    private final IntQueue waiting = new IntQueue();
+    /** Of a quorum queue: returned messages, which come first, in the order of their return. */
+    private final IntQueue returned = new IntQueue();
+    /** Of a classic queue: returned messages as a heap by serial number. All are older than those that were never delivered. */
+    private int[] heap = new int[8];
+
+    private int heapSize;
+
+    /** Creates an empty queue; the function returns the serial number of the message in a row. */
+    ReadyMessages(RabbitMqSpec spec, IntToLongFunction serial) {
+        this.serial = serial;
+        this.classic = spec.type() == RabbitMqSpec.Type.CLASSIC;
+        this.limited = spec.redeliveries().isPresent();
+    }
+
+    void add(int row) {
+        waiting.add(row);
+    }
+
+    /** Takes a message back that its consumer rejected. A quorum queue without a delivery limit puts it at the back. */
+    void requeue(int row) {
+        if (classic || limited) {
+            restore(row);
+        } else {
+            waiting.add(row);
+        }
+    }
+
+    /** Takes a message back from a channel that has closed. */
+    void restore(int row) {
+        if (!classic) {
+            returned.add(row);
+            return;
+        }
+        if (heapSize == heap.length) {
+            heap = Arrays.copyOf(heap, 2 * heapSize);
+        }
+        int at = heapSize++;
+        for (; at > 0 && isOlder(row, heap[(at - 1) / 2]); at = (at - 1) / 2) {
+            heap[at] = heap[(at - 1) / 2];
+        }
+        heap[at] = row;
+    }
+
+    private boolean isOlder(int row, int other) {
+        return serial.applyAsLong(row) < serial.applyAsLong(other);
+    }
+
+    /** Returns the next message; there must be one. */
+    int head() {
+        return heapSize > 0 ? heap[0] : returned.isEmpty() ? waiting.at(0) : returned.at(0);
+    }
+
+    /** Removes and returns the next message; there must be one. */
+    int take() {
+        if (heapSize == 0) {
+            return returned.isEmpty() ? waiting.take() : returned.take();
+        }
+        int oldest = heap[0];
+        int last = heap[--heapSize];
+        int at = 0;
+        for (int child = 1; child < heapSize; child = 2 * at + 1) {
+            if (child + 1 < heapSize && isOlder(heap[child + 1], heap[child])) {
+                child++;
+            }
+            if (isOlder(last, heap[child])) {
+                break;
+            }
+            heap[at] = heap[child];
+            at = child;
+        }
+        heap[at] = last;
+        return oldest;
+    }
+
+    int size() {
+        return heapSize + returned.size() + waiting.size();
+    }
+
+    /** Returns all messages, in no particular order. */
+    IntStream stream() {
+        return IntStream.concat(
+                IntStream.range(0, heapSize).map(at -> heap[at]),
+                IntStream.concat(returned.stream(), waiting.stream()));
+    }
+}

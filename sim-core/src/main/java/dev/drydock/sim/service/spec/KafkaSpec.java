@@ -1,0 +1,211 @@
+package dev.drydock.sim.service.spec;
+
+import dev.drydock.protocol.About;
+import dev.drydock.protocol.Bounds;
+import dev.drydock.protocol.Range;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The settings of Kafka topics, their producer and one consumer group. Paths of keys are split at dots, so {@code
+ * session.timeout.ms} is written {@code sessionTimeout}, with a unit.
+ */
+@RecordBuilder
+@About("settings of Kafka")
+public record KafkaSpec(
+        @About("Number of partitions of each topic (num.partitions).") @Range(min = 1, max = 10_000)
+        int partitions,
+
+        @About("Number of topics that the group reads; each message goes to one at random.")
+        @Range(min = 1, max = 1_000)
+        int topics,
+
+        @About(
+                "Whether messages have no key, so that the producer fills one partition at a time (partitioner.ignore.keys).")
+        boolean ignoreKeys,
+
+        @About(
+                value =
+                        "With ignoreKeys: what the producer sends to a partition before it changes to another (batch.size).",
+                unit = About.Unit.BYTES)
+        @Range(min = 1)
+        long batchSize,
+
+        @About(value = "With ignoreKeys: the size of a message.", unit = About.Unit.BYTES) @Range(min = 1)
+        long messageSize,
+
+        @About("Time for which the producer keeps a message while the broker is down (delivery.timeout.ms).")
+        @Range(min = 1e6, max = 1e15)
+        long deliveryTimeoutNanos,
+
+        @About(
+                "classic: a rebalance waits for all members; consumer: each member changes over by itself, as from Kafka 4.0 (group.protocol).")
+        GroupProtocol groupProtocol,
+
+        @About(
+                value =
+                        "range, roundrobin, sticky or cooperative-sticky (partition.assignment.strategy); with groupProtocol consumer: uniform or range (group.remote.assignor). Default: range, or uniform.",
+                example = "cooperative-sticky")
+        Optional<Assignor> assignor,
+
+        @About("Time without a heartbeat after which a member is removed (session.timeout.ms).")
+        @Range(min = 1e6, max = 1e15)
+        long sessionTimeoutNanos,
+
+        @About(
+                value =
+                        "Time between heartbeats, which tell a member of a rebalance (heartbeat.interval.ms). Default: 3s, or 5s with groupProtocol consumer.",
+                example = "3s")
+        @Range(min = 1e6, max = 1e15)
+        OptionalLong heartbeatIntervalNanos,
+
+        @About(
+                "Time in which a member must have handled what it polled, or it leaves the group (max.poll.interval.ms).")
+        @Range(min = 1e6, max = 1e17)
+        long maxPollIntervalNanos,
+
+        @About("Max number of messages of one poll (max.poll.records).") @Range(min = 1, max = 1_000_000)
+        int maxPollRecords,
+
+        @About(
+                "Whether offsets are committed at intervals; otherwise after the messages of each poll (enable.auto.commit).")
+        boolean enableAutoCommit,
+
+        @About("Time between automatic commits, which happen in a poll (auto.commit.interval.ms).")
+        @Range(min = 1e6, max = 1e15)
+        long autoCommitIntervalNanos,
+
+        @About("Time for which an empty group waits for further members (group.initial.rebalance.delay.ms).")
+        @Range(min = 0, max = 1e15)
+        long initialRebalanceDelayNanos,
+
+        @About("Whether a consumer that is stopped leaves its group; otherwise its session has to expire.")
+        boolean leaveGroupOnClose,
+
+        @About(
+                value =
+                        "Number of times a consumer tries a message that fails, before it goes on to the next. Default: until it succeeds.",
+                example = "10")
+        @Range(min = 1)
+        Optional<Integer> maxAttempts,
+
+        @About("Time that a consumer waits after a failure, before it polls again.") @Range(min = 0, max = 1e15)
+        long backOffNanos,
+
+        @About(
+                value =
+                        "The queue that gets the messages on which a consumer gave up. Default: they are counted and skipped.",
+                key = "deadLetterTopic",
+                example = "failed")
+        Optional<String> deadLetters)
+        implements BrokerSpec, KafkaSpecBuilder.With {
+    private static final long SECOND = 1_000_000_000L;
+    private static final int MOST_PARTITIONS = 10_000;
+
+    /** The defaults of the broker and its Java clients. */
+    public static final KafkaSpec DEFAULTS = new KafkaSpec(
+            1,
+            1,
+            false,
+            16_384,
+            1_024,
+            120 * SECOND,
+            GroupProtocol.CLASSIC,
+            Optional.empty(),
+            45 * SECOND,
+            OptionalLong.empty(),
+            300 * SECOND,
+            500,
+            true,
+            5 * SECOND,
+            3 * SECOND,
+            true,
+            Optional.empty(),
+            0,
+            Optional.empty());
+
+    /** How a group changes its assignment. */
+    @About("a group protocol")
+    public enum GroupProtocol {
+        CLASSIC,
+        CONSUMER
+    }
+
+    /** How partitions are divided among members. */
+    @About("an assignor")
+    public enum Assignor {
+        RANGE,
+        ROUNDROBIN,
+        STICKY,
+        COOPERATIVE_STICKY,
+        UNIFORM
+    }
+
+    /** @throws IllegalArgumentException with a sentence for the user */
+    public KafkaSpec {
+        Bounds.check(
+                KafkaSpec.class,
+                partitions,
+                topics,
+                ignoreKeys,
+                batchSize,
+                messageSize,
+                deliveryTimeoutNanos,
+                groupProtocol,
+                assignor,
+                sessionTimeoutNanos,
+                heartbeatIntervalNanos,
+                maxPollIntervalNanos,
+                maxPollRecords,
+                enableAutoCommit,
+                autoCommitIntervalNanos,
+                initialRebalanceDelayNanos,
+                leaveGroupOnClose,
+                maxAttempts,
+                backOffNanos,
+                deadLetters);
+        if (partitions * topics > MOST_PARTITIONS) {
+            throw new IllegalArgumentException("all topics together must have at most " + MOST_PARTITIONS
+                    + " partitions, not " + partitions * topics);
+        }
+        long heartbeat = heartbeat(groupProtocol, heartbeatIntervalNanos);
+        if (heartbeat >= sessionTimeoutNanos) {
+            throw new IllegalArgumentException(
+                    "heartbeatInterval must be below sessionTimeout, usually a third of it or less, but they are "
+                            + heartbeat / 1_000_000 + "ms and " + sessionTimeoutNanos / 1_000_000 + "ms");
+        }
+        if (groupProtocol == GroupProtocol.CLASSIC && assignor.equals(Optional.of(Assignor.UNIFORM))) {
+            throw new IllegalArgumentException(
+                    "the assignor uniform needs groupProtocol: consumer; its counterpart in the classic protocol is cooperative-sticky");
+        }
+        if (groupProtocol == GroupProtocol.CONSUMER
+                && assignor.filter(each -> each != Assignor.UNIFORM && each != Assignor.RANGE)
+                        .isPresent()) {
+            throw new IllegalArgumentException("with groupProtocol consumer, the assignor must be uniform or range");
+        }
+        if (deadLetters.isPresent() && maxAttempts.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "deadLetterTopic needs maxAttempts, such as 10, or no consumer ever gives up");
+        }
+    }
+
+    private static long heartbeat(GroupProtocol protocol, OptionalLong given) {
+        return given.orElse(protocol == GroupProtocol.CLASSIC ? 3 * SECOND : 5 * SECOND);
+    }
+
+    @Override
+    public String system() {
+        return "Kafka";
+    }
+
+    /** Returns the time between heartbeats. */
+    public long heartbeatNanos() {
+        return heartbeat(groupProtocol, heartbeatIntervalNanos);
+    }
+
+    /** Returns the assignor in effect. */
+    public Assignor strategy() {
+        return assignor.orElse(groupProtocol == GroupProtocol.CLASSIC ? Assignor.RANGE : Assignor.UNIFORM);
+    }
+}
