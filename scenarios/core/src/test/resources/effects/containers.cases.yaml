@@ -126,6 +126,17 @@
     - { autoscale: { max: 20 -> 4, cpu: 90% -> 20%, stabiliseUp: -> 60s } }
     - { cpu: 1, idleCpu: 0.001, autoscale: { min: -> 2, max: 9, cpu: 70%, stabiliseDown: 0s -> 300s } }
     - { autoscale: { max: 9, requests: 0.1/s -> 100/s } }
+- given:
+    <<: *long
+    nodes.orchestrator: kubernetes
+    queues.orders: { rabbitmq: { prefetch: 5 }, backlog: 40, consumers: { containers: web, work: 1h } }
+    queues.mails: { rabbitmq: { prefetch: 1 }, backlog: 1, consumers: { containers: web, work: 1h } }
+    queues.events: { kafka: { partitions: 3 }, backlog: 40, consumers: { containers: web, work: 1h } }
+  under: nodes.containers.web.autoscale
+  cases:
+    - { max: 9, queueLength: 8 -> 13, excludeUnacknowledged: -> true, metricType: -> Value, queue: -> mails }
+    - { max: 9, lagThreshold: 8, allowIdleConsumers: -> true }
+    - { max: 9, lagThreshold: 8 -> 13, allowIdleConsumers: true }
 
 - given: *long
   under: nodes.changes

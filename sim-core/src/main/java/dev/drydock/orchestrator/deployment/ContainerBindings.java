@@ -41,11 +41,15 @@ public final class ContainerBindings {
         for (ServiceSpec service : services.services()) {
             ServersSpec servers = service.servers();
             known.add(servers.containers()
-                    .map(each -> service.withServers(servers.withContainers(
-                            Optional.of(containers(deployment, "service '" + service.name() + "'", each, servers)))))
+                    .map(each -> service.withServers(
+                            servers.withContainers(Optional.of(containers(deployment, owner(service), each, servers)))))
                     .orElse(service));
         }
         return new ServicesSpec(known, services.measure());
+    }
+
+    private static String owner(ServiceSpec service) {
+        return (service.queue().isPresent() ? "each consumer of '" : "service '") + service.name() + "'";
     }
 
     /**

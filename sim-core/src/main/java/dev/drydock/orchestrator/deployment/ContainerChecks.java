@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 
 /**
  * Answers the probes and health checks of containers that run a service or wait for others. A deep check fails at once
- * while a need is not met. A queued one then waits like a request, in the queue of each service in the container.
+ * while a need is not met. A queued one then waits like a request, in the queue of each service in the container;
+ * it does not wait for the messages of consumers.
  */
 final class ContainerChecks extends Entity implements CheckResponder, ContainerObserver {
     private final World world;

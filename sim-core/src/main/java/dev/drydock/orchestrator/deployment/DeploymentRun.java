@@ -133,12 +133,15 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
         if (bindings.isEmpty() && checked.isEmpty() && (group == null || !group.runsInContainers())) {
             return;
         }
-        Serving serving = new Serving(world, services, group, bindings);
+        Serving serving = new Serving(world, engine, spec, services, group, bindings);
         serving.start(orchestrator, routes);
         if (!checked.isEmpty()) {
             checked.forEach(probes::watch);
             checks = new ContainerChecks(
-                    world, serving, new ReadinessNeeds(needs, world.machines(), meters, serving.placed()), probes);
+                    world,
+                    serving,
+                    new ReadinessNeeds(needs, world.machines(), meters, serving.placed(), services),
+                    probes);
             engine.respondWith(checks);
             engine.observe(checks);
         }

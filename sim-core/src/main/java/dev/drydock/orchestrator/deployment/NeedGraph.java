@@ -19,6 +19,7 @@ public final class NeedGraph {
     private final Map<String, List<String>> needs = new LinkedHashMap<>();
     private final List<Binding> bindings;
     private final List<String> services;
+    private final List<String> queues;
     private final boolean groupInContainers;
 
     /** Creates the graph of a trial with these parts. */
@@ -36,6 +37,10 @@ public final class NeedGraph {
         this.services = services.map(ServicesSpec::services).orElse(List.of()).stream()
                 .map(ServiceSpec::name)
                 .toList();
+        this.queues = services.map(ServicesSpec::services).orElse(List.of()).stream()
+                .filter(service -> service.queue().isPresent())
+                .map(ServiceSpec::name)
+                .toList();
         this.groupInContainers = group.flatMap(GroupSpec::containers).isPresent();
     }
 
@@ -44,7 +49,8 @@ public final class NeedGraph {
         return Stream.of(
                         Stream.of(Behaviour.QUORUM),
                         needs.keySet().stream(),
-                        bindings.stream().map(Binding::service))
+                        bindings.stream().map(Binding::service),
+                        queues.stream())
                 .flatMap(each -> each)
                 .distinct()
                 .toList();
@@ -70,6 +76,9 @@ public final class NeedGraph {
                     ? Optional.empty()
                     : Optional.of(workload + " can only wait for a quorum of a group that runs in containers, and"
                             + " there is none: add nodes.group with containers: " + workload);
+        }
+        if (isQueue(need)) {
+            return Optional.empty();
         }
         Optional<String> other = workloadOf(need);
         if (other.isEmpty()) {
@@ -103,9 +112,14 @@ public final class NeedGraph {
         return false;
     }
 
+    /** True if a need is for the broker of a queue. A workload of the same name takes precedence. */
+    boolean isQueue(String need) {
+        return queues.contains(need) && !needs.containsKey(need);
+    }
+
     /** Returns the workload of this name, or else the one in which the service of this name runs. */
     Optional<String> workloadOf(String need) {
-        if (need.equals(Behaviour.QUORUM)) {
+        if (need.equals(Behaviour.QUORUM) || isQueue(need)) {
             return Optional.empty();
         }
         return needs.containsKey(need)

@@ -4,6 +4,8 @@ import dev.drydock.sim.container.Behaviour;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.UnmetNeed;
 import dev.drydock.sim.machine.Machines;
+import dev.drydock.sim.service.PulledQueue;
+import dev.drydock.sim.service.Services;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,8 +16,12 @@ final class ReadinessNeeds {
     private final List<ReplicaMeter> meters;
     /** Null if no group runs in containers; then nothing needs a quorum. */
     private final PlacedNodes group;
+    /** Null if there are none; then nothing needs a queue. */
+    private final Services services;
 
-    ReadinessNeeds(NeedGraph graph, Machines machines, List<ReplicaMeter> meters, PlacedNodes group) {
+    ReadinessNeeds(
+            NeedGraph graph, Machines machines, List<ReplicaMeter> meters, PlacedNodes group, Services services) {
+        this.services = services;
         this.graph = graph;
         this.machines = machines;
         this.meters = meters;
@@ -39,11 +45,20 @@ final class ReadinessNeeds {
         if (need.equals(Behaviour.QUORUM)) {
             return group.withoutQuorum(container);
         }
-        String workload = graph.workloadOf(need).orElseThrow();
-        if (meters.stream().noneMatch(meter -> meter.workload().equals(workload) && meter.anyServes())) {
-            return Optional.of(new UnmetNeed(need, "no replica of " + workload + " serves", 0));
+        return absence(need)
+                .map(why -> new UnmetNeed(need, why, 0))
+                .or(() -> isCutOff(machines, container) ? Optional.of(cutOff(need)) : Optional.empty());
+    }
+
+    /** Returns why no container can use a queue, a workload or a service now. */
+    private Optional<String> absence(String need) {
+        if (graph.isQueue(need)) {
+            return services.queue(need).filter(PulledQueue::isBrokerDown).map(queue -> "its broker is down");
         }
-        return isCutOff(machines, container) ? Optional.of(cutOff(need)) : Optional.empty();
+        String workload = graph.workloadOf(need).orElseThrow();
+        return meters.stream().anyMatch(meter -> meter.workload().equals(workload) && meter.anyServes())
+                ? Optional.empty()
+                : Optional.of("no replica of " + workload + " serves");
     }
 
     /** True if a container runs on a machine whose network is cut. */

@@ -7,18 +7,22 @@ import dev.drydock.sim.cluster.GroupNodes;
 import dev.drydock.sim.container.Behaviour;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerObserver;
+import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.machine.MachineObserver;
 import dev.drydock.sim.orchestration.Orchestrator;
+import dev.drydock.sim.orchestration.QueueStatus;
 import dev.drydock.sim.orchestration.RouteListener;
 import dev.drydock.sim.orchestration.World;
+import dev.drydock.sim.service.ServerPool;
 import dev.drydock.sim.service.Services;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
- * Connects traffic with containers: servers of services and nodes of a consensus group that are replicas of workloads.
+ * Connects traffic with containers: servers of services, consumers of queues and nodes of a consensus group that are replicas of workloads.
  * They see the physical state of containers and machines; from the orchestrator they learn only where requests are
  * routed. Its autoscalers get the load of the replicas from here.
  */
@@ -27,7 +31,7 @@ final class Serving extends Entity {
     private static final long SECOND = 1_000_000_000L;
 
     private final World world;
-    private final SortedMap<String, List<ServedReplicas>> servers = new TreeMap<>();
+    private final SortedMap<String, List<ReplicaServers>> servers = new TreeMap<>();
     private final SortedMap<String, List<Tenant>> tenants = new TreeMap<>();
 
     /** Null if no group runs in containers. */
@@ -39,16 +43,27 @@ final class Serving extends Entity {
     /**
      * Connects the bound services, and the group's nodes if they run in containers, to their workloads.
      *
+     * @param engine that of the world
      * @param services null if there are none
      * @param group null if there is none
      * @param bindings each service at most once
      * @throws IllegalArgumentException if a service of a binding does not run on containers
      */
-    Serving(World world, Services services, ClusterRun<?, ?> group, List<Binding> bindings) {
+    Serving(
+            World world,
+            Docker engine,
+            DeploymentSpec spec,
+            Services services,
+            ClusterRun<?, ?> group,
+            List<Binding> bindings) {
         super(world.simulation());
         this.world = world;
         for (Binding binding : bindings) {
-            ServedReplicas served = new ServedReplicas(world.machines(), services.pool(binding.service()));
+            ServerPool pool = services.pool(binding.service());
+            ReplicaServers served = services.queue(binding.service())
+                    .<ReplicaServers>map(queue -> new ConsumingReplicas(
+                            world.machines(), engine, pool, queue, mainContainers(spec, binding.workload())))
+                    .orElseGet(() -> new ServedReplicas(world.machines(), pool));
             servers.computeIfAbsent(binding.workload(), name -> new ArrayList<>())
                     .add(served);
             add(binding.workload(), served);
@@ -60,14 +75,28 @@ final class Serving extends Entity {
         }
     }
 
+    /** Selects the first container of each replica of a workload, and so neither sidecars nor init containers. */
+    private static Predicate<Container> mainContainers(DeploymentSpec spec, String workload) {
+        List<String> names = spec.workloads().stream()
+                .filter(each -> each.name().equals(workload))
+                .flatMap(each -> spec.revisions(each).stream())
+                .map(containers -> containers.getFirst().name())
+                .toList();
+        return container -> container.workload().equals(workload)
+                && names.contains(container.spec().name());
+    }
+
     /** Returns the nodes of the group that runs in containers; null if there is none. */
     PlacedNodes placed() {
         return placed;
     }
 
-    /** Returns the servers in the replicas of a workload, one entry for each service. */
+    /** Returns the servers in the replicas of a workload, one entry for each service with balancers. */
     List<ServedReplicas> served(String workload) {
-        return servers.getOrDefault(workload, List.of());
+        return servers.getOrDefault(workload, List.of()).stream()
+                .filter(ServedReplicas.class::isInstance)
+                .map(ServedReplicas.class::cast)
+                .toList();
     }
 
     private void add(String workload, Tenant tenant) {
@@ -91,14 +120,14 @@ final class Serving extends Entity {
 
     @Override
     protected void handle(int kind, long argument, Object payload) {
-        for (List<ServedReplicas> all : servers.values()) {
+        for (List<ReplicaServers> all : servers.values()) {
             all.forEach(each -> each.sample(world.simulation().now()));
         }
         world.simulation().schedule(this, SECOND, 0, 0);
     }
 
     /** Resource use of replicas: their idle use plus what the services' traffic causes. */
-    private record UsageOf(Simulation simulation, List<ServedReplicas> served) implements Orchestrator.Usage {
+    private record UsageOf(Simulation simulation, List<ReplicaServers> served) implements Orchestrator.Usage {
         @Override
         public double cpuMillis(Container container) {
             double idle = container.answers() ? container.spec().behaviour().cpuMillis() : 0;
@@ -123,6 +152,14 @@ final class Serving extends Entity {
             return served.stream()
                     .mapToDouble(each -> each.requestsPerSecond(container))
                     .sum();
+        }
+
+        @Override
+        public List<QueueStatus> queues() {
+            return served.stream()
+                    .filter(ConsumingReplicas.class::isInstance)
+                    .map(each -> ((ConsumingReplicas) each).status())
+                    .toList();
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param exits when the process ends by itself; empty for never
  * @param sickens when it stops answering checks and requests although it runs; empty for never
  * @param needs what its {@linkplain HealthCheck#deep deep} checks fail without: {@link #QUORUM}, or names of workloads and
- *     services, each of which must have a replica that serves
+ *     services, each of which must have a replica that serves, and of queues, whose broker must be up
  */
 public record Behaviour(
         Distribution start,

@@ -33,6 +33,7 @@ import java.util.Map;
  * <p>Times are drawn from the stream {@code machine/NAME/containers}.
  */
 public final class Docker extends Entity implements Engine, MachineObserver {
+    private static final int FAILED = 1;
     private static final int KILLED = 137;
     private static final int LOST = 255;
 
@@ -45,6 +46,7 @@ public final class Docker extends Entity implements Engine, MachineObserver {
     private static final int STOPPED = 6;
     private static final int GRACE_OVER = 7;
     private static final int RESTARTS = 8;
+    private static final int CRASHES = 9;
 
     private final Simulation simulation;
     private final Machines machines;
@@ -125,7 +127,8 @@ public final class Docker extends Entity implements Engine, MachineObserver {
             case SICKENS -> sickens(container);
             case RECOVERS -> answers(container, true);
             case EXITS -> exits(container);
-            case STOPPED -> ended(container, 0, false);
+            case STOPPED -> stopped(container);
+            case CRASHES -> ended(container, FAILED, false);
             case GRACE_OVER -> ended(container, KILLED, false);
             case RESTARTS -> launch(container);
             default -> throw new IllegalStateException("nothing of the kind " + kind);
@@ -219,6 +222,42 @@ public final class Docker extends Entity implements Engine, MachineObserver {
         ended(container, container.spec().behaviour().exits().orElseThrow().code(), false);
     }
 
+    /** Ends a process that was told to stop, unless it still has work to finish. */
+    private void stopped(DockerContainer container) {
+        if (container.unfinished == 0) {
+            ended(container, 0, false);
+        } else {
+            container.lingers = true;
+            after(container.graceEnds - simulation.now(), GRACE_OVER, container);
+        }
+    }
+
+    /** Returns true if a container that is being stopped would take longer than its grace period, even without work. */
+    public boolean willBeKilled(Container stopping) {
+        return ((DockerContainer) stopping).tooSlow;
+    }
+
+    /**
+     * Keeps a container that is being stopped from exiting while it has work to finish, up to the end of its grace period.
+     *
+     * @return reports that the work is done
+     */
+    public Runnable delayExit(Container stopping) {
+        DockerContainer container = (DockerContainer) stopping;
+        int life = container.life;
+        container.unfinished++;
+        return () -> {
+            if (container.life == life && --container.unfinished == 0 && container.lingers) {
+                after(0, STOPPED, container);
+            }
+        };
+    }
+
+    /** Makes a running process fail with exit code 1, in a later event of this instant. Its restart policy applies. */
+    public void crash(Container running) {
+        after(0, CRASHES, (DockerContainer) running);
+    }
+
     private void killForMemory(DockerContainer container) {
         ended(container, KILLED, true);
     }
@@ -246,6 +285,8 @@ public final class Docker extends Entity implements Engine, MachineObserver {
         boolean ran = container.isRunning();
         container.life++;
         container.running = false;
+        container.unfinished = 0;
+        container.lingers = false;
         container.state = now;
         if (now == State.GONE) {
             there.get(container.machine()).remove(container.id());
@@ -272,6 +313,8 @@ public final class Docker extends Entity implements Engine, MachineObserver {
             ContainerSpec spec = container.spec();
             long takes = spec.behaviour().stop().sample(streams.get(container.machine()));
             boolean inTime = takes <= spec.stopGraceNanos();
+            container.tooSlow = !inTime;
+            container.graceEnds = simulation.now() + spec.stopGraceNanos();
             after(inTime ? takes : spec.stopGraceNanos(), inTime ? STOPPED : GRACE_OVER, container);
             State before = container.state;
             container.state = State.STOPPING;

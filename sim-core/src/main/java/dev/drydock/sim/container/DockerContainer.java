@@ -23,6 +23,15 @@ final class DockerContainer implements Container {
     /** Incremented at every start and end; events scheduled with an older value are ignored. */
     int life;
 
+    /** After the stop signal: when it is killed. */
+    long graceEnds;
+    /** After the stop signal: true if stopping takes longer than the grace period. */
+    boolean tooSlow;
+    /** After the stop signal: number of tasks that it finishes before it exits. */
+    int unfinished;
+    /** True if only those tasks keep it from exiting. */
+    boolean lingers;
+
     boolean startWhenCreated;
     boolean restarting;
     boolean stoppedByHand;

@@ -375,21 +375,38 @@ public record KubeTerms(
     }
 
     /**
-     * A HorizontalPodAutoscaler on CPU use or on the number of requests per pod.
+     * A HorizontalPodAutoscaler on the resources or requests of its pods, or on the queues that they consume.
      *
-     * @param targets the largest recommendation counts
+     * @param targets of these and of {@code queueTargets}, the largest recommendation counts
      * @param behaves whether it has a behavior, even with default rules: without one it may scale up further in the
      *     first step
      */
     public record Autoscaler(
-            int min, int max, List<Target> targets, ScalingRules up, ScalingRules down, boolean behaves) {
+            int min,
+            int max,
+            List<Target> targets,
+            ScalingRules up,
+            ScalingRules down,
+            boolean behaves,
+            List<QueueTarget> queueTargets) {
         public Autoscaler {
             targets = List.copyOf(targets);
+            queueTargets = List.copyOf(queueTargets);
+        }
+
+        /** An autoscaler without targets for queues. */
+        public Autoscaler(int min, int max, List<Target> targets, ScalingRules up, ScalingRules down, boolean behaves) {
+            this(min, max, targets, up, down, behaves, List.of());
         }
 
         /** An autoscaler that has a behavior if its rules are not the defaults. */
         public Autoscaler(int min, int max, List<Target> targets, ScalingRules up, ScalingRules down) {
             this(min, max, targets, up, down, !up.equals(ScalingRules.UP) || !down.equals(ScalingRules.DOWN));
+        }
+
+        /** Returns the same with these targets for queues. */
+        public Autoscaler withQueueTargets(List<QueueTarget> others) {
+            return new Autoscaler(min, max, targets, up, down, behaves, others);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.drydock.sim.orchestration;
 
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.node.Resident;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides which containers run where, and maintains that: Swarm, Kubernetes, Compose, or a placement policy alone. */
@@ -70,5 +71,10 @@ public interface Orchestrator {
 
         /** Returns the recent number of requests per second that it served. */
         double requestsPerSecond(Container container);
+
+        /** Returns the present status of each queue that the replicas consume. */
+        default List<QueueStatus> queues() {
+            return List.of();
+        }
     }
 }

@@ -16,7 +16,6 @@ import dev.drydock.sim.service.queue.QueueLaws;
 import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.queue.kafka.Kafka;
 import dev.drydock.sim.service.queue.rabbitmq.RabbitMq;
-import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
@@ -74,9 +73,8 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
         return pool;
     }
 
-    @Override
-    public void introduced(SimServer server) {
-        consumers.cameUp(server);
+    PulledQueue pulled() {
+        return new PulledQueue(parts, broker, consumers);
     }
 
     @Override

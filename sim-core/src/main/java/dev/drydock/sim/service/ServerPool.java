@@ -52,6 +52,7 @@ public final class ServerPool {
         DOWN,
         SILENT,
         HANGING,
+        FROZEN,
         CUT;
 
         private Stream<Trouble> troubles() {
@@ -60,6 +61,7 @@ public final class ServerPool {
                 case DOWN -> Stream.of(new Trouble.Crash(false));
                 case SILENT -> Stream.of(new Trouble.Crash(true));
                 case HANGING -> Stream.of(new Trouble.BlackHole());
+                case FROZEN -> Stream.of(new Trouble.Pause());
                 case CUT -> Stream.of(new Trouble.BlackHole(), new Trouble.Leak(1));
             };
         }
@@ -74,7 +76,7 @@ public final class ServerPool {
         default void listed(int[] numbers) {}
 
         /** A server that is up has been listed for the first time. */
-        void introduced(SimServer server);
+        default void introduced(SimServer server) {}
     }
 
     ServerPool(Simulation simulation, ServerSpec usual, SimServers servers, Users users) {
@@ -103,6 +105,11 @@ public final class ServerPool {
         checked = Arrays.copyOf(checked, server + 1);
         judge(server);
         return server;
+    }
+
+    /** Returns the server with this number. */
+    public SimServer server(int number) {
+        return servers.at(number);
     }
 
     /** Returns the number of servers opened so far. */
@@ -137,6 +144,11 @@ public final class ServerPool {
     /** Makes a server accept requests without answering them, or ends that; requests accepted meanwhile are dropped. */
     public void hangs(int server, boolean now) {
         change(server, now, Cause.HANGING);
+    }
+
+    /** Stops a server's process without ending it, or lets it go on. */
+    public void freezes(int server, boolean now) {
+        change(server, now, Cause.FROZEN);
     }
 
     /** Cuts a server off, so that neither requests nor answers get through, or reconnects it. */

@@ -152,6 +152,13 @@ public final class Services implements Part {
         throw new IllegalArgumentException("there is no service " + name + " whose servers are containers");
     }
 
+    /** Returns the queue of this name, or that of a service with a broker; empty for any other name. */
+    public Optional<PulledQueue> queue(String name) {
+        return queues().filter(queue -> queue.spec.name().equals(name))
+                .findFirst()
+                .map(QueuedService::pulled);
+    }
+
     /** Marks the end of the warm-up. */
     @Override
     public void markWarmup() {

@@ -49,6 +49,10 @@ public record LivePlacement(
      * @throws InputException if live runs do not support a part of it; the message is for the user
      */
     public static LivePlacement of(Scenario scenario, Protocols protocols) {
+        if (scenario.services().stream().anyMatch(service -> service.queue().isPresent())) {
+            throw new InputException(
+                    "queues: live runs do not support message queues: remove queues, or simulate them with drydock run");
+        }
         if (!scenario.services().isEmpty()) {
             throw new InputException(
                     "services: live runs do not support requests to containers of an orchestrator: remove"

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Reads a HorizontalPodAutoscaler, with the defaults of kubernetes, pkg/apis/autoscaling/v2/defaults.go: without
@@ -22,6 +23,12 @@ final class AutoscalerReader {
     private static final Map<String, Select> SELECT =
             new TreeMap<>(Map.of("Max", Select.MAX, "Min", Select.MIN, "Disabled", Select.DISABLED));
     private static final Map<String, Boolean> POLICY = new TreeMap<>(Map.of("Percent", true, "Pods", false));
+
+    /** Words in the name of a metric that counts waiting messages or requests, which is no rate. */
+    private static final Pattern OF_QUEUE = Pattern.compile("queue|backlog|rabbitmq|kafka|(^|[^a-z])lag($|[^a-z])");
+
+    private static final String FOR_QUEUES =
+            "; to scale by a queue, set autoscale.queueLength or autoscale.lagThreshold in a scenario";
 
     private AutoscalerReader() {}
 
@@ -101,10 +108,12 @@ final class AutoscalerReader {
                 ? target.at("averageValue")
                 : part.at("targetAverageValue");
         Optional<ResourceQuantity> value = average.quantity();
-        if (value.isEmpty() || !name.toLowerCase(Locale.ROOT).contains("request")) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        boolean ofQueue = OF_QUEUE.matcher(lower).find();
+        if (value.isEmpty() || ofQueue || !lower.contains("request")) {
             part.used()
                     .ignored(
-                            "the metric '" + name + "' is not simulated",
+                            "the metric '" + name + "' is not simulated" + (ofQueue ? FOR_QUEUES : ""),
                             UnusedKeys.ofAutoscaler("the metric '" + name + "'"));
             return Optional.empty();
         }

@@ -36,6 +36,7 @@ import dev.drydock.sim.network.Topology;
 import dev.drydock.sim.operator.Task;
 import dev.drydock.sim.orchestration.Dependency;
 import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.QueueTarget;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.service.spec.Noise;
 import dev.drydock.sim.service.spec.ServerFault;
@@ -94,6 +95,7 @@ final class OptionForms {
             own(RestartPolicy.class, () -> ContainerKeys.RESTART),
             own(Dependency.class, () -> TermKeys.DEPENDENCY),
             own(KubeTerms.IntOrPercent.class, () -> PodCounts.FORM),
+            own(QueueTarget.MetricType.class, () -> TermKeys.METRIC_TYPE),
             own(KubeTerms.Autoscaler.class, () -> TermKeys.AUTOSCALE),
             own(KubeTerms.Budget.class, () -> TermKeys.BUDGET));
 

@@ -32,7 +32,7 @@ final class ProbeKeys {
             .optional(
                     "needs",
                     new ListForm<>(Forms.TEXT, true),
-                    "What its readiness probe or health check fails without: quorum, or workloads and services.",
+                    "What its readiness probe or health check fails without: quorum, or workloads, services and the brokers of queues.",
                     "[db]",
                     ReadyValues::needs)
             .build(map -> new ReadyValues(map.maybe("after"), map.maybe("needs"))));

@@ -13,6 +13,9 @@ import dev.drydock.sim.orchestration.KubeTerms.IntOrPercent;
 import dev.drydock.sim.orchestration.KubeTerms.Metric;
 import dev.drydock.sim.orchestration.KubeTerms.ScalingRules;
 import dev.drydock.sim.orchestration.KubeTerms.Target;
+import dev.drydock.sim.orchestration.QueueTarget;
+import dev.drydock.sim.orchestration.QueueTarget.Count;
+import dev.drydock.sim.orchestration.QueueTarget.MetricType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +28,10 @@ final class TermKeys {
             .as(
                     needed -> new Dependency(needed.on(), needed.condition(), true),
                     dependency -> new Needed(dependency.on(), dependency.condition()));
+
+    /** Spelled as in Kubernetes manifests. It must be defined before the form that uses it. */
+    static final Form<MetricType> METRIC_TYPE = Forms.constant(
+            "a type of target", MetricType.class, type -> type == MetricType.VALUE ? "Value" : "AverageValue");
 
     static final Form<Autoscaler> AUTOSCALE = OptionKeys.of(Scaling.class).as(Scaling::autoscaler, Scaling::of);
 
@@ -73,10 +80,39 @@ final class TermKeys {
             Optional<Double> cpu,
 
             @About(
-                    value = "Target for the mean requests per second of each replica.",
+                    value = "Target for the mean requests or messages per second of each replica.",
                     example = "100/s",
                     unit = Unit.PER_SECOND)
             Optional<Double> requests,
+
+            @About(
+                    value = "Target for the messages in a queue of RabbitMQ that the replicas consume, as in KEDA.",
+                    example = "20")
+            @Range(min = 1)
+            Optional<Integer> queueLength,
+
+            @About(value = "With queueLength: whether only ready messages count.", byDefault = "false")
+            boolean excludeUnacknowledged,
+
+            @About(value = "Target for the lag of the replicas as consumers of Kafka, as in KEDA.", example = "500")
+            @Range(min = 1)
+            Optional<Integer> lagThreshold,
+
+            @About(
+                    value = "With lagThreshold: whether there may be more replicas than partitions.",
+                    byDefault = "false")
+            boolean allowIdleConsumers,
+
+            @About(
+                    value = "AverageValue: queueLength and lagThreshold are per replica; Value: for all together.",
+                    byDefault = "AverageValue")
+            MetricType metricType,
+
+            @About(
+                    value =
+                            "The queue that queueLength or lagThreshold is for. Default: each that the replicas consume.",
+                    example = "orders")
+            Optional<String> queue,
 
             @About(
                     value = "Scales up to the lowest number wanted during this time.",
@@ -94,9 +130,32 @@ final class TermKeys {
             if (min > max) {
                 throw new IllegalArgumentException("min must be at most max, which is " + max + ", not " + min);
             }
-            if (cpu.isEmpty() && requests.isEmpty()) {
-                throw new IllegalArgumentException("an autoscaler needs a target: give cpu, requests or both");
+            boolean followsQueue = queueLength.isPresent() || lagThreshold.isPresent();
+            if (cpu.isEmpty() && requests.isEmpty() && !followsQueue) {
+                throw new IllegalArgumentException(
+                        "an autoscaler needs a target: give cpu, requests, queueLength or lagThreshold");
             }
+            if (excludeUnacknowledged && queueLength.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "excludeUnacknowledged is for RabbitMQ and needs queueLength: add that, or remove the key");
+            }
+            if (allowIdleConsumers && lagThreshold.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "allowIdleConsumers is for Kafka and needs lagThreshold: add that, or remove the key");
+            }
+            if (!followsQueue && (queue.isPresent() || metricType == MetricType.VALUE)) {
+                throw new IllegalArgumentException((queue.isPresent() ? "queue" : "metricType")
+                        + " needs queueLength or lagThreshold: add one of them, or remove the key");
+            }
+        }
+
+        private List<QueueTarget> queueTargets() {
+            List<QueueTarget> targets = new ArrayList<>();
+            queueLength.ifPresent(messages -> targets.add(new QueueTarget(
+                    excludeUnacknowledged ? Count.READY_MESSAGES : Count.MESSAGES, messages, metricType, queue)));
+            lagThreshold.ifPresent(messages -> targets.add(
+                    new QueueTarget(allowIdleConsumers ? Count.LAG : Count.LIMITED_LAG, messages, metricType, queue)));
+            return targets;
         }
 
         private Autoscaler autoscaler() {
@@ -104,19 +163,32 @@ final class TermKeys {
             cpu.ifPresent(share -> targets.add(new Target(Metric.CPU_UTILISATION, Math.round(100 * share))));
             requests.ifPresent(rate -> targets.add(new Target(Metric.REQUESTS, Math.round(1e3 * rate))));
             return new Autoscaler(
-                    min,
-                    max,
-                    targets,
-                    new ScalingRules(stabiliseUp, ScalingRules.UP.select(), ScalingRules.UP.policies()),
-                    new ScalingRules(stabiliseDown, ScalingRules.DOWN.select(), ScalingRules.DOWN.policies()));
+                            min,
+                            max,
+                            targets,
+                            new ScalingRules(stabiliseUp, ScalingRules.UP.select(), ScalingRules.UP.policies()),
+                            new ScalingRules(stabiliseDown, ScalingRules.DOWN.select(), ScalingRules.DOWN.policies()))
+                    .withQueueTargets(queueTargets());
         }
 
         private static Scaling of(Autoscaler autoscaler) {
+            List<QueueTarget> all = autoscaler.queueTargets();
+            Optional<QueueTarget> length =
+                    all.stream().filter(each -> !each.count().isLag()).findFirst();
+            Optional<QueueTarget> lag =
+                    all.stream().filter(each -> each.count().isLag()).findFirst();
+            Optional<QueueTarget> any = all.stream().findFirst();
             return new Scaling(
                     autoscaler.min(),
                     autoscaler.max(),
                     target(autoscaler, Metric.CPU_UTILISATION).map(percent -> percent / 100.0),
                     target(autoscaler, Metric.REQUESTS).map(milli -> milli / 1e3),
+                    length.map(each -> (int) each.messages()),
+                    length.filter(each -> each.count() == Count.READY_MESSAGES).isPresent(),
+                    lag.map(each -> (int) each.messages()),
+                    lag.filter(each -> each.count() == Count.LAG).isPresent(),
+                    any.map(QueueTarget::type).orElse(MetricType.AVERAGE_VALUE),
+                    any.flatMap(QueueTarget::queue),
                     autoscaler.up().stabilisationNanos(),
                     autoscaler.down().stabilisationNanos());
         }

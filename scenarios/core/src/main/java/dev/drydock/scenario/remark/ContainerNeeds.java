@@ -14,6 +14,7 @@ import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.service.spec.ContainerServers;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,8 @@ final class ContainerNeeds implements RemarkRule {
 
     private static final String ADD_CHECK = "add health, or probes.readiness under kubernetes";
     private static final String PROBES = "probes.startup probes.readiness probes.liveness";
+    private static final String QUEUED =
+            "health.queued probes.queued probes.startup.queued probes.readiness.queued probes.liveness.queued";
 
     private static final List<Need<Workload>> OF_WORKLOADS = List.of(
             only("dependsOn", COMPOSE),
@@ -79,11 +82,13 @@ final class ContainerNeeds implements RemarkRule {
                     "use health instead"),
             derivedProbe("readiness", ContainerSpec::readiness),
             derivedProbe("liveness", ContainerSpec::liveness),
+            Need.of(QUEUED, Workload::serves, "no service runs in this workload, so there is no queue", ADD_SERVICE),
             Need.of(
-                    "health.queued probes.queued probes.startup.queued probes.readiness.queued probes.liveness.queued",
-                    Workload::serves,
-                    "no service runs in this workload, so there is no queue",
-                    ADD_SERVICE),
+                    QUEUED,
+                    part -> !part.serves()
+                            || part.all().balanced().contains(part.spec().name()),
+                    "checks do not wait for the messages of consumers",
+                    "run a service with a balancer in this workload"),
             Need.of(
                     "probes.queued",
                     part -> !part.checks().isEmpty(),
@@ -176,8 +181,13 @@ final class ContainerNeeds implements RemarkRule {
         this.protocols = protocols;
     }
 
-    /** The containers of a scenario as they are written and as they are simulated. */
-    private record Deployment(Deployed written, DeploymentSpec spec, List<String> served) {
+    /**
+     * The containers of a scenario as they are written and as they are simulated.
+     *
+     * @param served the workloads in which servers or consumers run
+     * @param balanced those of them that get requests from balancers
+     */
+    private record Deployment(Deployed written, DeploymentSpec spec, List<String> served, List<String> balanced) {
         boolean isUnder(String orchestrator) {
             return written.orchestrators().getFirst().name().equals(orchestrator);
         }
@@ -278,14 +288,23 @@ final class ContainerNeeds implements RemarkRule {
     public void check(VariantView view) {
         view.scenario().nodes().flatMap(Nodes::deployed).ifPresent(written -> refuseNeeds(view, written));
         view.scenario().nodes().flatMap(Nodes::deployed).filter(this::isBuiltIn).ifPresent(written -> {
-            List<String> served = view.scenario().services().stream()
-                    .flatMap(service -> service.servers().containers().stream())
-                    .map(ContainerServers::workload)
-                    .toList();
-            Deployment all = new Deployment(written, view.trial().deployment().orElseThrow(), served);
+            Deployment all = new Deployment(
+                    written,
+                    view.trial().deployment().orElseThrow(),
+                    workloads(view, service -> true),
+                    workloads(view, service -> service.broker().isEmpty()));
             OF_DEPLOYMENT.forEach(need -> need.check(all, "", view));
             all.spec().workloads().forEach(workload -> check(view, workload, all));
+            ConsumersInContainers.check(view, all.spec());
         });
+    }
+
+    private static List<String> workloads(VariantView view, Predicate<ServiceSpec> which) {
+        return view.scenario().services().stream()
+                .filter(which)
+                .flatMap(service -> service.servers().containers().stream())
+                .map(ContainerServers::workload)
+                .toList();
     }
 
     /** Refuses unknown names and cycles in what workloads need to be ready. */
@@ -333,5 +352,6 @@ final class ContainerNeeds implements RemarkRule {
 
     private static void check(VariantView view, String prefix, Workload part) {
         OF_WORKLOADS.forEach(need -> need.check(part, prefix, view));
+        QueueScaling.check(view, prefix, part.spec());
     }
 }

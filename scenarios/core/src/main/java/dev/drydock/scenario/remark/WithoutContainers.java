@@ -21,8 +21,8 @@ final class WithoutContainers implements RemarkRule {
             keys.add("nodes.group.containers");
         }
         scenario.services().stream().limit(1).forEach(service -> {
-            outside.add("the service " + service.name());
-            keys.add("services." + service.name() + ".servers.containers");
+            outside.add((service.queue().isPresent() ? "the queue " : "the service ") + service.name());
+            keys.add(ConsumersInContainers.key(service));
         });
         String change = "name a workload of nodes.containers in " + String.join(" or ", keys);
         if (outside.isEmpty()) {

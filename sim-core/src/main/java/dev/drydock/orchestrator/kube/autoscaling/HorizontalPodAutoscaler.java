@@ -11,6 +11,7 @@ import dev.drydock.orchestrator.kube.autoscaling.PodMetrics.Readiness;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
 import dev.drydock.sim.orchestration.KubeTerms.Metric;
 import dev.drydock.sim.orchestration.KubeTerms.Target;
+import dev.drydock.sim.orchestration.QueueTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,14 +97,14 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         String why = "";
         boolean some = false;
         String reason = "";
-        for (Target target : autoscaler.targets()) {
-            ReplicaProposal proposal = propose(workload, target, current);
+        for (Opinion opinion : opinions(workload, autoscaler, current)) {
+            ReplicaProposal proposal = opinion.proposal();
             if (proposal.replicas().isEmpty()) {
                 some = true;
                 reason = proposal.reason();
             } else if (proposal.replicas().getAsInt() > most) {
                 most = proposal.replicas().getAsInt();
-                why = target.metric() + " is " + proposal.usage() + " for a target of " + target.value();
+                why = opinion.why();
             }
         }
         report(workload, reason);
@@ -111,6 +112,20 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
             return Optional.empty();
         }
         return Optional.of(new Recommended(most, why));
+    }
+
+    private List<Opinion> opinions(Workload workload, Autoscaler autoscaler, int current) {
+        List<Opinion> all = new ArrayList<>();
+        for (Target target : autoscaler.targets()) {
+            ReplicaProposal proposal = propose(workload, target, current);
+            all.add(new Opinion(
+                    proposal, target.metric() + " is " + proposal.usage() + " for a target of " + target.value()));
+        }
+        for (QueueTarget target : autoscaler.queueTargets()) {
+            all.addAll(new QueueMetrics(calculator, api.pods(workload.name()), current)
+                    .opinions(target, metrics.queues(workload.name())));
+        }
+        return all;
     }
 
     private void report(Workload workload, String reason) {

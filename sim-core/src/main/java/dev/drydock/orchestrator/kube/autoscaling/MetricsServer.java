@@ -8,14 +8,16 @@ import dev.drydock.sim.container.Container;
 import dev.drydock.sim.orchestration.KubeTerms.Metric;
 import dev.drydock.sim.orchestration.KubeTerms.Target;
 import dev.drydock.sim.orchestration.Orchestrator.Usage;
+import dev.drydock.sim.orchestration.QueueStatus;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * metrics-server, and an adapter for request metrics: measures the pods of registered workloads at fixed intervals, on
+ * metrics-server, and adapters for requests and queues: measures the pods of registered workloads at fixed intervals, on
  * the nodes that it can reach. A pod has a value from the second measurement with all its containers running, because a
  * rate needs two points (kubernetes-sigs/metrics-server, --metric-resolution).
  */
@@ -51,6 +53,11 @@ public final class MetricsServer extends ClusterPart {
         return Optional.ofNullable(samples.get(pod.uid()))
                 .map(containers -> containers.get(target.container()))
                 .map(metrics -> metrics.get(target.metric()));
+    }
+
+    /** Asks the brokers about the queues that a workload consumes; KEDA does so whenever an autoscaler asks it. */
+    List<QueueStatus> queues(String workload) {
+        return usages.containsKey(workload) ? usages.get(workload).queues() : List.of();
     }
 
     @Override

@@ -59,6 +59,28 @@ public record ReplicaCalculator(double tolerance) {
         return propose(current, target, groups, scale);
     }
 
+    /**
+     * Computes the replicas from an External metric with a target of the type AverageValue (GetExternalPerPodMetricReplicas).
+     *
+     * @param existing number of pods that are not terminating, ready or not; during an update it includes the surge
+     * @param target for each pod, above 0
+     */
+    public ReplicaProposal averageValue(int existing, long value, long target) {
+        boolean stays = existing > 0 && isWithin(value / ((double) target * existing));
+        return ReplicaProposal.of(stays ? existing : (int) Math.ceil((double) value / target), value);
+    }
+
+    /**
+     * Computes the replicas from an External metric with a target of the type Value (GetExternalMetricReplicas).
+     *
+     * @param ready number of pods that run and are ready
+     * @param target above 0
+     */
+    public ReplicaProposal value(int current, int ready, long value, long target) {
+        double ratio = (double) value / target;
+        return ReplicaProposal.of(isWithin(ratio) ? current : (int) Math.ceil(ratio * ready), value);
+    }
+
     private ReplicaProposal propose(int current, long target, PodGroups groups, Scale scale) {
         List<Counted> counted = new ArrayList<>();
         for (PodMetrics pod : groups.ready()) {

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
  * The number of replicas that one metric calls for.
  *
  * @param replicas empty if the metric has no value
- * @param usage of the ready pods: percent of their requests, or the mean of the metric
+ * @param usage of the ready pods: percent of their requests, or the mean of the metric; of an External metric, its value
  * @param reason why the metric has no value; empty otherwise
  */
 public record ReplicaProposal(OptionalInt replicas, long usage, String reason) {

@@ -24,6 +24,8 @@ public abstract class Consumer implements JobSender {
     private final Timer failure;
     /** Crashes its process; null if poison only fails. */
     Runnable crash;
+    /** Is called when it has closed after it was asked to stop. */
+    Runnable closed = () -> {};
 
     private Phase phase = Phase.OFF;
     /** Whether its process is up, and has not been asked to stop. */
@@ -104,6 +106,11 @@ public abstract class Consumer implements JobSender {
 
     protected final boolean isFrozen() {
         return frozen;
+    }
+
+    /** Returns true if it has not started, has closed or has died. */
+    final boolean isOff() {
+        return phase == Phase.OFF;
     }
 
     /** Returns true if it runs and has no message in its handler. */
@@ -218,6 +225,7 @@ public abstract class Consumer implements JobSender {
         if (phase == Phase.STOPPING) {
             phase = Phase.OFF;
             closes();
+            closed.run();
         }
         if (phase == Phase.OFF && wanted) {
             phase = Phase.ON;

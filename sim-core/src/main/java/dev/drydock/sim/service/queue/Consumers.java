@@ -11,6 +11,7 @@ import dev.drydock.sim.service.spec.ServerSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.IntConsumer;
 
 /** Runs a consumer on each core of each server of a queue, and tells it what happens to its process. */
 public final class Consumers implements ServerObserver {
@@ -18,6 +19,8 @@ public final class Consumers implements ServerObserver {
     private final Broker broker;
     /** By server; null until it has started. */
     private final List<Host> hosts = new ArrayList<>();
+    /** Crashes the container of a server; null if servers are not containers. */
+    private IntConsumer containerCrash;
 
     /** The process of one server. */
     private final class Host {
@@ -25,6 +28,8 @@ public final class Consumers implements ServerObserver {
         private final List<Consumer> consumers = new ArrayList<>();
         /** Set while poison keeps it down. */
         private final Timer restart = parts.simulation().timer(this::update);
+        /** Is called once all its consumers have closed; null if nothing waits for that. */
+        private Runnable onceClosed;
 
         Host(SimServer server) {
             this.server = server;
@@ -35,14 +40,27 @@ public final class Consumers implements ServerObserver {
             for (int core = 0; core < server.spec().cores(); core++) {
                 Consumer consumer = broker.consumer(server, core);
                 downTime.ifPresent(nanos -> consumer.crash = () -> crash(nanos));
+                consumer.closed = this::reportIfClosed;
                 consumers.add(consumer);
             }
         }
 
         private void crash(long nanos) {
             parts.remark("a poison message crashes " + ServerSpec.name(server.number()));
-            restart.arm(nanos);
-            update();
+            if (containerCrash != null) {
+                containerCrash.accept(server.number());
+            } else {
+                restart.arm(nanos);
+                update();
+            }
+        }
+
+        void reportIfClosed() {
+            if (onceClosed != null && consumers.stream().allMatch(Consumer::isOff)) {
+                Runnable waiting = onceClosed;
+                onceClosed = null;
+                waiting.run();
+            }
         }
 
         void update() {
@@ -86,12 +104,20 @@ public final class Consumers implements ServerObserver {
         }
     }
 
-    /** Notes that the process of a server exits by itself after its stop signal, so that its consumers close first. */
+    /** Leaves crashes by poison to the containers in which the servers run, and with them the time until a restart. */
+    public void crashContainersWith(IntConsumer crash) {
+        containerCrash = crash;
+    }
+
+    /** Reports once all consumers of a server have closed, which may be now. The server must have come up. */
+    public void onceClosed(int server, Runnable report) {
+        host(server).onceClosed = report;
+        host(server).reportIfClosed();
+    }
+
+    /** Notes that the process of a server exits in good order. Consumers that were asked to stop give up their message and close. */
     public void exits(int server) {
-        Host host = host(server);
-        if (host != null) {
-            host.consumers.forEach(consumer -> consumer.ends(true, false));
-        }
+        host(server).consumers.forEach(consumer -> consumer.ends(true, false));
     }
 
     @Override

@@ -20,6 +20,22 @@ class ReplicaCalculatorTest {
 
     private final List<PodMetrics> pods = new ArrayList<>();
 
+    @Test
+    void anAverageValueIsDividedAmongAllPods() {
+        assertThat(CALCULATOR.averageValue(3, 8600, 2150).replicas()).hasValue(4);
+        assertThat(CALCULATOR.averageValue(5, 8600, 2867).replicas()).hasValue(3);
+        assertThat(CALCULATOR.averageValue(3, 9000, 2900).replicas()).hasValue(3);
+        assertThat(CALCULATOR.averageValue(0, 0, 10).replicas()).hasValue(0);
+        assertThat(CALCULATOR.averageValue(0, 11, 10).replicas()).hasValue(2);
+    }
+
+    @Test
+    void aValueScalesTheReadyPods() {
+        assertThat(CALCULATOR.value(3, 3, 8600, 4400).replicas()).hasValue(6);
+        assertThat(CALCULATOR.value(3, 2, 8600, 4400).replicas()).hasValue(4);
+        assertThat(CALCULATOR.value(3, 2, 8600, 8888).replicas()).hasValue(3);
+    }
+
     /** Adds pods that have been ready for long. */
     private ReplicaCalculatorTest ready(long... usages) {
         for (long usage : usages) {

@@ -1,0 +1,156 @@
+package dev.drydock.scenario.remark;
+
+import dev.drydock.record.Evidence;
+import dev.drydock.scenario.text.Nearest;
+import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
+import dev.drydock.sim.orchestration.QueueTarget;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import dev.drydock.sim.service.spec.BrokerSpec;
+import dev.drydock.sim.service.spec.KafkaSpec;
+import dev.drydock.sim.service.spec.RabbitMqSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.ServicesSpec;
+import java.util.List;
+
+/** Finds targets of an autoscaler that cannot work with the queues that its workload consumes. */
+final class QueueScaling {
+    private final VariantView view;
+    private final String path;
+    private final WorkloadSpec workload;
+    private final Autoscaler autoscaler;
+    private final List<ServiceSpec> consumed;
+
+    private QueueScaling(VariantView view, String path, WorkloadSpec workload, Autoscaler autoscaler) {
+        this.view = view;
+        this.path = path;
+        this.workload = workload;
+        this.autoscaler = autoscaler;
+        this.consumed = view.trial().services().map(ServicesSpec::services).orElse(List.of()).stream()
+                .filter(service -> service.broker().isPresent())
+                .filter(service -> service.servers()
+                        .containers()
+                        .filter(containers -> containers.workload().equals(workload.name()))
+                        .isPresent())
+                .toList();
+    }
+
+    /**
+     * Checks one revision of a workload.
+     *
+     * @param prefix the path of its settings, with a dot at its end
+     */
+    static void check(VariantView view, String prefix, WorkloadSpec workload) {
+        workload.kube().flatMap(KubeTerms::autoscaler).ifPresent(autoscaler -> {
+            QueueScaling scaling = new QueueScaling(view, prefix + "autoscale.", workload, autoscaler);
+            autoscaler.queueTargets().forEach(scaling::check);
+        });
+    }
+
+    private void check(QueueTarget target) {
+        List<BrokerSpec> brokers = consumed.stream()
+                .filter(queue -> target.appliesTo(queue.name(), broker(queue) instanceof KafkaSpec))
+                .map(QueueScaling::broker)
+                .toList();
+        if (brokers.isEmpty()) {
+            refuse(target);
+            return;
+        }
+        if (workload.replicas() == 0) {
+            remark(
+                    key(target.count().isLag()),
+                    "does nothing while " + workload.name() + " has no replicas: scaling from zero is not simulated",
+                    "start with at least 1 replica");
+        }
+        if (target.count().isLag()) {
+            checkPartitions(target, brokers);
+        } else {
+            checkReady(target, brokers);
+        }
+    }
+
+    private void refuse(QueueTarget target) {
+        boolean lag = target.count().isLag();
+        List<ServiceSpec> meant = consumed.stream()
+                .filter(queue -> target.queue().map(queue.name()::equals).orElse(true))
+                .toList();
+        if (consumed.isEmpty()) {
+            view.refuse(
+                    path + key(lag),
+                    "needs a queue that " + workload.name() + " consumes, and there is none: add one with"
+                            + " consumers: { containers: " + workload.name() + " }");
+        } else if (meant.isEmpty()) {
+            String name = target.queue().orElseThrow();
+            view.refuse(
+                    path + key(lag),
+                    "is for the queue '" + name + "', which " + workload.name() + " does not consume"
+                            + Nearest.hint(
+                                    name,
+                                    consumed.stream().map(ServiceSpec::name).toList()));
+        } else {
+            view.refuse(
+                    path + key(lag),
+                    "is for " + (lag ? "Kafka" : "RabbitMQ") + ", but the broker of "
+                            + meant.getFirst().name() + " is "
+                            + broker(meant.getFirst()).system() + ": use " + key(!lag));
+        }
+    }
+
+    private void checkPartitions(QueueTarget target, List<BrokerSpec> brokers) {
+        if (target.type() != QueueTarget.MetricType.AVERAGE_VALUE) {
+            return;
+        }
+        int partitions = brokers.stream()
+                .map(KafkaSpec.class::cast)
+                .mapToInt(kafka -> kafka.topics() * kafka.partitions())
+                .max()
+                .orElseThrow();
+        String all = new Evidence(partitions, "partition").words();
+        boolean alone =
+                autoscaler.targets().isEmpty() && autoscaler.queueTargets().size() == 1;
+        if (target.count() == QueueTarget.Count.LAG && autoscaler.max() <= partitions) {
+            remark(
+                    "allowIdleConsumers",
+                    "allows no further replica: max does not exceed the " + all,
+                    "raise max, or remove the key");
+        } else if (target.count() == QueueTarget.Count.LIMITED_LAG
+                && alone
+                && autoscaler.max() > Math.max(partitions, autoscaler.min())) {
+            remark(
+                    "max",
+                    "is more than the lag can call for: one replica for each of " + all,
+                    "lower it, or add partitions");
+        }
+    }
+
+    private void checkReady(QueueTarget target, List<BrokerSpec> brokers) {
+        List<RabbitMqSpec> queues =
+                brokers.stream().map(RabbitMqSpec.class::cast).toList();
+        boolean onlyReady = target.count() == QueueTarget.Count.READY_MESSAGES;
+        if (queues.stream().allMatch(RabbitMqSpec::autoAck)) {
+            remark(
+                    "queueLength",
+                    "finds an empty queue: with autoAck, the broker hands over every message at once and forgets it",
+                    "remove autoAck, and set a prefetch");
+        } else if (queues.stream().allMatch(queue -> queue.autoAck() || queue.prefetch() == 0)) {
+            remark(
+                    "queueLength",
+                    onlyReady
+                            ? "finds hardly any ready message: without a prefetch, the running consumers take them"
+                            : "adds replicas that get little of the backlog: without a prefetch, the running consumers have taken it",
+                    "set a prefetch");
+        }
+    }
+
+    private void remark(String key, String what, String change) {
+        view.remark(new Remark(path + key, what, change));
+    }
+
+    private static String key(boolean lag) {
+        return lag ? "lagThreshold" : "queueLength";
+    }
+
+    private static BrokerSpec broker(ServiceSpec queue) {
+        return queue.broker().orElseThrow();
+    }
+}

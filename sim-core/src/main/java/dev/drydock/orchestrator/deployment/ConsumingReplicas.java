@@ -1,0 +1,96 @@
+package dev.drydock.orchestrator.deployment;
+
+import dev.drydock.sim.container.Container;
+import dev.drydock.sim.container.Docker;
+import dev.drydock.sim.machine.Machines;
+import dev.drydock.sim.orchestration.QueueStatus;
+import dev.drydock.sim.service.PulledQueue;
+import dev.drydock.sim.service.ServerPool;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The replicas of a workload as consumers of a queue. They pull, so routes and readiness do not matter: a container subscribes
+ * when its process can work. After the stop signal its consumers finish their messages and close, and the process waits for that.
+ * Consumers of a process that fails or is killed do not close; those of one that stops responding are frozen.
+ */
+final class ConsumingReplicas extends ReplicaServers {
+    private final Docker engine;
+    private final PulledQueue queue;
+    private final Predicate<Container> consumes;
+
+    /**
+     * Connects a queue to containers.
+     *
+     * @param consumes true for the containers in which its consumers run
+     */
+    ConsumingReplicas(
+            Machines machines, Docker engine, ServerPool pool, PulledQueue queue, Predicate<Container> consumes) {
+        super(machines, pool);
+        this.engine = engine;
+        this.queue = queue;
+        this.consumes = consumes;
+        queue.consumers().crashContainersWith(this::crash);
+    }
+
+    private void crash(int number) {
+        servers.values().stream()
+                .filter(server -> server.number == number)
+                .forEach(server -> engine.crash(server.container));
+    }
+
+    @Override
+    public void routed(List<Container> replicas) {
+        // A broker knows its consumers by their connections.
+    }
+
+    @Override
+    public void answers(Container container, boolean now) {
+        Server server = servers.get(container.id());
+        if (server != null && server.up) {
+            if (container.state().hasProcess()) {
+                pool.freezes(server.number, !now);
+            }
+        } else if (now && container.state() == Container.State.RUNNING && consumes.test(container)) {
+            start(container, server);
+        }
+    }
+
+    /** Starts the consumers of a container; {@code known} is null the first time. */
+    private void start(Container container, Server known) {
+        if (known == null) {
+            queue.consumers().cameUp(pool.server(open(container).number));
+        } else {
+            known.up = true;
+            pool.starts(known.number);
+        }
+    }
+
+    /** Stops the consumers of a container, unless it is too slow for its grace period, which is taken as ignoring the signal. */
+    @Override
+    public void ends(Container container) {
+        Server server = servers.get(container.id());
+        if (server != null && server.up && !engine.willBeKilled(container)) {
+            pool.closes(server.number);
+            queue.consumers().onceClosed(server.number, engine.delayExit(container));
+        }
+    }
+
+    @Override
+    public void ended(Container container) {
+        Server server = servers.get(container.id());
+        if (server != null && server.up) {
+            if (container.exitCode() == 0) {
+                pool.closes(server.number);
+                queue.consumers().exits(server.number);
+            }
+            end(server);
+        }
+        servers.values().removeIf(each -> !each.up && isGone(each.container));
+    }
+
+    /** Returns what the broker would tell an autoscaler now. */
+    QueueStatus status() {
+        return new QueueStatus(queue.name(), queue.partitions(), !queue.isBrokerDown(), queue.ready(), queue.held());
+    }
+}

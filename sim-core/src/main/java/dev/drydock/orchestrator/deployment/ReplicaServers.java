@@ -1,0 +1,117 @@
+package dev.drydock.orchestrator.deployment;
+
+import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.sim.container.Container;
+import dev.drydock.sim.machine.Machines;
+import dev.drydock.sim.service.ServerPool;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The replicas of a workload as servers of one service or queue: their speed, their load, and what their machines do to them. A
+ * subclass decides when a container becomes a server. A server number is never reused, so that no policy's state, including a
+ * plugin's, carries over from one container to the next.
+ */
+abstract class ReplicaServers implements Serving.Tenant {
+    private static final double MILLIS = 1_000;
+
+    final ServerPool pool;
+    /** By the id of their containers. */
+    final SortedMap<Long, Server> servers = new TreeMap<>();
+
+    private final Machines machines;
+    private final ZoneNames zones;
+
+    /** A container and its server number. */
+    static final class Server {
+        final Container container;
+        final int number;
+        boolean up = true;
+        private final LoadWindow window = new LoadWindow();
+
+        private Server(Container container, int number) {
+            this.container = container;
+            this.number = number;
+        }
+    }
+
+    ReplicaServers(Machines machines, ServerPool pool) {
+        this.machines = machines;
+        this.pool = pool;
+        this.zones = new ZoneNames(machines.specs());
+    }
+
+    /** Makes a container a server that is up. */
+    final Server open(Container container) {
+        MachineSpec machine = machines.spec(container.machine());
+        Server server = new Server(container, pool.open(speed(container), zones.of(machine)));
+        servers.put(container.id(), server);
+        pool.cut(server.number, machines.isUp(container.machine()) && !machines.isReachable(container.machine()));
+        return server;
+    }
+
+    /** Ends a server whose process has ended. */
+    final void end(Server server) {
+        server.up = false;
+        pool.ends(server.number, !machines.isUp(server.container.machine()));
+    }
+
+    @Override
+    public void cpuChanged(Container container) {
+        Server server = servers.get(container.id());
+        if (server != null) {
+            pool.speed(server.number, speed(container));
+        }
+    }
+
+    /** A machine is up again: connections that timed out are refused now. */
+    @Override
+    public void restored(int machine) {
+        for (Server server : servers.values()) {
+            if (server.container.machine() == machine && !server.up) {
+                pool.ends(server.number, false);
+            }
+        }
+    }
+
+    @Override
+    public void cut(int machine, boolean off) {
+        for (Server server : servers.values()) {
+            if (server.container.machine() == machine) {
+                pool.cut(server.number, off);
+            }
+        }
+    }
+
+    /** Samples the load of each server. */
+    void sample(long now) {
+        for (Server server : servers.values()) {
+            server.window.add(now, pool.busyNanos(server.number), pool.departed(server.number));
+        }
+    }
+
+    /** Returns the container's recent processor use in thousandths of a core, without its idle use. */
+    double cpuMillis(Container container) {
+        Server server = servers.get(container.id());
+        return server == null ? 0 : server.window.busyCores() * perCore(container) * MILLIS;
+    }
+
+    double requestsPerSecond(Container container) {
+        Server server = servers.get(container.id());
+        return server == null ? 0 : server.window.requestsPerSecond();
+    }
+
+    /** Returns the speed of each of its cores relative to a core of speed 1. A request uses only one core. */
+    private double speed(Container container) {
+        return perCore(container) * machines.spec(container.machine()).speed();
+    }
+
+    /** Returns the share of a machine's core that each of its cores may use. */
+    private double perCore(Container container) {
+        return ContainerBindings.perCore(container.cpuMillis(), pool.cores());
+    }
+
+    static boolean isGone(Container container) {
+        return container.state() == Container.State.GONE;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.drydock.orchestrator.kube.autoscaling;
+
+import dev.drydock.orchestrator.kube.api.Pod;
+import dev.drydock.sim.orchestration.QueueStatus;
+import dev.drydock.sim.orchestration.QueueTarget;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Turns the status of queues into External metrics, as KEDA's scalers for RabbitMQ and Kafka do (kedacore/keda, pkg/scalers), and
+ * those into numbers of replicas.
+ *
+ * @param pods of the workload, including terminating ones
+ * @param current its wanted number of replicas
+ */
+record QueueMetrics(ReplicaCalculator calculator, List<Pod> pods, int current) {
+
+    /** Returns what each queue calls for to which the target applies. */
+    List<Opinion> opinions(QueueTarget target, List<QueueStatus> consumed) {
+        List<Opinion> opinions = consumed.stream()
+                .filter(queue -> target.appliesTo(queue.name(), queue.partitions() > 0))
+                .map(queue -> opinion(target, queue))
+                .toList();
+        return opinions.isEmpty()
+                ? List.of(Opinion.none(
+                        "its pods consume no queue of " + (target.count().isLag() ? "Kafka" : "RabbitMQ")))
+                : opinions;
+    }
+
+    private Opinion opinion(QueueTarget target, QueueStatus queue) {
+        if (!queue.up()) {
+            return Opinion.none("the broker of " + queue.name() + " is down");
+        }
+        long counted = target.count() == QueueTarget.Count.READY_MESSAGES ? queue.ready() : queue.held();
+        long reported =
+                target.count() == QueueTarget.Count.LIMITED_LAG && counted / queue.partitions() >= target.messages()
+                        ? target.messages() * queue.partitions()
+                        : counted;
+        String why = "the " + (target.count().isLag() ? "lag" : "length") + " of " + queue.name() + " is " + counted
+                + (reported < counted ? ", of which " + reported + " count," : "")
+                + " for a target of " + target.messages();
+        return switch (target.type()) {
+            case AVERAGE_VALUE ->
+                new Opinion(
+                        calculator.averageValue(count(Pod::isActive), reported, target.messages()),
+                        why + " per replica");
+            case VALUE ->
+                pods.isEmpty()
+                        ? Opinion.none("there are no pods")
+                        : new Opinion(
+                                calculator.value(current, count(QueueMetrics::isReady), reported, target.messages()),
+                                why);
+        };
+    }
+
+    private int count(Predicate<Pod> which) {
+        return (int) pods.stream().filter(which).count();
+    }
+
+    private static boolean isReady(Pod pod) {
+        return pod.phase() == Pod.Phase.RUNNING && pod.isReady();
+    }
+}

@@ -1,0 +1,11 @@
+package dev.drydock.sim.orchestration;
+
+/**
+ * What a broker tells an autoscaler about a queue.
+ *
+ * @param partitions of all its topics; 0 for RabbitMQ
+ * @param up false while the broker is down, so that an autoscaler gets no numbers
+ * @param ready number of messages that wait for a delivery
+ * @param held number of ready and unacknowledged messages, or Kafka's lag
+ */
+public record QueueStatus(String name, int partitions, boolean up, long ready, long held) {}

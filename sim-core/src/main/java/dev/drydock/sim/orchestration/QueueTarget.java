@@ -1,0 +1,48 @@
+package dev.drydock.sim.orchestration;
+
+import java.util.Optional;
+
+/**
+ * A target of an autoscaler for the queues that its pods consume: an External metric, as KEDA provides it.
+ *
+ * @param messages the target; above 0
+ * @param queue the only queue that counts; if empty, each queue of the right broker is a metric of its own
+ */
+public record QueueTarget(Count count, long messages, MetricType type, Optional<String> queue) {
+
+    /** What is counted. */
+    public enum Count {
+        /** Ready and unacknowledged messages of RabbitMQ. */
+        MESSAGES,
+        /** Ready messages of RabbitMQ (excludeUnacknowledged). */
+        READY_MESSAGES,
+        /** Kafka's lag, up to the target times the number of partitions. */
+        LIMITED_LAG,
+        /** Kafka's lag (allowIdleConsumers). */
+        LAG;
+
+        /** True if it is a number of Kafka, false if one of RabbitMQ. */
+        public boolean isLag() {
+            return this == LIMITED_LAG || this == LAG;
+        }
+    }
+
+    /** What the target is compared with. */
+    public enum MetricType {
+        /** The count divided by the number of pods. */
+        AVERAGE_VALUE,
+        /** The count itself. */
+        VALUE
+    }
+
+    public QueueTarget {
+        if (messages < 1) {
+            throw new IllegalArgumentException("the target for a queue must be at least 1 message, not " + messages);
+        }
+    }
+
+    /** True if the target is meant for a queue of this name, which is one of Kafka or one of RabbitMQ. */
+    public boolean appliesTo(String name, boolean kafka) {
+        return count.isLag() == kafka && queue.map(name::equals).orElse(true);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.drydock.sim.service;
+
+import dev.drydock.sim.service.queue.Broker;
+import dev.drydock.sim.service.queue.Consumers;
+import dev.drydock.sim.service.queue.QueueParts;
+import dev.drydock.sim.service.spec.KafkaSpec;
+import dev.drydock.sim.service.spec.RabbitMqSpec;
+
+/** A queue, or a service with a broker, as containers and their autoscalers see it. */
+public final class PulledQueue {
+    private final QueueParts parts;
+    private final Broker broker;
+    private final Consumers consumers;
+
+    PulledQueue(QueueParts parts, Broker broker, Consumers consumers) {
+        this.parts = parts;
+        this.broker = broker;
+        this.consumers = consumers;
+    }
+
+    public String name() {
+        return parts.spec().name();
+    }
+
+    public Consumers consumers() {
+        return consumers;
+    }
+
+    public boolean isBrokerDown() {
+        return broker.isDown();
+    }
+
+    /** Returns the number of partitions of all its topics; 0 for RabbitMQ. */
+    public int partitions() {
+        return parts.spec().broker().orElseThrow() instanceof KafkaSpec kafka ? kafka.topics() * kafka.partitions() : 0;
+    }
+
+    /** Returns the number of messages that wait for a delivery. */
+    public long ready() {
+        return parts.ledger().stats().length();
+    }
+
+    /** Returns the number of ready and unacknowledged messages, or the lag. With autoAck, none is unacknowledged. */
+    public long held() {
+        return parts.spec().broker().orElseThrow() instanceof RabbitMqSpec rabbit && rabbit.autoAck()
+                ? ready()
+                : parts.ledger().stats().held();
+    }
+}
