@@ -5,7 +5,7 @@ about: >
   asks for one pod for each 50 messages of lag, but for no more pods than there are partitions, because the others
   would get nothing to do. With 12 partitions it adds more than the six that are needed, and the lag stays below 1,000.
   With 3 it stops at three pods, and the lag grows until the spike is over, to more than 1,500. Look at lag.max, and in
-  the report at the number of replicas next to the lag.
+  the report at the number of replicas and at the time series of the lag.
 seed: 1
 duration: 8m
 machines: { count: 4, cpu: 4, memory: 8GiB }
