@@ -28,3 +28,5 @@ group-in-containers:
   <<: *swarm
   nodes.group: { protocol: raft, containers: web }
   workload: { arrivals: { poisson: 20/s } }
+queue:
+  queues.jobs: { rabbitmq: {}, publish: { poisson: 60/s }, consumers: { count: 3, work: 30ms } }

@@ -7,6 +7,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.report.wording.ClientTimeout;
 import dev.drydock.report.wording.LeftOut;
 import dev.drydock.report.wording.Overload;
@@ -33,7 +34,8 @@ final class Caveats {
     private static final double NOTICEABLE_NANOS = 1e8;
 
     private static final String DEAD_LISTED = "discovery.deadListed";
-    private static final List<String> CAUSES = List.of("probes.restarts", DEAD_LISTED);
+    private static final List<String> CAUSES =
+            List.of("probes.restarts", DEAD_LISTED, QueueMeasures.DUPLICATES, QueueMeasures.DEAD_LETTERS);
 
     private Caveats() {}
 
@@ -80,8 +82,8 @@ final class Caveats {
     }
 
     /**
-     * Names the workloads in which probes restarted containers, and other services than the first that listed dead
-     * servers, in the variant with the most, unless the answer does.
+     * Names the workloads in which probes restarted containers, other services than the first that listed dead
+     * servers, and queues with duplicates or dead letters, in the variant with the most, unless the answer does.
      */
     static Stream<String> causes(RunRecord run, String answer) {
         return Variants.measures(run).stream()

@@ -31,8 +31,10 @@ public final class QueueMeasures {
                                 LENGTH_MEAN,
                                 "Queue length, mean",
                                 "Mean number of messages that wait at the broker: ready in RabbitMQ, not yet handled in Kafka.")
+                        .preferring(Measure.Better.NEITHER)
                         .phrased("mean length of the queue"),
                 Measure.count(LENGTH_MAX, "Queue length, max", "Max number of messages that waited at the broker.")
+                        .preferring(Measure.Better.NEITHER)
                         .phrased("max length of the queue")
                         .ranked(122),
                 Measure.time(
@@ -65,7 +67,6 @@ public final class QueueMeasures {
                                 "Redeliveries",
                                 "Number of deliveries of messages that had been delivered before.")
                         .phrased("number of redeliveries")
-                        .stated("there were %s redeliveries")
                         .ranked(124)
                         .with(traits -> traits.ifZero("no message was redelivered")),
                 Measure.count(
@@ -73,7 +74,6 @@ public final class QueueMeasures {
                                 "Duplicates",
                                 "Number of times a message was handled successfully although it had been before.")
                         .phrased("number of duplicates")
-                        .stated("there were %s duplicates")
                         .ranked(125)
                         .with(traits -> traits.ifZero("no message was handled twice")),
                 Measure.count(
@@ -81,7 +81,6 @@ public final class QueueMeasures {
                                 "Dead letters",
                                 "Number of messages that expired, overflowed, were rejected, or reached a limit of deliveries or attempts.")
                         .phrased("number of dead letters")
-                        .stated("%s messages became dead letters")
                         .ranked(126)
                         .with(traits -> traits.ifZero("no message became a dead letter")),
                 Measure.count(
@@ -89,14 +88,12 @@ public final class QueueMeasures {
                                 "Refused messages",
                                 "Number of messages that the broker did not confirm, because the queue was full or the broker down.")
                         .phrased("number of refused messages")
-                        .stated("the broker refused %s messages")
                         .with(traits -> traits.ifZero("the broker confirmed every message")),
                 Measure.count(
                                 LOSSES,
                                 "Confirmed but lost",
                                 "Number of confirmed messages that vanished: neither handled nor dead letters.")
                         .phrased("number of confirmed messages that were lost")
-                        .stated("%s confirmed messages were lost")
                         .with(traits -> traits.ifZero("no confirmed message vanished")),
                 Measure.count(
                                 REBALANCES,

@@ -97,9 +97,15 @@ public final class ValidateCommand implements Callable<Integer> {
         scenario.nodes()
                 .flatMap(Nodes::deployed)
                 .ifPresent(deployed -> parts.add(deployed.workloads().size() + " workloads"));
-        int services = scenario.services().size();
+        long queues = scenario.services().stream()
+                .filter(each -> each.queue().isPresent())
+                .count();
+        long services = scenario.services().size() - queues;
         if (services > 0) {
             parts.add(services + (services == 1 ? " service" : " services"));
+        }
+        if (queues > 0) {
+            parts.add(queues + (queues == 1 ? " queue" : " queues"));
         }
         return String.join(", ", parts);
     }

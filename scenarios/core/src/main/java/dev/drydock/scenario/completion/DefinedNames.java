@@ -20,9 +20,15 @@ final class DefinedNames {
 
     /** Returns the names that have measures of their own: services and workloads. */
     List<String> owners() {
-        List<String> owners = new ArrayList<>(root.under("services").keys());
+        List<String> owners = new ArrayList<>(servicesAndQueues());
         owners.addAll(root.under("nodes", "containers").keys());
         return owners;
+    }
+
+    private List<String> servicesAndQueues() {
+        List<String> names = new ArrayList<>(root.under("services").keys());
+        names.addAll(root.under("queues").keys());
+        return names;
     }
 
     /** Returns the names that a text at this path can refer to, and the texts that other keys of this name have. */
@@ -66,13 +72,16 @@ final class DefinedNames {
         String section = path.get(0);
         if (path.contains("faults")) {
             return switch (section) {
-                case "services" -> servers(root.under("services", path.get(1)));
+                case "services" -> servers(root.under("services", path.get(1), "servers"));
+                case "queues" -> servers(root.under("queues", path.get(1), "consumers"));
                 case "machines" -> machines();
                 default -> nodesAndPlaces();
             };
         }
         return switch (key) {
-            case "service" -> root.under("services").keys();
+            case "service" -> servicesAndQueues();
+            case "dead-letter-exchange", "deadLetterTopic" ->
+                root.under("queues").keys();
             case "place" -> places();
             case "down", "spares" -> nodes();
             case "containers", "on", "update", "scale", "rollback" ->
@@ -113,8 +122,7 @@ final class DefinedNames {
         return List.copyOf(places);
     }
 
-    private static List<String> servers(LooseNode service) {
-        LooseNode servers = service.under("servers");
+    private static List<String> servers(LooseNode servers) {
         int count = 0;
         Set<String> names = new LinkedHashSet<>(List.of("all"));
         for (LooseNode group : servers.under("groups").elements) {

@@ -6,6 +6,7 @@ import dev.drydock.protocol.Range;
 import dev.drydock.scenario.form.ChoiceForm;
 import dev.drydock.scenario.form.ChoiceForm.Alternative;
 import dev.drydock.scenario.form.Form;
+import dev.drydock.scenario.form.NamedForm;
 import dev.drydock.sim.workload.ArrivalSpec;
 import java.util.List;
 
@@ -55,19 +56,21 @@ final class ArrivalKeys {
         }
     }
 
-    static final Form<ArrivalSpec> FORM = new ChoiceForm<>(
+    static final Form<ArrivalSpec> FORM = new NamedForm<>(
             "arrivals",
-            "{ poisson: 500/s }",
-            List.of(
-                    OptionForms.namedRecord(ArrivalSpec.Poisson.class),
-                    OptionForms.namedRecord(ArrivalSpec.Constant.class),
-                    OptionForms.namedRecord(ArrivalSpec.Profile.class),
-                    new Alternative<>("spike", spike(), value -> false),
-                    OptionForms.namedRecord(ArrivalSpec.Sine.class),
-                    OptionForms.namedRecord(ArrivalSpec.Mmpp.class),
-                    OptionForms.namedRecord(ArrivalSpec.Batch.class),
-                    Alternative.of("trace", ArrivalSpec.Trace.class, trace()),
-                    OptionForms.namedRecord(ArrivalSpec.Closed.class)));
+            new ChoiceForm<>(
+                    "arrivals",
+                    "{ poisson: 500/s }",
+                    List.of(
+                            OptionForms.namedRecord(ArrivalSpec.Poisson.class),
+                            OptionForms.namedRecord(ArrivalSpec.Constant.class),
+                            OptionForms.namedRecord(ArrivalSpec.Profile.class),
+                            new Alternative<>("spike", spike(), value -> false),
+                            OptionForms.namedRecord(ArrivalSpec.Sine.class),
+                            OptionForms.namedRecord(ArrivalSpec.Mmpp.class),
+                            OptionForms.namedRecord(ArrivalSpec.Batch.class),
+                            Alternative.of("trace", ArrivalSpec.Trace.class, trace()),
+                            OptionForms.namedRecord(ArrivalSpec.Closed.class))));
 
     private static Form<ArrivalSpec.Profile> spike() {
         return OptionForms.<Spike>namedRecord(Spike.class).form().as(Spike::profile, profile -> {

@@ -3,8 +3,10 @@ package dev.drydock.scenario.keys;
 import dev.drydock.scenario.form.ChoiceForm.Alternative;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
+import dev.drydock.scenario.form.NamedForm;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.text.YamlPrinter;
+import dev.drydock.sim.service.spec.BrokerSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -61,6 +63,7 @@ record PlugIn<V>(String name, String summary, Record defaults, Function<Record, 
     private Form<V> withOptions(Function<V, Record> options) {
         RecordForm<Record> form = OptionKeys.of(name, defaults, build::apply);
         String example = YamlPrinter.flow(form.print(defaults));
-        return TimeForms.wrapped(name, form.as(build, options), summary + ".", example);
+        Form<Record> shared = defaults instanceof BrokerSpec ? new NamedForm<>(name, form) : form;
+        return TimeForms.wrapped(name, shared.as(build, options), summary + ".", example);
     }
 }

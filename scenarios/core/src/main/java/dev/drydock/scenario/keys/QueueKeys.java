@@ -6,6 +6,7 @@ import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.MapForm;
 import dev.drydock.scenario.form.MapOf;
+import dev.drydock.scenario.form.NamedForm;
 import dev.drydock.scenario.form.OneOrMoreForm;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.sim.random.Distribution;
@@ -96,7 +97,7 @@ final class QueueKeys {
         return RecordForm.<ServiceSpec>of("a queue, a map with keys such as rabbitmq, publish and consumers")
                 .optional(
                         "rabbitmq",
-                        OptionKeys.of(RabbitMqSpec.class),
+                        new NamedForm<>("rabbitmq", OptionKeys.of(RabbitMqSpec.class)),
                         "A queue of RabbitMQ. Either this or kafka is required.",
                         "{ prefetch: 10 }",
                         queue -> broker(queue, RabbitMqSpec.class)
@@ -104,7 +105,7 @@ final class QueueKeys {
                                         queue.balancer().policies().size() > 1 ? rabbit.withPrefetch(0) : rabbit))
                 .optional(
                         "kafka",
-                        OptionKeys.of(KafkaSpec.class),
+                        new NamedForm<>("kafka", OptionKeys.of(KafkaSpec.class)),
                         "Topics of Kafka with one consumer group.",
                         "{ partitions: 12 }",
                         queue -> broker(queue, KafkaSpec.class))

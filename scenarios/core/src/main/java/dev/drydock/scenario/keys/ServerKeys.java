@@ -27,7 +27,7 @@ final class ServerKeys {
     /** Returns the keys of servers that are consumers, with those of no use to a broker left out. */
     static RecordForm<ServersSpec> ofConsumers() {
         RecordForm<Servers> form = OptionKeys.of(Servers.class)
-                .without("weight", "overprovisioning", "queue", "discipline", "admission")
+                .without("weight", "zone", "overprovisioning", "queue", "discipline", "admission")
                 .with(
                         "groups",
                         new ListForm<>(OptionKeys.of(Group.class).without("weight", "priority", "backup"), false));

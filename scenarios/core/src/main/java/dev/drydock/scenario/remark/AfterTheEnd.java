@@ -7,6 +7,7 @@ import dev.drydock.scenario.form.Quantity;
 import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.sim.operator.OperatorSpec;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.spec.QueueSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.workload.ArrivalSpec;
 import java.util.List;
@@ -44,14 +45,34 @@ final class AfterTheEnd implements RemarkRule {
             for (int i = 0; i < service.servers().faults().size(); i++) {
                 check(
                         view,
-                        "services." + service.name() + ".servers.faults[" + i + "]",
+                        service.serversKey() + ".faults[" + i + "]",
                         earliest(service.servers().faults().get(i).at()));
             }
-            service.traffic()
-                    .ifPresent(traffic ->
-                            arrivals(view, "services." + service.name() + ".traffic.arrivals", traffic.arrivals()));
+            service.queue().ifPresent(queue -> contents(view, service.key(), queue.contents()));
+            service.traffic().ifPresent(traffic -> arrivals(view, service.arrivalsKey(), traffic.arrivals()));
         }
         view.scenario().workload().ifPresent(load -> arrivals(view, "workload.arrivals", load.arrivals()));
+    }
+
+    private static void contents(VariantView view, String key, QueueSpec.Contents contents) {
+        for (int i = 0; i < contents.outages().size(); i++) {
+            check(
+                    view,
+                    key + ".outages[" + i + "]",
+                    earliest(contents.outages().get(i).at()));
+        }
+        contents.poison()
+                .map(QueueSpec.Poison::at)
+                .filter(times -> !times.isEmpty())
+                .ifPresent(times -> {
+                    long last = times.getLast();
+                    if (last >= view.scenario().durationNanos()) {
+                        view.remark(new Remark(
+                                key + ".poison.at",
+                                "has " + Quantity.DURATION.print(last) + ", when nothing is published any more",
+                                "choose an earlier time, or set a longer duration"));
+                    }
+                });
     }
 
     /**

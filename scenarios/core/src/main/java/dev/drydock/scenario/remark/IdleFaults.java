@@ -40,7 +40,7 @@ final class IdleFaults implements RemarkRule {
         for (ServiceSpec service : view.scenario().services()) {
             List<ServerFault> faults = service.servers().faults();
             for (int i = 0; i < faults.size(); i++) {
-                ofServers(view, "services." + service.name() + ".servers.faults[" + i + "]", faults.get(i), service);
+                ofServers(view, service.serversKey() + ".faults[" + i + "]", faults.get(i), service);
             }
         }
     }
@@ -119,7 +119,7 @@ final class IdleFaults implements RemarkRule {
             case Trouble.Slow slow when slow.factor() == 1 -> view.remark(key, NO_FACTOR, "raise factor");
             case Trouble.Slow slow
             when service.work().mean() == 0 ->
-                view.remark(key, "requests take no work", "set services." + service.name() + ".work above 0s");
+                view.remark(key, "requests take no work", "set the work of " + service.name() + " above 0s");
             default -> {}
         }
         if (!(fault.trouble() instanceof Trouble.Crash)) {

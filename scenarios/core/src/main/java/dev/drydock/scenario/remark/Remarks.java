@@ -70,6 +70,7 @@ public final class Remarks {
                 new DiscoveryNeeds(),
                 new ServiceNeeds(),
                 new ConnectionNeeds(),
+                new QueueNeeds(),
                 new ContainerNeeds(protocols));
     }
 
@@ -84,7 +85,8 @@ public final class Remarks {
                         values.forEach(value -> unclear.computeIfAbsent(key, each -> new LinkedHashSet<>())
                                 .add(new Remark(key, value.meaning(), value.clearer()))));
         VariantView view = new VariantView(variant, variant.trial(protocols), document);
-        Stream.concat(ScaledProfiles.remarks(variant).stream(), DiscoveryNeeds.replaced(view).stream())
+        Stream.of(ScaledProfiles.remarks(variant), DiscoveryNeeds.replaced(view), QueueNeeds.idleConsumers(variant))
+                .flatMap(List::stream)
                 .forEach(remark -> unclear.computeIfAbsent(remark.key(), each -> new LinkedHashSet<>())
                         .add(remark));
         rules.forEach(rule -> rule.check(view));

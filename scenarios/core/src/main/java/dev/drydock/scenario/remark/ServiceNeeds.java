@@ -11,6 +11,7 @@ import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.Policy.Weights;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.sim.service.spec.Assignment;
+import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
@@ -72,8 +73,14 @@ final class ServiceNeeds implements RemarkRule {
                     "no policy hashes keys",
                     "choose a policy that does, such as ring-hash"),
             Need.of(
+                    "keys",
+                    part -> part.reachesAny(ServiceNeeds::usesKeys),
+                    "nothing hashes keys",
+                    "use kafka with several partitions"),
+            Need.of(
                     "traffic.priorities",
-                    part -> part.reachesAny(each -> each.servers().discipline() == Discipline.PRIORITY),
+                    part -> part.reachesAny(each -> each.servers().discipline() == Discipline.PRIORITY
+                            && each.broker().isEmpty()),
                     "no server serves requests by priority",
                     "set servers.discipline to priority"),
             Need.of(
@@ -169,8 +176,7 @@ final class ServiceNeeds implements RemarkRule {
         boolean reachesAny(Predicate<ServiceSpec> condition) {
             return condition.test(service)
                     || all.stream()
-                            .filter(other -> service.calls().calls().stream()
-                                    .anyMatch(call -> call.service().equals(other.name())))
+                            .filter(other -> service.targets().contains(other.name()))
                             .anyMatch(callee -> new Part(callee, all).reachesAny(condition));
         }
     }
@@ -180,10 +186,13 @@ final class ServiceNeeds implements RemarkRule {
         List<ServiceSpec> all =
                 view.trial().services().map(ServicesSpec::services).orElse(List.of());
         for (ServiceSpec service : all) {
-            String key = "services." + service.name();
+            String key = service.key();
             if (!getsRequests(service, all)) {
+                String own = service.queue().isPresent() ? "publish" : "traffic";
                 view.remark(
-                        key, "it has no traffic, and no service with traffic calls it", "add traffic, or a call to it");
+                        key,
+                        "it has no " + own + ", and no service with traffic calls it",
+                        "add " + own + ", or a call to it");
             }
             NEEDS.forEach(need -> need.check(new Part(service, all), key + ".", view));
             checkDecay(
@@ -214,6 +223,9 @@ final class ServiceNeeds implements RemarkRule {
 
     /** Policies do not declare whether they use keys, so one of a plug-in is assumed to. */
     private static boolean usesKeys(ServiceSpec service) {
+        if (service.broker().isPresent()) {
+            return service.broker().get() instanceof KafkaSpec kafka && kafka.partitions() > 1 && !kafka.ignoreKeys();
+        }
         PolicySpec<?> policy = service.balancer().policy();
         return service.balancer().assignment() == Assignment.BY_KEY
                 || policy.weights() == Weights.CONFIGURED

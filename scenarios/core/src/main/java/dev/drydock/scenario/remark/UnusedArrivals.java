@@ -22,10 +22,8 @@ final class UnusedArrivals implements RemarkRule {
             for (ServiceSpec service : all.services()) {
                 service.traffic()
                         .filter(traffic -> traffic.arrivals() instanceof ArrivalSpec.Trace)
-                        .ifPresent(traffic -> check(
-                                view,
-                                "services." + service.name() + ".traffic.arrivals.trace",
-                                RequestDraws.arrivals(service, traffic)));
+                        .ifPresent(traffic ->
+                                check(view, service.arrivalsKey() + ".trace", RequestDraws.arrivals(service, traffic)));
             }
         });
         view.scenario().workload().ifPresent(load -> check(view, "workload.arrivals.trace", load.arrivals()));

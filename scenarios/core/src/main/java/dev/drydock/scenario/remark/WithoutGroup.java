@@ -1,8 +1,10 @@
 package dev.drydock.scenario.remark;
 
 import dev.drydock.scenario.Scenario;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds sections that need a consensus group in a scenario without one, and names the key that was meant. */
 final class WithoutGroup implements RemarkRule {
@@ -21,17 +23,17 @@ final class WithoutGroup implements RemarkRule {
             List<String> meant = view.trial().deployment().isPresent() ? List.of("nodes.changes") : faultKeys(view);
             view.refuse("operator", "needs " + NO_GROUP + "; " + instead(meant));
         }
-        String service = "services."
-                + (scenario.services().isEmpty()
-                        ? "NAME"
-                        : scenario.services().getFirst().name());
-        view.refuse("workload", "needs " + NO_GROUP + "; " + instead(List.of(service + ".traffic")));
+        Optional<ServiceSpec> first = scenario.services().stream().findFirst();
+        boolean queue = first.flatMap(ServiceSpec::queue).isPresent();
+        String service = first.map(ServiceSpec::key).orElse("services.NAME");
+        view.refuse(
+                "workload", "needs " + NO_GROUP + "; " + instead(List.of(service + (queue ? ".publish" : ".traffic"))));
         view.remark(
                 "network",
                 "it only connects the nodes and clients of " + NO_GROUP,
                 scenario.services().isEmpty()
                         ? "use machines.bandwidth, or cut machines off under machines.faults"
-                        : "use " + service + ".balancer.latency for delays, and "
+                        : "use " + service + (queue ? "" : ".balancer") + ".latency for delays, and "
                                 + faultKeys(view).getFirst() + " for losses");
         for (String key : List.of("nodes.disk", "nodes.cpu", "nodes.clock")) {
             view.remark(
@@ -48,7 +50,7 @@ final class WithoutGroup implements RemarkRule {
         view.scenario().services().stream()
                 .filter(service -> service.servers().containers().isEmpty())
                 .findFirst()
-                .ifPresent(service -> keys.add("services." + service.name() + ".servers.faults"));
+                .ifPresent(service -> keys.add(service.serversKey() + ".faults"));
         view.trial().deployment().ifPresent(deployment -> keys.add("machines.faults"));
         return keys;
     }

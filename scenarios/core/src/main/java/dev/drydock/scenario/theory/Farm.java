@@ -7,6 +7,7 @@ import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.service.spec.Assignment;
 import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.CallsSpec;
+import dev.drydock.sim.service.spec.QueueSpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -51,7 +52,8 @@ record Farm(
         boolean plain = PlainQueue.beside(
                         service,
                         List.of("name", "streams", "traffic", "work", "workPer", "servers", "balancer"),
-                        CallsSpec.NONE)
+                        CallsSpec.NONE,
+                        Optional.of(QueueSpec.PLAIN))
                 && PlainQueue.beside(servers, List.of("servers", "queue", "discipline"), Priorities.NONE)
                 && PlainQueue.beside(
                         service.balancer(), List.of("policies", "count"), Signals.DEFAULTS, Assignment.RANDOM)

@@ -1,8 +1,11 @@
 package dev.drydock.scenario.theory;
 
 import dev.drydock.engine.server.Discipline;
+import dev.drydock.record.Measures;
 import dev.drydock.sim.service.spec.PolicySpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
+import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.stats.queueing.JsqLimit;
 import dev.drydock.stats.queueing.LeastWorkLimit;
 import dev.drydock.stats.queueing.MMc;
@@ -17,14 +20,24 @@ import java.util.OptionalDouble;
  *
  * @param model of one of the servers, or of all of them together
  * @param arrivals rate at all servers together, per nanosecond
+ * @param timed false if the model has the right losses and utilisation, but not the right times
  */
-public record KnownQueue(QueueModel model, double arrivals) {
+public record KnownQueue(QueueModel model, double arrivals, boolean timed) {
     /** Minimum number of servers per choice from which the limit for many servers is a useful approximation. */
     private static final int MANY = 10;
 
     /** Finds the queue that the services are equivalent to; empty if there is no exact solution. */
     public static Optional<KnownQueue> of(ServicesSpec spec) {
-        return Farm.of(spec).flatMap(farm -> model(farm).map(model -> new KnownQueue(model, farm.arrivals())));
+        ServiceSpec service = spec.services().getFirst();
+        return Farm.of(spec)
+                .flatMap(farm -> service.broker().isPresent()
+                        ? new BrokerTheory(farm)
+                                .of(
+                                        service.broker().get(),
+                                        service.traffic()
+                                                .flatMap(TrafficSpec::keys)
+                                                .isPresent())
+                        : model(farm).map(model -> new KnownQueue(model, farm.arrivals(), true)));
     }
 
     private static Optional<QueueModel> model(Farm farm) {
@@ -99,6 +112,8 @@ public record KnownQueue(QueueModel model, double arrivals) {
 
     /** The exact value of a measure, in its unit. */
     public OptionalDouble value(String measure) {
-        return new ModelMeasures(this).of(measure);
+        boolean untimed =
+                List.of(Measures.GOODPUT, Measures.ERRORS, Measures.UTILISATION).contains(measure);
+        return timed || untimed ? new ModelMeasures(this).of(measure) : OptionalDouble.empty();
     }
 }

@@ -144,6 +144,11 @@ public record ServiceSpec(
         return (queue.isPresent() ? "queues." : "services.") + name;
     }
 
+    /** Returns the path of its arrivals in scenario files. */
+    public String arrivalsKey() {
+        return key() + (queue.isPresent() ? ".publish" : ".traffic.arrivals");
+    }
+
     /** Returns the path of its servers in scenario files. */
     public String serversKey() {
         return key() + (queue.isPresent() ? ".consumers" : ".servers");

@@ -42,9 +42,7 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
         boolean queue = spec.queue().isPresent();
         this.loop = arrivals == null
                 ? new InstantLoop(
-                        demands.clients(),
-                        spec.key() + (queue ? ".publish" : ".traffic.arrivals"),
-                        spec.key() + (queue ? ".latency" : ".balancer.latency"))
+                        demands.clients(), spec.arrivalsKey(), spec.key() + (queue ? ".latency" : ".balancer.latency"))
                 : null;
     }
 
