@@ -27,6 +27,13 @@ final class IntervalMeans {
      * @param area its integral over time up to that change
      */
     void advance(long now, long number, long changed, double area) {
+        if (now >= next) {
+            close(now, number, changed, area);
+        }
+    }
+
+    /** Is apart from {@link #advance}, so that the compiler inlines no loop into every change. */
+    private void close(long now, long number, long changed, double area) {
         while (now >= next) {
             double areaThen = area + (double) number * (next - changed);
             if (from >= 0) {
