@@ -187,7 +187,7 @@ class QueuesTest {
         TrialRecord trial = queue("4s", "kafka: {}, backlog: 200, consumers: { work: 100ms }");
 
         assertThat(trial.measures()).doesNotContainKey("catchUp");
-        assertThat(trial.censored()).containsEntry("catchUp", 4e9);
+        assertThat(trial.censored()).containsEntry("catchUp", 4e9).containsEntry("age.max", 8e9);
     }
 
     @Test

@@ -5,6 +5,8 @@ import dev.drydock.record.Track;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** What a queue measures besides the times and outcomes of its messages, which are in {@link ServiceStats}. */
@@ -24,6 +26,9 @@ public final class QueueStats {
     private long catchUp;
 
     private long longestPause;
+    private boolean over;
+    /** The measures whose value is a time that had not ended with the trial. */
+    private final Set<String> unended = new TreeSet<>();
 
     /** What is counted. */
     public enum Event {
@@ -90,6 +95,9 @@ public final class QueueStats {
 
     /** Notes a message that is done or given up, or that the trial has left. */
     public void ended(long published, long now) {
+        if (over && now - published >= ages.max()) {
+            unended.add(QueueMeasures.AGE);
+        }
         ages.ended(published, now);
     }
 
@@ -101,7 +109,16 @@ public final class QueueStats {
     /** Notes that a partition has a consumer again, or that the trial is over. */
     public void pauseEnds(long since, long now) {
         paused.add(-1, now);
-        longestPause = Math.max(longestPause, now - Math.max(since, window.warmupNanos()));
+        long span = now - Math.max(since, window.warmupNanos());
+        if (over && span > 0 && span >= longestPause) {
+            unended.add(QueueMeasures.PAUSE_MAX);
+        }
+        longestPause = Math.max(longestPause, span);
+    }
+
+    /** Notes that the trial is over: the ages and pauses that are reported from now on are lower bounds. */
+    public void over() {
+        over = true;
     }
 
     /**
@@ -136,11 +153,13 @@ public final class QueueStats {
                 .toList();
     }
 
-    /** Adds the time to catch up if the consumers had not at the end of the load. */
-    public void censored(String prefix, Map<String, Double> times) {
-        if (catchUp < 0) {
+    /** Adds the times that had not ended; the arguments are as in {@link #measure}. */
+    public void censored(String prefix, boolean disturbed, Map<String, Double> times) {
+        if (disturbed && catchUp < 0) {
             times.put(prefix + QueueMeasures.CATCH_UP, (double) (window.endNanos() - peakAt));
         }
+        unended.forEach(name ->
+                times.put(prefix + name, (double) (name.equals(QueueMeasures.AGE) ? ages.max() : longestPause)));
     }
 
     /** Adds the tracks, after {@link #measure}. */

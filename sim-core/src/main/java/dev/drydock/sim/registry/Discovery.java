@@ -22,13 +22,12 @@ public interface Discovery {
     interface Checks {
 
         /**
-         * Sends a check.
+         * Sends a check, which needs no work.
          *
-         * @param costNanos time that a core of speed 1 needs for it
          * @param answered is called in a later event, or never; with {@code UNROUTED} if the connection fails
          * @return gives the check up, after which its answer is ignored
          */
-        Runnable send(int server, long costNanos, Consumer<Ended> answered);
+        Runnable send(int server, Consumer<Ended> answered);
     }
 
     /** Sets the way in which the registry can check a service's servers. */

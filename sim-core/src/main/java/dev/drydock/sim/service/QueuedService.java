@@ -153,7 +153,14 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
             all.keySet().removeIf(name -> spec.traffic().isEmpty() && !name.equals(prefix + Measures.ARRIVALS));
             measures.putAll(all);
         }
-        parts.ledger().stats().measure(prefix, isDisturbed(), simulation.now(), measures);
+        parts.ledger()
+                .stats()
+                .measure(prefix, isDisturbed(), simulation.now(), hasMeasures() ? measures : new TreeMap<>());
+    }
+
+    /** Without messages, zeros would meet every bound. But an empty queue of dead letters is a result. */
+    private boolean hasMeasures() {
+        return stats.begun() > 0 || spec.traffic().isEmpty();
     }
 
     private boolean isDisturbed() {
@@ -167,8 +174,8 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
 
     @Override
     void censored(String prefix, Map<String, Double> times) {
-        if (isDisturbed()) {
-            parts.ledger().stats().censored(prefix, times);
+        if (hasMeasures()) {
+            parts.ledger().stats().censored(prefix, isDisturbed(), times);
         }
     }
 

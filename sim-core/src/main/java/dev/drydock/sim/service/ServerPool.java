@@ -219,7 +219,7 @@ public final class ServerPool {
             checked[server] += uncounted[0];
             uncounted[0] = 0;
         };
-        Runnable withdraw = checks.send(server, 0, ended -> {
+        Runnable withdraw = checks.send(server, ended -> {
             count.run();
             answered.accept(ended);
         });

@@ -48,6 +48,74 @@ class HeadlineTest {
     }
 
     @Test
+    void duplicatesAndDeadLettersAreNamedEvenIfTheyAreFew() {
+        Answered run = run("""
+                duration: 30s
+                measure: { trials: 2 }
+                services:
+                  api: { traffic: { arrivals: { poisson: 50/s } }, work: 1ms, balancer: { policy: random }, calls: [ { service: jobs } ] }
+                queues:
+                  jobs:
+                    kafka: { sessionTimeout: 6s, maxAttempts: 1 }
+                    poison: { at: [1s] }
+                    consumers: { work: 1ms, faults: [ { at: 10s, for: 1s, crash: s1 } ] }
+                """);
+
+        assertThat(run.answer()).contains("number of duplicates in jobs was", "number of dead letters in jobs was 1");
+    }
+
+    @Test
+    void aQueueThatHandlesNothingMeetsNoBoundOnItsTimes() {
+        Answered stuck = run("""
+                duration: 10s
+                measure: { trials: 2 }
+                queues: { jobs: { kafka: {}, publish: { poisson: 50/s }, consumers: {}, poison: { at: [0s] } } }
+                expect: [ p99(jobs.sojourn) < 1s, jobs.errors < 1% ]
+                """);
+        Answered idle = run("""
+                duration: 1s
+                measure: { trials: 2 }
+                queues: { jobs: { rabbitmq: {}, publish: { poisson: 0.000001/s }, consumers: {} } }
+                expect: [ redelivered = 0, age.max < 1s ]
+                """);
+
+        assertThat(stuck.expectations()).allMatch(text -> text.startsWith("BROKEN"));
+        assertThat(stuck.answer()).contains("never answered");
+        assertThat(idle.expectations()).noneMatch(text -> text.startsWith("HELD"));
+    }
+
+    @Test
+    void aSecondServiceThatListedDeadServersIsNamed() {
+        Answered run = run("""
+                duration: 10s
+                measure: { trials: 2 }
+                services:
+                  api: { traffic: { arrivals: { poisson: 20/s } }, balancer: { policy: random } }
+                  db:
+                    traffic: { arrivals: { poisson: 1/s } }
+                    servers: { count: 50, faults: [ { at: 1s, crash: s1 } ] }
+                    balancer: { policy: random, discovery: { etcd: { ttl: 3s } } }
+                """);
+
+        assertThat(run.answer()).contains("In db, a dead server was listed for");
+    }
+
+    @Test
+    void lossesAreAscribedOnlyToTheVariantsThatHaveThem() {
+        Answered run = run("""
+                duration: 5s
+                measure: { trials: 2 }
+                answer: sojourn.max
+                services: { api: { traffic: { arrivals: { constant: 20/s } }, work: 1ms, balancer: { policy: random } } }
+                sweep:
+                  services.api.work: [1ms, 2ms]
+                  services.api.servers.faults: { healthy: [], failing: [ { errors: s1, share: 50% } ] }
+                """);
+
+        assertThat(run.answer()).contains("failing").doesNotContain("(where");
+    }
+
+    @Test
     void requestsInFlightAtTheEndCountAgainstNothing() {
         Answered run = run("duration: 2s\nmeasure: { trials: 2 }\nexpect: [ errors = 0, lost = 0, overloaded = 0 ]\n"
                 + service("50/s", "work: 200ms, balancer: { policy: jsq }, servers: { count: 30 }"));

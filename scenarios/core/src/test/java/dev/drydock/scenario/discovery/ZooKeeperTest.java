@@ -6,6 +6,7 @@ import static dev.drydock.scenario.discovery.Registry.times;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.sim.registry.zookeeper.TickGrid;
@@ -116,6 +117,19 @@ class ZooKeeperTest {
         for (TrialRecord trial : registry.trials(10)) {
             assertThat(trial.measures().get("leaderless.total") / 1e9).isBetween(least, most);
             assertThat(trial.measures()).containsEntry("discovery.expired", 0.0);
+        }
+    }
+
+    @Test
+    void sparesDoNotCountTowardsTheMajority() {
+        Registry registry = Registry.of("zookeeper: {}")
+                .with("nodes.group={ protocol: raft, count: 6, spares: [n4, n5, n6] }")
+                .nodeFaults("{ at: 5s, for: 6s, isolate: leader }");
+
+        for (TrialRecord trial : registry.trials(3)) {
+            assertThat(trial.timeline())
+                    .as("changes of role within syncLimit")
+                    .noneMatch(event -> event.timeNanos() > 5e9 && event.kind() == TimelineEvent.Kind.FOLLOWER);
         }
     }
 

@@ -91,7 +91,7 @@ final class HealthCheck {
             ended(!server.down() && !server.refuses());
         } else {
             lapse.arm(spec.timeoutNanos());
-            withdraw = ensemble.checks(instance.service()).send(instance.server(), 0, how -> ended(how.isOk()));
+            withdraw = ensemble.checks(instance.service()).send(instance.server(), how -> ended(how.isOk()));
         }
     }
 

@@ -61,11 +61,6 @@ public final class Catalog implements StateMachine {
         return sessions[id];
     }
 
-    /** True if a server has an entry. */
-    public boolean has(int id) {
-        return present[id];
-    }
-
     /** True if this session of a server has its entry. */
     public boolean holds(int id, long session) {
         return present[id] && sessions[id] == session;

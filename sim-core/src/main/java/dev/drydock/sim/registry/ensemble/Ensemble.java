@@ -6,7 +6,9 @@ import dev.drydock.protocol.RequestId;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.node.SimNode;
+import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.registry.ClientSessions;
 import dev.drydock.sim.registry.Discovery;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The nodes of a registry and the network that leads to them. Clients and nodes talk over TCP: a packet that is lost is
@@ -33,6 +36,7 @@ public final class Ensemble extends Entity {
     private final List<Member> members = new ArrayList<>();
     private final Map<Integer, Discovery.Checks> checks = new TreeMap<>();
     private Network network;
+    private Membership membership;
     private Consumer<String> remarks;
     private ClientSessions sessions;
     private long proposer;
@@ -44,8 +48,9 @@ public final class Ensemble extends Entity {
         this.instances = instances;
     }
 
-    void settle(Network between, Consumer<String> timeline) {
-        network = between;
+    void settle(Surroundings group, Consumer<String> timeline) {
+        network = group.network();
+        membership = group.membership();
         remarks = timeline;
         sessions = new ClientSessions(random, 1, network.registrySites());
         proposer = sessions.first(0);
@@ -148,5 +153,10 @@ public final class Ensemble extends Entity {
     void submit(SimNode<?, ?> node, Change change) {
         node.receive(network.site(proposer), new ClientRequest(new RequestId(proposer, 1), change));
         proposer = sessions.next(proposer);
+    }
+
+    /** Returns true if the condition holds for a majority of the nodes that vote, which spares do not. */
+    public boolean majority(Predicate<Member> holds) {
+        return membership.majority(node -> holds.test(members().get(node.number() - 1)));
     }
 }

@@ -78,7 +78,7 @@ public final class EnsembleDirectory implements Directory {
 
     @Override
     public <S, M extends Message> void settle(Surroundings group, List<SimNode<S, M>> all, Consumer<String> remarks) {
-        ensemble.settle(group.network(), remarks);
+        ensemble.settle(group, remarks);
         all.forEach(node -> ensemble.members().get(node.index()).runsOn(node));
         instances.forEach(instance -> registrants.add(system.registrant(instance)));
         ensemble.after(0, () -> {

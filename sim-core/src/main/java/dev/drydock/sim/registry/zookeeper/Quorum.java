@@ -59,9 +59,6 @@ final class Quorum {
         if (!member.leads()) {
             return Math.min(LINGER_NANOS, patience(member.leader()));
         }
-        long followers = ensemble.members().stream()
-                .filter(other -> other.index() != member.index() && patience(other) > 0)
-                .count();
-        return 2 * (followers + 1) > heard.length ? LINGER_NANOS : 0;
+        return ensemble.majority(other -> other.index() == member.index() || patience(other) > 0) ? LINGER_NANOS : 0;
     }
 }

@@ -22,9 +22,9 @@ public final class DirectChecks extends Entity implements Discovery.Checks, JobS
     }
 
     @Override
-    public Runnable send(int server, long costNanos, Consumer<Ended> answered) {
+    public Runnable send(int server, Consumer<Ended> answered) {
         int number = sent++;
-        Job job = servers.jobs.open(this, Job.CHECK, number, server, costNanos, Long.MAX_VALUE);
+        Job job = servers.jobs.open(this, Job.CHECK, number, server, 0, Long.MAX_VALUE);
         long handle = job.handle();
         awaited.put(number, answered);
         servers.at(server).arrive(job);
