@@ -49,7 +49,12 @@ class LibraryTest {
     }
 
     static Stream<Path> filesAndReference() throws IOException {
-        return Stream.concat(files(), Stream.of(Path.of("../reference.yaml"), Path.of("../reference-services.yaml")));
+        return Stream.concat(
+                files(),
+                Stream.of(
+                        Path.of("../reference.yaml"),
+                        Path.of("../reference-services.yaml"),
+                        Path.of("../reference-queues.yaml")));
     }
 
     @ParameterizedTest

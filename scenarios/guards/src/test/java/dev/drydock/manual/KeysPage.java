@@ -26,7 +26,7 @@ final class KeysPage {
 
     private static final String SEE_ALSO = """
             Protocols, policies and orchestrators have [their options on another page](reference-policies.md). To copy from, there are
-            valid files with every key: [groups](../scenarios/reference.yaml), [services](../scenarios/reference-services.yaml) and
+            valid files with every key: [groups](../scenarios/reference.yaml), [services](../scenarios/reference-services.yaml), [queues](../scenarios/reference-queues.yaml) and
             [containers](../scenarios/reference-containers.yaml).""";
 
     private final Protocols protocols;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class ReferenceTest {
     private static final Path FILE = Path.of("../reference.yaml");
     private static final Path SERVICES = Path.of("../reference-services.yaml");
+    private static final Path QUEUES = Path.of("../reference-queues.yaml");
     private static final Path CONTAINERS = Path.of("../reference-containers.yaml");
     private static final Protocols PROTOCOLS = Protocols.builtIn();
 
@@ -26,6 +27,7 @@ class ReferenceTest {
     void isWhatTheFormsOfTheKeysSay() throws IOException {
         Rewrite.compare(FILE, ReferenceText.of(PROTOCOLS));
         Rewrite.compare(SERVICES, ReferenceText.services(PROTOCOLS));
+        Rewrite.compare(QUEUES, ReferenceText.queues(PROTOCOLS));
         Rewrite.compare(CONTAINERS, ReferenceText.containers(PROTOCOLS));
     }
 
@@ -53,8 +55,20 @@ class ReferenceTest {
     }
 
     @Test
+    void itsQueuesHaveTheDefaults() throws IOException, Mistakes {
+        String least =
+                "scenario: Two queues\nqueues: { orders: { rabbitmq: {}, publish: { poisson: 150/s }, consumers: {} },"
+                        + " events: { kafka: {} } }";
+
+        assertThat(load(Files.readString(QUEUES))).isEqualTo(load(least));
+    }
+
+    @Test
     void namesEveryKeyOfTheSchema() throws IOException {
-        String text = Files.readString(FILE) + Files.readString(SERVICES) + Files.readString(CONTAINERS);
+        String text = Files.readString(FILE)
+                + Files.readString(SERVICES)
+                + Files.readString(QUEUES)
+                + Files.readString(CONTAINERS);
 
         assertThat(ReferenceText.names(ScenarioKeys.schema(PROTOCOLS)))
                 .hasSizeGreaterThan(80)
@@ -103,6 +117,11 @@ class ReferenceTest {
         }
         if (text.contains("\n      containers: web")) {
             whole += "\nmachines: {}\nnodes: { orchestrator: swarm, containers: { web: {} } }\n";
+        }
+        if (text.contains("\n      autoscale:")) {
+            whole = (text.contains("\n        lagThreshold:") ? whole.replace("        queue: orders\n", "") : whole)
+                    + "\nqueues:\n  orders: { rabbitmq: {}, backlog: 1, consumers: { containers: web } }"
+                    + "\n  events: { kafka: {}, backlog: 1, consumers: { containers: web } }\n";
         }
         return text.contains(" discovery:") ? whole + "\nnodes: { group: { protocol: raft } }\n" : whole;
     }

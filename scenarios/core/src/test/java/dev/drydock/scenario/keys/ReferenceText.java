@@ -67,6 +67,17 @@ final class ReferenceText {
         """;
     private static final String SERVICE = "api";
 
+    private static final String QUEUES_HEAD = """
+        # Every key under queues: with its default and an explanation; reference.yaml explains all other keys, and the units.
+        # This file is a valid scenario. A # directly before a key marks a key that is absent by default; its value is an example.
+        #
+        # Measures of a queue begin with its name: orders.sojourn.p99, events.lag.max. `drydock list measures` explains them.
+        """;
+
+    /** Optional keys without which a service or a queue makes no sense. */
+    private static final List<String> USUAL =
+            List.of("traffic", "balancer", "policy", "rabbitmq", "publish", "consumers");
+
     private static final String CONTAINERS_HEAD = """
         # Every key of machines: and of containers under nodes: with its default and an explanation; reference.yaml explains all
         # other keys, and the units. This file is a valid scenario. A # directly before a key marks a key that is absent by default;
@@ -97,7 +108,7 @@ final class ReferenceText {
     static String of(Protocols protocols) {
         ReferenceText text = new ReferenceText(HEAD);
         for (Key<?, ?> key : ScenarioKeys.form(protocols).keys()) {
-            if (!key.name().equals("services") && !key.name().equals("machines")) {
+            if (!List.of("services", "queues", "machines").contains(key.name())) {
                 text.out.append('\n');
                 text.key(
                         key,
@@ -115,6 +126,23 @@ final class ReferenceText {
         for (Key<?, ?> key : ScenarioKeys.form(protocols).keys()) {
             if (unwrapped(key.form()) instanceof MapForm<?> map && key.name().equals("services")) {
                 text.keys((RecordForm<?>) unwrapped(map.element()), "    ", false);
+            }
+        }
+        return text.out.toString();
+    }
+
+    /** Every key of a queue, and in a second queue those of Kafka. */
+    static String queues(Protocols protocols) {
+        ReferenceText text = new ReferenceText(QUEUES_HEAD);
+        text.out.append("\nscenario: Two queues\nqueues:\n  # The name of a queue.\n  orders:\n");
+        for (Key<?, ?> key : ScenarioKeys.form(protocols).keys()) {
+            if (unwrapped(key.form()) instanceof MapForm<?> map && key.name().equals("queues")) {
+                RecordForm<?> queue = (RecordForm<?>) unwrapped(map.element());
+                text.keys(queue.without("kafka"), "    ", false);
+                text.out.append("  events:\n");
+                queue.keys().stream()
+                        .filter(each -> each.name().equals("kafka"))
+                        .forEach(each -> text.key(each, "    ", false));
             }
         }
         return text.out.toString();
@@ -170,7 +198,7 @@ final class ReferenceText {
                     indent,
                     disabled
                             || (key.presence() == Key.Presence.OPTIONAL
-                                    && !List.of("traffic", "balancer", "policy").contains(key.name())
+                                    && !USUAL.contains(key.name())
                                     && !(key.name().equals("group") && indent.length() == 2)));
         }
     }
