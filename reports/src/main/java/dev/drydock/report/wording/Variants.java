@@ -7,6 +7,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.course.QueueMeasures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,6 +22,14 @@ import java.util.stream.Stream;
 /** Queries on the variants of a run, for reports. */
 public final class Variants {
     private static final int MAX_MATRICES = 4;
+    private static final String TAIL = Measures.SOJOURN + ".p99";
+    private static final List<String> OF_QUEUES = List.of(
+            TAIL,
+            QueueMeasures.LENGTH_MAX,
+            QueueMeasures.LAG_MAX,
+            QueueMeasures.REDELIVERED,
+            QueueMeasures.DUPLICATES,
+            QueueMeasures.DEAD_LETTERS);
 
     /** Such as {@code p99(write) < 400ms}, which is about the measure {@code write.p99}. */
     private static final Pattern FIGURE_OF = Pattern.compile("^(\\w+)\\(([\\w.-]+)\\)");
@@ -62,9 +71,40 @@ public final class Variants {
         Stream<Measure> usual = ranked(measures, Traits::rank).filter(measure -> isInformative(run, measure));
         return withLeftOut(
                 run,
-                Stream.of(named(run).stream(), expected(run, measures), usual)
+                Stream.of(named(run).stream(), expected(run, measures), usual, ofLaterQueues(run, OF_QUEUES))
                         .flatMap(each -> each)
                         .toList());
+    }
+
+    /** Returns these measures of the queues that do not come first, unless they are always 0. */
+    private static Stream<Measure> ofLaterQueues(RunRecord run, List<String> plainNames) {
+        return measures(run).stream()
+                .filter(measure -> !measure.owner().isEmpty() && plainNames.contains(measure.plainName()))
+                .filter(measure -> isOfQueue(run, measure) && everPositive(run, measure));
+    }
+
+    /** A service that publishes answers before the work is done, so the times of its queue say more than its own. */
+    private static Stream<Measure> ofBusiestQueue(RunRecord run) {
+        List<Measure> measures = measures(run);
+        if (measures.stream().anyMatch(measure -> measure.name().equals(QueueMeasures.LENGTH_MAX))) {
+            return Stream.empty();
+        }
+        return ofLaterQueues(run, List.of(TAIL))
+                .max(Comparator.comparingDouble(
+                        tail -> summary(run.variants().getFirst(), tail.sibling(Measures.ARRIVALS))
+                                .map(arrivals -> arrivals.mean().value())
+                                .orElse(0.0)))
+                .stream()
+                .flatMap(tail -> Stream.concat(
+                        Stream.of(tail),
+                        measures.stream()
+                                .filter(measure -> measure.name().equals(tail.sibling(Measures.SOJOURN + ".mean")))));
+    }
+
+    private static boolean isOfQueue(RunRecord run, Measure measure) {
+        return run.variants().stream()
+                .anyMatch(variant -> summary(variant, measure.sibling(QueueMeasures.LENGTH_MAX))
+                        .isPresent());
     }
 
     private static boolean isInformative(RunRecord run, Measure measure) {
@@ -122,7 +162,7 @@ public final class Variants {
                 .filter(measure -> !measure.name().equals(Measures.LEADERLESS_LONGEST)
                         || lostALeader(run)
                         || (run.variants().size() == 1 && !everPositive(run, measure)));
-        return Stream.of(named(run).stream(), expected(run, measures), usual)
+        return Stream.of(named(run).stream(), expected(run, measures), ofBusiestQueue(run), usual)
                 .flatMap(each -> each)
                 .distinct()
                 .toList();

@@ -61,6 +61,8 @@ class HeadlineTest {
                     consumers: { work: 1ms, faults: [ { at: 10s, for: 1s, crash: s1 } ] }
                 """);
 
+        assertThat(run.answer()).startsWith("The 99th percentile of the sojourn time in jobs was");
+        assertThat(run.text()).contains("jobs: Lag, max");
         assertThat(run.answer()).contains("number of duplicates in jobs was", "number of dead letters in jobs was 1");
     }
 

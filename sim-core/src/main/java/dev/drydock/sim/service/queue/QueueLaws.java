@@ -132,7 +132,7 @@ public final class QueueLaws {
         for (QueueLaws each : queues) {
             String wrong = check.apply(each);
             if (wrong != null) {
-                return Verdict.broken(law, each.queue + ": " + wrong);
+                return Verdict.broken(law, "in the queue " + each.queue + ", " + wrong);
             }
         }
         return Verdict.held(law, evidence, held);
