@@ -2,7 +2,7 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.Track;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +19,7 @@ public final class QueueStats {
     private final Gauge held;
     private final Gauge paused;
     private final Ages ages;
-    private final Tallies[] events = new Tallies[Event.values().length];
+    private final Map<Event, Tallies> events = new EnumMap<>(Event.class);
     private long peak;
     private long peakAt;
     /** Negative until the queue has been empty after its peak. */
@@ -56,7 +56,7 @@ public final class QueueStats {
         this.held = new Gauge(window);
         this.paused = new Gauge(window);
         this.ages = new Ages(window);
-        Arrays.setAll(events, each -> new Tallies(window));
+        Stream.of(Event.values()).forEach(event -> events.put(event, new Tallies(window)));
     }
 
     /** Changes the number of messages that wait for a delivery. */
@@ -90,7 +90,7 @@ public final class QueueStats {
 
     /** Counts an event. */
     public void count(Event event, long now) {
-        events[event.ordinal()].add(now);
+        events.get(event).add(now);
     }
 
     /** Notes a message that is done or given up, or that the trial has left. */
@@ -135,7 +135,7 @@ public final class QueueStats {
             measures.put(prefix + QueueMeasures.CATCH_UP, (double) catchUp);
         }
         for (Event event : counted()) {
-            measures.put(prefix + event.measure, (double) events[event.ordinal()].total());
+            measures.put(prefix + event.measure, (double) events.get(event).total());
         }
         if (partitions == 0) {
             measures.put(prefix + QueueMeasures.UNACKED, Math.max(0, held.mean() - length.mean()));
@@ -180,7 +180,7 @@ public final class QueueStats {
                 ages.values()));
         for (Event event : counted()) {
             if (event != Event.REBALANCE) {
-                recording.add(events[event.ordinal()].track(event.measure, event.title, queue));
+                recording.add(events.get(event).track(event.measure, event.title, queue));
             }
         }
     }

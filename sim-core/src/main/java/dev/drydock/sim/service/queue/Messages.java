@@ -10,6 +10,7 @@ import java.util.Locale;
  * The messages of one queue, as rows of a table. A row takes 24 bytes, and more only for what the queue uses. It is freed when
  * neither the broker nor a consumer holds it.
  */
+@SuppressWarnings("EnumOrdinal") // Places of columns are looked up for every message.
 public final class Messages {
     /** It has ended for the measures: done, given up, refused or lost. */
     static final int SETTLED = 1;

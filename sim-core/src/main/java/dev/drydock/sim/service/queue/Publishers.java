@@ -10,7 +10,6 @@ import java.util.List;
 /** Answers those who wait for a message to be confirmed or done. Each answer is an event, so that none interrupts the broker. */
 final class Publishers extends Entity {
     private static final int TAG_BITS = 32;
-    private static final Ended[] OUTCOMES = Ended.values();
 
     private final Simulation simulation;
     private final List<RequestOrigin> origins = new ArrayList<>();
@@ -29,11 +28,11 @@ final class Publishers extends Entity {
     }
 
     void answer(long ticket, Ended how, long delay) {
-        simulation.schedule(this, delay, how.ordinal(), ticket);
+        simulation.schedule(this, delay, 0, ticket, how);
     }
 
     @Override
     protected void handle(int kind, long ticket, Object payload) {
-        origins.get((int) (ticket >> TAG_BITS)).done((int) ticket, OUTCOMES[kind], 0);
+        origins.get((int) (ticket >> TAG_BITS)).done((int) ticket, (Ended) payload, 0);
     }
 }

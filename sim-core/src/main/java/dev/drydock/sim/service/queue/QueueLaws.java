@@ -50,9 +50,9 @@ public final class QueueLaws {
         if (serial < latest[partition] && disorder == null) {
             disorder = String.format(
                     Locale.ROOT,
-                    "in partition %d, message %,d ended after message %,d, which was published later",
-                    partition,
+                    "message %,d of partition %d ended after message %,d, which was published later",
                     serial,
+                    partition,
                     latest[partition]);
         }
         latest[partition] = serial;
