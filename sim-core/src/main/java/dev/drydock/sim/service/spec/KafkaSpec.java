@@ -32,7 +32,11 @@ public record KafkaSpec(
         @Range(min = 1)
         long batchSize,
 
-        @About(value = "With ignoreKeys: the size of a message.", unit = About.Unit.BYTES) @Range(min = 1)
+        @About(
+                value =
+                        "The size of a message. It fills batchSize, and the 1MiB that a consumer reads of one partition before it turns to the next.",
+                unit = About.Unit.BYTES)
+        @Range(min = 1)
         long messageSize,
 
         @About("Time for which the producer keeps a message while the broker is down (delivery.timeout.ms).")
@@ -49,7 +53,8 @@ public record KafkaSpec(
                 example = "cooperative-sticky")
         Optional<Assignor> assignor,
 
-        @About("Time without a heartbeat after which a member is removed (session.timeout.ms).")
+        @About(
+                "Time without a heartbeat after which a member is removed (session.timeout.ms, or group.consumer.session.timeout.ms).")
         @Range(min = 1e6, max = 1e15)
         long sessionTimeoutNanos,
 
@@ -72,7 +77,8 @@ public record KafkaSpec(
                 "Whether offsets are committed at intervals; otherwise after the messages of each poll (enable.auto.commit).")
         boolean enableAutoCommit,
 
-        @About("Time between automatic commits, which happen in a poll (auto.commit.interval.ms).")
+        @About(
+                "Time between automatic commits, which happen in a poll, and not during a classic rebalance (auto.commit.interval.ms).")
         @Range(min = 1e6, max = 1e15)
         long autoCommitIntervalNanos,
 

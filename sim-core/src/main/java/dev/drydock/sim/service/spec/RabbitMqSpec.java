@@ -26,7 +26,7 @@ public record RabbitMqSpec(
         @About("Whether the broker forgets a message as soon as it has sent it. Then there is no prefetch limit.")
         boolean autoAck,
 
-        @About("Whether a consumer returns a message that fails (basic.nack); otherwise it becomes a dead letter.")
+        @About("Whether a consumer returns a message that fails (basic.reject); otherwise it becomes a dead letter.")
         boolean requeue,
 
         @About(
@@ -49,7 +49,8 @@ public record RabbitMqSpec(
         @Range(min = 0)
         Optional<Integer> maxLength,
 
-        @About("What a full queue does: drop-head, reject-publish or reject-publish-dlx.")
+        @About(
+                "What a full queue does: drop-head, reject-publish or reject-publish-dlx. A quorum queue rejects from one message over max-length until it is down to 80% of it.")
         Overflow overflow,
 
         @About(

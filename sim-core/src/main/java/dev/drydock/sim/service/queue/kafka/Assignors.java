@@ -1,8 +1,9 @@
 package dev.drydock.sim.service.queue.kafka;
 
-import dev.drydock.sim.service.queue.IntQueue;
 import dev.drydock.sim.service.spec.KafkaSpec;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -24,7 +25,7 @@ public final class Assignors {
             case ROUNDROBIN ->
                 IntStream.range(0, topics * partitions)
                         .forEach(each -> after.get(each % after.size()).add(each));
-            case STICKY, COOPERATIVE_STICKY, UNIFORM -> sticky(topics * partitions, before, after);
+            case STICKY, COOPERATIVE_STICKY, UNIFORM -> sticky(topics, partitions, before, after);
         }
         return after;
     }
@@ -42,26 +43,35 @@ public final class Assignors {
         }
     }
 
-    /** Gives all members equal numbers, within one, and moves as few partitions as that allows. */
-    private static void sticky(int all, List<List<Integer>> before, List<List<Integer>> after) {
+    /**
+     * Gives all members equal numbers, within one, and moves as few partitions as that allows. A member keeps the lowest ones of each
+     * topic, and free ones are dealt out in turn.
+     */
+    private static void sticky(int topics, int partitions, List<List<Integer>> before, List<List<Integer>> after) {
+        int all = topics * partitions;
         int least = all / after.size();
         int larger = all % after.size();
         boolean[] kept = new boolean[all];
+        ArrayDeque<List<Integer>> tooFew = new ArrayDeque<>();
+        ArrayDeque<List<Integer>> enough = new ArrayDeque<>();
         for (int member = 0; member < after.size(); member++) {
-            List<Integer> had = before.get(member);
+            List<Integer> had = new ArrayList<>(before.get(member));
+            had.sort(Comparator.comparingInt(each -> each % partitions * topics + each / partitions));
             int quota = had.size() > least && larger > 0 ? least + 1 : least;
             larger -= quota - least;
-            for (int partition : had.subList(0, Math.min(quota, had.size()))) {
-                after.get(member).add(partition);
-                kept[partition] = true;
+            List<Integer> own = after.get(member);
+            own.addAll(had.subList(0, Math.min(quota, had.size())));
+            own.forEach(partition -> kept[partition] = true);
+            if (own.size() <= least) {
+                (own.size() < least ? tooFew : enough).add(own);
             }
         }
-        IntQueue free = new IntQueue();
-        IntStream.range(0, all).filter(partition -> !kept[partition]).forEach(free::add);
-        for (int quota = 1; !free.isEmpty(); quota++) {
-            for (List<Integer> own : after) {
-                if (own.size() < quota && !free.isEmpty()) {
-                    own.add(free.take());
+        for (int partition = 0; partition < all; partition++) {
+            if (!kept[partition]) {
+                List<Integer> own = tooFew.isEmpty() ? enough.poll() : tooFew.poll();
+                own.add(partition);
+                if (own.size() <= least) {
+                    (own.size() < least ? tooFew : enough).add(own);
                 }
             }
         }

@@ -2,6 +2,7 @@ package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.record.Evidence;
+import dev.drydock.sim.service.queue.kafka.Member.Stage;
 import dev.drydock.sim.service.spec.KafkaSpec;
 import java.util.List;
 
@@ -9,6 +10,10 @@ import java.util.List;
  * The classic protocol. Members learn of a rebalance by their next heartbeat, and join it in their next poll; it ends when all have joined.
  * With an eager assignor, each gives up all its partitions before it joins. With the cooperative one it keeps them, and gives up only those
  * that are to move once the rebalance has ended; a second rebalance gives them to their new owners.
+ *
+ * <p>The Java client takes part only while it is in {@code poll}. With nothing to return it stays there, and answers at once. A cooperative
+ * member that has messages returns them instead of waiting, so each step costs it a poll: committing, joining, asking for the assignment,
+ * and taking it. All wait for the third step of the leader, which computes the assignment.
  */
 final class ClassicGroup extends Group {
     /** What the last join and the round that spreads the assignment take, besides their round trips. */
@@ -23,6 +28,8 @@ final class ClassicGroup extends Group {
     private int joined;
     /** Whether a further member came during the initial delay, which extends it. */
     private boolean extend;
+    /** The first member, until it leaves; null from then until all have joined. */
+    private Member leader;
 
     ClassicGroup(Kafka kafka) {
         super(kafka);
@@ -32,6 +39,7 @@ final class ClassicGroup extends Group {
     @Override
     void joined(Member member, String why) {
         extend = initialDelay.isArmed();
+        leader = members.size() == 1 ? member : leader;
         if (members.size() == 1 && simulation.now() > 0) {
             initialDelay.arm(kafka.spec.initialRebalanceDelayNanos());
         }
@@ -39,14 +47,16 @@ final class ClassicGroup extends Group {
     }
 
     private void join(Member member, String why) {
-        member.joined = true;
+        member.stage = Stage.JOINED;
+        member.told = false;
         joined++;
         begin(why);
     }
 
     @Override
     void left(Member member, String why) {
-        joined -= member.joined ? 1 : 0;
+        joined -= member.stage == Stage.JOINED ? 1 : 0;
+        leader = member.equals(leader) ? null : leader;
         if (members.isEmpty()) {
             kafka.parts.remark("the group is empty, because " + why);
             rebalancing = false;
@@ -64,9 +74,14 @@ final class ClassicGroup extends Group {
             rebalancing = true;
             rebalances(why);
             timeout.arm(kafka.spec.maxPollIntervalNanos());
-            members.stream().filter(member -> !member.joined).forEach(Member::awaitHeartbeat);
+            late().forEach(Member::awaitHeartbeat);
+            answerSyncing(Stage.PREPARED);
         }
         continues();
+    }
+
+    private List<Member> late() {
+        return members.stream().filter(member -> member.stage != Stage.JOINED).toList();
     }
 
     @Override
@@ -96,34 +111,65 @@ final class ClassicGroup extends Group {
 
     @Override
     void heartbeat(Member member) {
-        if (rebalancing && !member.joined) {
+        if (rebalancing && member.stage != Stage.JOINED) {
             member.told = true;
-            member.consumer.wake();
+            member.wake();
         }
     }
 
     @Override
     void polls(Member member) {
-        boolean revoked = member.granted != null && member.own(member.granted);
-        member.granted = null;
-        if (revoked || member.told) {
-            member.told = false;
-            if (cooperative) {
-                member.commit();
-            } else {
-                member.own(List.of());
+        if (member.stage == Stage.ANSWERED) {
+            askForAssignment(member);
+            if (member.hasMessages()) {
+                return;
             }
+        }
+        if (member.stage == Stage.GRANTED) {
+            member.stage = Stage.STABLE;
+            member.told |= member.own(member.granted);
+            member.consumer.restartAutoCommit();
+        }
+        if (member.stage == Stage.STABLE && member.told) {
+            member.stage = Stage.PREPARED;
+            member.commit();
+            if (!cooperative) {
+                member.own(List.of());
+            } else if (kafka.spec.enableAutoCommit() && member.hasMessages()) {
+                return;
+            }
+        }
+        if (member.stage == Stage.PREPARED) {
             join(member, member.consumer.name() + " gave up partitions");
         }
     }
 
+    private void askForAssignment(Member member) {
+        if (rebalancing) {
+            member.stage = Stage.PREPARED;
+        } else if (member.equals(leader)) {
+            if (simulation.now() > 0) {
+                kafka.parts.remark("the rebalance ends with " + new Evidence(members.size(), "member").words());
+            }
+            member.stage = Stage.GRANTED;
+            answerSyncing(Stage.GRANTED);
+        } else {
+            member.stage = leader.stage == Stage.ANSWERED ? Stage.SYNCING : Stage.GRANTED;
+        }
+    }
+
+    /** Moves on the members that wait for the leader. */
+    private void answerSyncing(Stage next) {
+        List<Member> waiting =
+                members.stream().filter(member -> member.stage == Stage.SYNCING).toList();
+        waiting.forEach(member -> member.stage = next);
+        waiting.forEach(Member::wake);
+    }
+
     private void removeLate() {
         if (!kafka.isDown()) {
-            members.stream()
-                    .filter(member -> !member.joined)
-                    .toList()
-                    .forEach(member -> remove(
-                            member, member.consumer.name() + " did not join the rebalance within maxPollInterval"));
+            late().forEach(member ->
+                    remove(member, member.consumer.name() + " did not join the rebalance within maxPollInterval"));
         }
     }
 
@@ -134,15 +180,14 @@ final class ClassicGroup extends Group {
         rebalancing = false;
         joined = 0;
         timeout.cancel();
-        assign();
+        assign(member -> cooperative ? member.owned() : member.assigned);
+        leader = leader == null ? members.getFirst() : leader;
         for (Member member : members) {
-            member.joined = false;
+            member.stage = Stage.ANSWERED;
             member.granted = member.obtainable(member.assigned);
             member.restartHeartbeats();
         }
-        if (simulation.now() > 0) {
-            kafka.parts.remark("the rebalance ends with " + new Evidence(members.size(), "member").words());
-        }
-        List.copyOf(members).forEach(member -> member.consumer.wake());
+        members.stream().filter(member -> !member.equals(leader)).toList().forEach(Member::wake);
+        leader.wake();
     }
 }

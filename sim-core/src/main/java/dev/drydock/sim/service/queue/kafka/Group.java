@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The coordinator of a consumer group. A subclass is a protocol by which partitions change their owner. */
 abstract class Group {
@@ -70,8 +71,12 @@ abstract class Group {
         }
     }
 
-    /** Sets {@link Member#assigned} of all members, which are ordered by their servers in place of their ids. */
-    final void assign() {
+    /**
+     * Sets {@link Member#assigned} of all members, which are ordered by their servers in place of their ids.
+     *
+     * @param before returns what a member would like to keep
+     */
+    final void assign(Function<Member, List<Integer>> before) {
         members.sort(Comparator.comparingInt(
                         (Member member) -> member.consumer.server().number())
                 .thenComparingInt(member -> member.consumer.core()));
@@ -79,7 +84,7 @@ abstract class Group {
                 kafka.spec.strategy(),
                 kafka.spec.topics(),
                 kafka.spec.partitions(),
-                members.stream().map(member -> member.assigned).toList());
+                members.stream().map(before).toList());
         for (int i = 0; i < members.size(); i++) {
             members.get(i).assigned = after.get(i);
         }

@@ -18,7 +18,7 @@ final class IncrementalGroup extends Group {
     @Override
     void joined(Member member, String why) {
         // The answer to its first heartbeat has the partitions that are free.
-        member.joined = true;
+        member.stage = Member.Stage.JOINED;
         left(member, why);
     }
 
@@ -34,10 +34,10 @@ final class IncrementalGroup extends Group {
         if (members.isEmpty()) {
             return;
         }
-        assign();
+        assign(member -> member.assigned);
         for (Member member : List.copyOf(members)) {
-            if (member.joined) {
-                member.joined = false;
+            if (member.stage == Member.Stage.JOINED) {
+                member.stage = Member.Stage.STABLE;
                 heartbeat(member);
             } else {
                 member.awaitHeartbeat();
@@ -48,7 +48,7 @@ final class IncrementalGroup extends Group {
     @Override
     void heartbeat(Member member) {
         member.told = true;
-        member.consumer.wake();
+        member.wake();
     }
 
     @Override
@@ -56,7 +56,8 @@ final class IncrementalGroup extends Group {
         if (member.told) {
             member.told = false;
             List<Integer> obtainable = member.obtainable(member.assigned);
-            if (!member.owns(obtainable)) {
+            if (!member.owned().equals(obtainable)) {
+                member.commit();
                 member.own(obtainable);
             }
             if (obtainable.size() < member.assigned.size()) {

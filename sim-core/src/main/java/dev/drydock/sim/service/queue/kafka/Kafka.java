@@ -67,7 +67,7 @@ public final class Kafka extends Broker {
         ledger.stored(row, partition.number, partition.append(row), key);
         if (partition.owner != null) {
             partition.owner.offer(partition);
-            partition.owner.consumer.wake();
+            partition.owner.wake();
         }
     }
 

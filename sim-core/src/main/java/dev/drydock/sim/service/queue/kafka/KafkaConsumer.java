@@ -56,6 +56,13 @@ final class KafkaConsumer extends Consumer {
         idle = true;
     }
 
+    /** Lets the interval of automatic commits count from now, as after a classic rebalance. */
+    void restartAutoCommit() {
+        if (simulation.now() > 0) {
+            nextCommit = simulation.now() + spec.autoCommitIntervalNanos();
+        }
+    }
+
     @Override
     protected void proceed() {
         if (rows.isEmpty() && !pause.isArmed()) {
@@ -88,7 +95,7 @@ final class KafkaConsumer extends Consumer {
         member.fetch(spec.maxPollRecords(), rows, partitions);
         if (rows.isEmpty()) {
             idle = true;
-            if (member.hasUncommitted() && !autoCommit.isArmed()) {
+            if (member.hasUncommitted() && commitsAutomatically() && !autoCommit.isArmed()) {
                 autoCommit.arm(nextCommit - simulation.now());
             }
             return;
@@ -108,9 +115,14 @@ final class KafkaConsumer extends Consumer {
         return member != null && member.active;
     }
 
+    /** The client makes no automatic commit during a rebalance, not even for the partitions that it then gives up. */
+    private boolean commitsAutomatically() {
+        return spec.enableAutoCommit() && member.stage == Member.Stage.STABLE;
+    }
+
     private void commit() {
         long late = simulation.now() - nextCommit;
-        if (spec.enableAutoCommit() && late >= 0) {
+        if (commitsAutomatically() && late >= 0) {
             member.commit();
             // An idle consumer is inside poll, where it commits on time.
             nextCommit = simulation.now()
@@ -143,7 +155,7 @@ final class KafkaConsumer extends Consumer {
         } else {
             ledger.returned(message, server().number(), "its consumer tries it again");
             dropRest();
-            member.offer(current);
+            member.seekBack(current);
             pause.arm(spec.backOffNanos());
         }
     }

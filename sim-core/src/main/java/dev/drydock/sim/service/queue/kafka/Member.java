@@ -3,6 +3,7 @@ package dev.drydock.sim.service.queue.kafka;
 import dev.drydock.engine.Timer;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.IntQueue;
+import dev.drydock.sim.service.spec.KafkaSpec;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.List;
  * expires. Heartbeats are events only when they have something to report.
  */
 final class Member {
+    /** What one fetch brings from a partition ({@code max.partition.fetch.bytes}). */
+    private static final long FETCH_BYTES = 1 << 20;
+
     final KafkaConsumer consumer;
     /** False once the coordinator has removed it. */
     boolean active = true;
@@ -19,10 +23,10 @@ final class Member {
     List<Integer> assigned = List.of();
     /** Whether a heartbeat has told it of a change, on which it acts in its next poll. */
     boolean told;
-    /** Whether it has joined, and waits for an assignment. */
-    boolean joined;
-    /** Classic protocol: the partitions that it has from its next poll on; null if nothing changes. */
-    List<Integer> granted;
+
+    Stage stage = Stage.STABLE;
+    /** Classic protocol: the part of its assignment that no other member had. */
+    List<Integer> granted = List.of();
 
     private final Kafka kafka;
     private final Simulation simulation;
@@ -37,6 +41,25 @@ final class Member {
     private boolean silent;
     /** Whether a heartbeat that had something to report could not be sent. */
     private boolean missed;
+    /** Number of messages that are left of the fetch of the first fetchable partition. */
+    private int buffered;
+    /** When it last committed offsets. */
+    private long committed = Long.MIN_VALUE / 2;
+
+    /** How far a member has got in a rebalance. */
+    enum Stage {
+        STABLE,
+        /** It has committed, and joins in its next poll. */
+        PREPARED,
+        /** It waits for the other members. */
+        JOINED,
+        /** All have joined; it asks for its assignment in its next poll. */
+        ANSWERED,
+        /** It waits for the leader's assignment. */
+        SYNCING,
+        /** It takes its assignment in its next poll. */
+        GRANTED
+    }
 
     Member(Kafka kafka, KafkaConsumer consumer) {
         this.kafka = kafka;
@@ -47,9 +70,12 @@ final class Member {
         restartHeartbeats();
     }
 
-    /** Lets its heartbeats count from now. In the steady state at the start of a trial, they have any phase. */
+    /** Lets its heartbeats and its session count from now. In the steady state at the start of a trial, they have any phase. */
     void restartHeartbeats() {
         beat = simulation.now() == 0 ? -kafka.parts.random().nextLong(kafka.spec.heartbeatNanos()) : simulation.now();
+        if (silent) {
+            session.arm(kafka.spec.sessionTimeoutNanos());
+        }
     }
 
     private long sinceHeartbeat() {
@@ -70,18 +96,32 @@ final class Member {
         }
     }
 
+    /** Lets its consumer poll, unless that is frozen or has died; a consumer that was restarted has another membership. */
+    void wake() {
+        if (!silent) {
+            consumer.wake();
+        }
+    }
+
     /** Stops its heartbeats, or lets them go on. */
     void silent(boolean now) {
         if (active && silent != now) {
             silent = now;
             owned.forEach(partition -> partition.pause(now));
             if (now) {
-                session.arm(kafka.spec.sessionTimeoutNanos() - sinceHeartbeat());
+                session.arm(kafka.spec.sessionTimeoutNanos() - sinceHeard());
             } else {
                 session.cancel();
                 resend();
             }
         }
+    }
+
+    /** In the classic protocol, a commit counts as a heartbeat. */
+    private long sinceHeard() {
+        return kafka.spec.groupProtocol() == KafkaSpec.GroupProtocol.CLASSIC
+                ? Math.min(sinceHeartbeat(), simulation.now() - committed)
+                : sinceHeartbeat();
     }
 
     private void resend() {
@@ -90,8 +130,9 @@ final class Member {
         }
     }
 
+    /** The coordinator expects no heartbeat from a member that waits for the answer to its join. */
     private void expire() {
-        if (!kafka.isDown()) {
+        if (!kafka.isDown() && stage != Stage.JOINED) {
             kafka.group.remove(this, "the session of " + consumer.name() + " expired");
         }
     }
@@ -112,20 +153,43 @@ final class Member {
         }
     }
 
-    /** Adds messages to an empty batch, partition by partition, and the partition of each to a second list. */
+    /** Returns true if a poll would return messages. */
+    boolean hasMessages() {
+        return !fetchable.isEmpty();
+    }
+
+    /**
+     * Adds messages to an empty batch, and the partition of each to a second list. It stays with a partition, over several polls, until it
+     * has used up what one fetch brought.
+     */
     void fetch(int most, IntQueue rows, IntQueue partitions) {
         for (int turns = fetchable.size(); turns > 0 && rows.size() < most; turns--) {
-            Partition partition = fetchable.poll();
-            int count = Math.min(partition.unread(), most - rows.size());
+            Partition partition = fetchable.peek();
+            if (buffered == 0) {
+                buffered = (int) Math.min(partition.unread(), Math.max(1, FETCH_BYTES / kafka.spec.messageSize()));
+            }
+            int count = Math.min(buffered, most - rows.size());
             for (int place = 0; place < count; place++) {
                 rows.add(partition.unread(place));
                 partitions.add(partition.number);
             }
-            partition.fetchable = false;
-            if (count < partition.unread()) {
-                offer(partition);
+            buffered -= count;
+            if (buffered == 0) {
+                fetchable.poll().fetchable = false;
+                if (count < partition.unread()) {
+                    offer(partition);
+                }
             }
         }
+    }
+
+    /** Goes back to the first unfinished message of a partition, which is fetched again after the others. */
+    void seekBack(Partition partition) {
+        if (partition.equals(fetchable.peek())) {
+            buffered = 0;
+            fetchable.poll().fetchable = false;
+        }
+        offer(partition);
     }
 
     /** Notes that it has finished the next message of a partition. */
@@ -141,25 +205,27 @@ final class Member {
 
     /** Commits what it has finished. */
     void commit() {
+        committed = simulation.now();
         while (!uncommitted.isEmpty()) {
             uncommitted.poll().commit();
         }
     }
 
-    /** Commits, and changes over to these partitions, which have no other owner. Returns true if it gave any up. */
+    /** Changes over to these partitions, which have no other owner, without a commit. Returns true if it gave any up. */
     boolean own(List<Integer> numbers) {
-        commit();
         BitSet keeps = new BitSet();
         numbers.forEach(keeps::set);
         boolean revoked = false;
         for (Partition partition : owned) {
             partition.fetchable = false;
             if (!keeps.get(partition.number)) {
-                partition.release("its partition was revoked");
+                partition.release("its offset was not committed when its partition was revoked");
                 revoked = true;
             }
         }
+        uncommitted.removeIf(partition -> !keeps.get(partition.number));
         fetchable.clear();
+        buffered = 0;
         owned = numbers.stream().map(kafka.partitions::get).toList();
         for (Partition partition : owned) {
             partition.owner = this;
@@ -169,9 +235,9 @@ final class Member {
         return revoked;
     }
 
-    /** Returns true if it has exactly these partitions. */
-    boolean owns(List<Integer> numbers) {
-        return owned.stream().map(partition -> partition.number).toList().equals(numbers);
+    /** Returns the numbers of its partitions. */
+    List<Integer> owned() {
+        return owned.stream().map(partition -> partition.number).toList();
     }
 
     /** Returns those of these partitions that no other member has. */

@@ -18,8 +18,12 @@ import java.util.stream.IntStream;
 
 /** The broker of one queue: its length, the time to live, dead letters, and whose turn it is. */
 public final class RabbitMq extends Broker {
+    /** Share of {@code max-length} at which a full quorum queue accepts messages again. */
+    private static final double LOW_LIMIT = 0.8;
+
     final QueueParts parts;
     final RabbitMqSpec spec;
+    private final boolean classic;
     private final Ledger ledger;
     private final Messages messages;
     private final ReadyMessages ready;
@@ -30,10 +34,12 @@ public final class RabbitMq extends Broker {
     private final Timer expiry;
     /** Channels that hold messages or may get some, oldest first. */
     private final Set<Channel> channels = new LinkedHashSet<>();
-    /** Channels that may get a message, in turn. */
+    /** Channels in turn. In a classic queue, one without room keeps its place until its turn comes. */
     private final ArrayDeque<Channel> turns = new ArrayDeque<>();
     /** With a single active consumer: its channel; null if there is none. */
     private Channel active;
+    /** Whether a quorum queue has told its publishers that it is full. */
+    private boolean full;
 
     public RabbitMq(QueueParts parts, RabbitMqSpec spec) {
         this(parts, spec, new ReadyMessages(spec, parts.ledger().messages()::serial));
@@ -43,6 +49,7 @@ public final class RabbitMq extends Broker {
         super(parts);
         this.parts = parts;
         this.spec = spec;
+        this.classic = spec.type() == RabbitMqSpec.Type.CLASSIC;
         this.ledger = parts.ledger();
         this.messages = ledger.messages();
         this.ready = ready;
@@ -57,7 +64,7 @@ public final class RabbitMq extends Broker {
     protected void publish(int row, long key) {
         if (isDown()) {
             ledger.refused(row, Ended.UNROUTED, "the broker was down");
-        } else if (ready.size() >= maxLength && spec.overflow() != RabbitMqSpec.Overflow.DROP_HEAD) {
+        } else if (isFull() && spec.overflow() != RabbitMqSpec.Overflow.DROP_HEAD) {
             boolean deadLetter = spec.overflow() == RabbitMqSpec.Overflow.REJECT_PUBLISH_DLX;
             if (deadLetter) {
                 ledger.deadLetter(row, Ended.REJECTED, -1, "the queue was full (maxlen)");
@@ -75,6 +82,11 @@ public final class RabbitMq extends Broker {
         }
     }
 
+    /** A quorum queue refuses messages only once it is over its limit, and until it is well below it ({@code rabbit_fifo.erl}). */
+    private boolean isFull() {
+        return classic ? ready.size() >= maxLength : full;
+    }
+
     private long expiryOf(int row) {
         return spec.expiration().isPresent() ? messages.get(row, Extra.EXPIRY) : messages.published(row) + ttl;
     }
@@ -85,20 +97,32 @@ public final class RabbitMq extends Broker {
         while (ready.size() > 0 && !isDown()) {
             long left = expires ? expiryOf(ready.head()) - now : 1;
             // With a time to live of 0, a message is delivered only if a consumer can take it at once.
-            if (left < 0 || (left == 0 && turns.isEmpty())) {
+            if (left < 0 || (left == 0 && !hasTaker())) {
                 deadLetter(ready.take(), Ended.TIMED_OUT, "its time to live was over (expired)");
-            } else if (turns.isEmpty()) {
+            } else if (hasTaker()) {
+                Channel channel = turns.poll();
+                channel.deliver(ready.take());
+                if (classic || channel.hasRoom()) {
+                    turns.add(channel);
+                } else {
+                    channel.inTurn = false;
+                }
+            } else {
                 if (expires) {
                     expiry.arm(left);
                 }
-                return;
-            } else {
-                Channel channel = turns.poll();
-                channel.inTurn = false;
-                channel.deliver(ready.take());
-                offer(channel);
+                break;
             }
         }
+        full = ready.size() > (full ? (int) (maxLength * LOW_LIMIT) : maxLength);
+    }
+
+    /** Passes over the channels that have no room, and returns true if one is left. */
+    private boolean hasTaker() {
+        while (!turns.isEmpty() && !turns.peek().hasRoom()) {
+            turns.poll().inTurn = false;
+        }
+        return !turns.isEmpty();
     }
 
     private void dropOverflow() {
@@ -178,8 +202,11 @@ public final class RabbitMq extends Broker {
         return false;
     }
 
-    /** Goes on after messages have come back, or a consumer has room again. */
+    /** Goes on after messages have come back, or a consumer has room again. Only a quorum queue delivers before it drops. */
     void resume() {
+        if (!classic) {
+            dispatch();
+        }
         dropOverflow();
         dispatch();
     }
