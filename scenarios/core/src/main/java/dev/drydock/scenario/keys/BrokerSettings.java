@@ -32,9 +32,17 @@ final class BrokerSettings {
     private static final List<Setting> RABBITMQ = List.of(
             new Setting("type", "quorum", "every topic is a log; see partitions", "x-queue-type queue-type"),
             new Setting("durable", "false", "the log is always on disk", "persistent delivery_mode"),
-            new Setting("prefetch", "10", "use maxPollRecords", "prefetch_count basic.qos qos consumer_prefetch"),
+            new Setting(
+                    "prefetch",
+                    "10",
+                    "use maxPollRecords",
+                    "prefetch_count basic.qos qos consumer_prefetch prefetch-limit"),
             new Setting("autoAck", "true", "use enableAutoCommit", "no_ack acknowledge-mode"),
-            new Setting("requeue", "false", "use maxAttempts and backOff", "default-requeue-rejected"),
+            new Setting(
+                    "requeue",
+                    "false",
+                    "use maxAttempts and backOff",
+                    "default-requeue-rejected basic.nack basic.reject"),
             new Setting("message-ttl", "1m", "it is retention.ms, which is not modelled", "x-message-ttl ttl"),
             new Setting("expiration", "3s", "a message has no time to live of its own", ""),
             new Setting("max-length", "10000", "it is retention.bytes, which is not modelled", "x-max-length"),
@@ -46,8 +54,16 @@ final class BrokerSettings {
                     "use deadLetterTopic",
                     "x-dead-letter-exchange dlx dead-letter-routing-key x-dead-letter-routing-key"),
             new Setting("single-active-consumer", "true", "use partitions: 1", "x-single-active-consumer"),
-            new Setting("heartbeat", "10s", "use sessionTimeout and heartbeatInterval", "requested-heartbeat"),
-            new Setting("consumer_timeout", "30m", "use maxPollInterval", "x-consumer-timeout"),
+            new Setting(
+                    "heartbeat",
+                    "10s",
+                    "use sessionTimeout and heartbeatInterval",
+                    "requested-heartbeat heartbeat-timeout"),
+            new Setting(
+                    "consumer_timeout",
+                    "30m",
+                    "use maxPollInterval",
+                    "x-consumer-timeout delivery-acknowledgement-timeout"),
             new Setting("networkRecoveryInterval", "5s", "consumers reconnect at once", "recovery-interval"),
             new Setting(
                     NONE,
@@ -63,7 +79,39 @@ final class BrokerSettings {
                     NONE,
                     "the nodes of the broker are not simulated; see outages",
                     "it is replication.factor, which is not modelled",
-                    "x-quorum-initial-group-size ha-mode queue-mode x-queue-mode"));
+                    "x-quorum-initial-group-size ha-mode ha-params ha-sync-mode queue-leader-locator x-queue-leader-locator"),
+            new Setting(
+                    NONE,
+                    "the memory and the disk of the broker are not simulated",
+                    "the log is always on disk",
+                    "queue-mode x-queue-mode lazy queue-version x-queue-version vm_memory_high_watermark disk_free_limit"),
+            new Setting(
+                    NONE,
+                    "a queue exists for the whole run",
+                    "a topic exists for the whole run",
+                    "expires x-expires exclusive auto-delete"),
+            new Setting(
+                    NONE,
+                    "messages go straight to a queue; for several queues, let a service list each under calls",
+                    "messages go straight to a topic; see keys",
+                    "exchange routing-key binding bindings alternate-exchange mandatory"),
+            new Setting(
+                    NONE,
+                    "publishers always wait for a confirmation",
+                    "it is acks, which is not modelled",
+                    "publisher-confirms publisher-confirm-type confirm confirms confirm.select"),
+            new Setting(
+                    NONE,
+                    "a dead letter is published once, as with at-most-once",
+                    "use deadLetterTopic",
+                    "dead-letter-strategy x-dead-letter-strategy"),
+            new Setting(
+                    NONE,
+                    "consumers always connect again; see networkRecoveryInterval",
+                    "consumers reconnect at once",
+                    "automaticRecovery automaticRecoveryEnabled"),
+            new Setting(
+                    NONE, "consumer_timeout is checked once a minute", "use maxPollInterval", "channel_tick_interval"));
 
     private static final List<Setting> KAFKA = List.of(
             new Setting(
@@ -108,14 +156,18 @@ final class BrokerSettings {
                     "a consumer that stops closes its channel",
                     "internal.leave.group.on.close"),
             new Setting("maxAttempts", "10", "use delivery-limit, or requeue: false", "max.attempts"),
-            new Setting("backOff", "1s", "a rejected message returns at once", "retry.backoff.ms"),
+            new Setting("backOff", "1s", "a rejected message returns at once", "fixedBackOff"),
             new Setting("deadLetterTopic", "failed", "use dead-letter-exchange", "errors.deadletterqueue.topic.name"),
             new Setting(
                     NONE,
                     "a message stays until its offset is committed",
                     "use message-ttl",
-                    "retention retention.ms log.retention.hours"),
-            new Setting(NONE, "a message stays until its offset is committed", "use max-length", "retention.bytes"),
+                    "retention retention.ms log.retention.ms log.retention.hours cleanup.policy"),
+            new Setting(
+                    NONE,
+                    "a message stays until its offset is committed",
+                    "use max-length",
+                    "retention.bytes log.retention.bytes"),
             new Setting(
                     NONE,
                     "each queue has one group, whose members have no fixed ids",
@@ -135,7 +187,33 @@ final class BrokerSettings {
                     NONE,
                     "messages are sent and fetched without waiting; see latency",
                     "messages are sent without waiting",
-                    "linger.ms fetch.min.bytes fetch.max.wait.ms"));
+                    "linger.ms fetch.min.bytes fetch.max.wait.ms"),
+            new Setting(
+                    NONE,
+                    "a fetch brings up to 1MiB of each partition; see messageSize and maxPollRecords",
+                    "use prefetch",
+                    "max.partition.fetch.bytes fetch.max.bytes"),
+            new Setting(
+                    NONE,
+                    "the producer keeps every message until deliveryTimeout, and it is stored once and in order",
+                    "publishing fails at once while the broker is down",
+                    "retries retry.backoff.ms request.timeout.ms buffer.memory max.block.ms enable.idempotence"
+                            + " max.in.flight.requests.per.connection"),
+            new Setting(
+                    NONE,
+                    "the producer hashes the key as the Java client does; see ignoreKeys",
+                    "a queue never uses keys",
+                    "partitioner partitioner.class"),
+            new Setting(
+                    NONE,
+                    "there are no transactions, so a message can be handled twice",
+                    "transactions are not modelled",
+                    "transactional.id isolation.level processing.guarantee"),
+            new Setting(
+                    NONE,
+                    "the broker accepts any sessionTimeout",
+                    "use heartbeat",
+                    "group.min.session.timeout.ms group.max.session.timeout.ms"));
 
     private BrokerSettings() {}
 
@@ -149,6 +227,9 @@ final class BrokerSettings {
 
     private static Optional<String> error(
             String name, String system, List<Setting> own, String other, List<Setting> others) {
+        if (name.equals("concurrency")) {
+            return Optional.of("must be written as consumers.cores: each core of a server is one consumer");
+        }
         return find(own, name)
                 .map(setting -> setting.key.isEmpty()
                         ? "is not modelled: " + setting.example
