@@ -45,6 +45,7 @@
     <module>scenarios/cli</module>
     <module>scenarios</module>
     <module>scenarios/junit</module>
+    <module>scenarios/brokers</module>
     <module>scenarios/lab/editor</module>
     <module>scenarios/lab</module>
     <module>benchmarks</module>
@@ -100,6 +101,9 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <!-- Only for the tests in scenarios/brokers. -->
+    <kafka.version>4.1.1</kafka.version>
+    <amqp-client.version>5.25.0</amqp-client.version>
 
     <error-prone.version>2.50.0</error-prone.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
