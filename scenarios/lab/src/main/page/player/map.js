@@ -3,6 +3,8 @@ const FLIGHTS = 8;
 /** In a trial that was taken over, each choice takes as long as a step of an own play. */
 const CHOSEN_STEPS = 24;
 const MOST_SAMPLES = 500;
+/** Modules run after the other scripts. */
+const modulesLoaded = new Promise(done => addEventListener('DOMContentLoaded', done));
 
 /** The usual time from sending a message to its arrival, in nanoseconds; 0 if none has arrived. */
 function usualFlight({ count, sent, ended }) {
@@ -15,11 +17,78 @@ function usualFlight({ count, sent, ended }) {
   return flights.sort((a, b) => a - b)[flights.length >> 1] ?? 0;
 }
 
-/* The picture of all nodes and messages, with the servers' queues under it where there are any. */
+/* The requests of services and the messages of queues. Where a trial has both, two buttons switch between them. */
+class PlayerServices {
+  #player;
+  #opened = 0;
+  #scene = null;
+  requests = null;
+  messages = null;
+
+  constructor(player) {
+    this.#player = player;
+    this.boxes = [make('div'), make('div')];
+    this.buttons = ['Messages of queues', 'Requests of services'].map((text, i) => button(text, () => this.#switch(i)));
+    this.tabs = make('div', { className: 'queue-tabs', role: 'group', ariaLabel: 'What to show' }, ...this.buttons);
+    this.root = make('div', { className: 'queues', hidden: true }, this.tabs, ...this.boxes);
+  }
+
+  async open({ services, queues }) {
+    const player = this.#player;
+    const round = ++this.#opened;
+    const { at, message, opensMessages } = player.situation ?? {};
+    this.requests?.destroy();
+    this.messages?.destroy();
+    this.messages = this.#scene = null;
+    this.root.hidden = !services && !queues;
+    this.tabs.hidden = !services || !queues;
+    // A link with a time and no message was made among the requests.
+    this.#showBox(queues && (!services || message || opensMessages || at === undefined) ? 0 : 1);
+    this.requests = services ? new Queues(this.boxes[1], player) : null;
+    if (queues) {
+      await modulesLoaded;
+      const messages = await player.attempt(() => MessageView.open(this.boxes[0], player));
+      if (round !== this.#opened) {
+        messages?.destroy();
+        return;
+      }
+      this.messages = messages;
+      if (this.#scene) {
+        messages?.show(this.#scene);
+      }
+    }
+  }
+
+  #showBox(shown) {
+    this.boxes.forEach((box, i) => { box.hidden = i !== shown; });
+    this.buttons.forEach((each, i) => each.setAttribute('aria-pressed', i === shown));
+  }
+
+  /** The other picture shows the same stretch of time. */
+  #switch(shown) {
+    const [to, from] = shown === 0 ? [this.messages?.picture, this.requests] : [this.requests, this.messages?.picture];
+    if (this.boxes[shown].hidden && to?.canvas && from) {
+      to.moveTo(from.view.from, from.view.until);
+    }
+    this.#showBox(shown);
+  }
+
+  show(scene) {
+    this.#scene = scene;
+    this.requests?.show(scene);
+    this.messages?.show(scene);
+  }
+
+  /** The message that is shown, such as orders/17; undefined if none is. */
+  get message() {
+    return this.boxes[0].hidden ? undefined : this.messages?.name;
+  }
+}
+
+/* The picture of all nodes and messages, with services and queues under it where there are any. */
 class PlayerMap {
   #player;
   #lanes = null;
-  #queues = null;
   /** The stretch of time to show at the first step; 0 afterwards, when the reader has chosen one. */
   #closeUp = 0;
   #isTakenOver = false;
@@ -27,8 +96,8 @@ class PlayerMap {
   constructor(player) {
     this.#player = player;
     this.lanes = make('div', { className: 'diagram' });
-    this.queues = make('div', { className: 'queues', hidden: true });
-    this.root = make('div', { className: 'player-map' }, this.lanes, this.queues);
+    this.services = new PlayerServices(player);
+    this.root = make('div', { className: 'player-map' }, this.lanes, this.services.root);
   }
 
   open(overview, columns, opened) {
@@ -43,10 +112,8 @@ class PlayerMap {
         },
         onStretch: (from, until) => from === null ? this.#player.moments.close() : this.#player.moments.digest(from, until),
       });
-      this.#queues?.destroy();
       this.lanes.hidden = overview.nodes.length === 0;
-      this.queues.hidden = !overview.services;
-      this.#queues = overview.services ? new Queues(this.queues, this.#player) : null;
+      this.services.open(overview);
     }
     // A trial that was taken over keeps its times.
     this.#lanes.data(this.#player.hasTimes ? { ...overview, kind: 'trial' } : overview, columns);
@@ -67,7 +134,7 @@ class PlayerMap {
       this.#lanes.show(scene.time - this.#closeUp * 0.7, scene.time + this.#closeUp * 0.3, true);
       this.#closeUp = 0;
     }
-    this.#queues?.show(scene);
+    this.services.show(scene);
   }
 
   /** Shows a stretch of time with a little room around it. */

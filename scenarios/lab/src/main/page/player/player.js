@@ -279,7 +279,8 @@ class PlayerView {
     }
     const { position, time } = this.scene;
     return this.isOwn ? this.situation
-      : { ...this.situation, at: time / 1e9, until: undefined, more: await this.ask('playAt', time) - position || undefined };
+      : { ...this.situation, at: time / 1e9, until: undefined, more: await this.ask('playAt', time) - position || undefined,
+        message: this.map.services.message, opensMessages: undefined };
   }
 
   /** Leaves the play for the list of stories. */

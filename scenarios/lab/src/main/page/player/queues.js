@@ -60,7 +60,7 @@ class Queues {
   #head() {
     const { services, requests, failed, partial } = this.overview;
     return make('header', { className: 'queue-head' },
-      ...services.map(({ name, policy, rule, balancers }) => make('p', {}, make('strong', {}, `${name}: ${policy}`), `, ${rule}`,
+      ...services.filter(({ balancers }) => balancers > 0).map(({ name, policy, rule, balancers }) => make('p', {}, make('strong', {}, `${name}: ${policy}`), `, ${rule}`,
         balancers > 1 ? `, ${balancers} balancers` : '')),
       make('p', { className: 'note' }, `${requests.toLocaleString('en')} requests, ${failed ? failed.toLocaleString('en') : 'none'} failed.`,
         partial ? ` ${partial}` : ''));

@@ -50,7 +50,9 @@ class PlayerShare {
   async #showCommand() {
     const command = await this.#player.attempt(() => this.#player.ask('playCommand', this.#player.position));
     if (command) {
-      this.#show('Command that opens this moment in a terminal', command, '');
+      // With nodes, the command is drydock play, which shows no queues.
+      const message = this.#player.overview.nodes.length === 0 && this.#player.map.services.message;
+      this.#show('Command that opens this moment in a terminal', message ? `${command} --message ${message}` : command, '');
       await this.#copy();
     }
   }

@@ -27,7 +27,7 @@ public record PlayerCommand(String start, List<Option> options) {
     /** In a scenario with every default filled in. */
     private static final Pattern GROUP = Pattern.compile("(?m)^nodes:\\n {2}group:");
 
-    private static final Pattern SERVICES = Pattern.compile("(?m)^services:\\n");
+    private static final Pattern SERVICES = Pattern.compile("(?m)^(?:services|queues):\\n");
 
     private static final String POLICY = ".balancer.policy";
     private static final int NANO_DIGITS = 9;
@@ -45,7 +45,7 @@ public record PlayerCommand(String start, List<Option> options) {
 
     /**
      * Returns the command for a run; empty if its trials cannot be repeated, as in a live run, or if there is nothing to step
-     * through. A terminal shows nodes only, so trials of services alone are opened with {@code view}.
+     * through. A terminal shows nodes only, so trials of services or queues alone are opened with {@code view}.
      */
     public static Optional<PlayerCommand> of(RunRecord run) {
         Matcher command = SIMULATES.matcher(run.command());

@@ -81,6 +81,8 @@ class PlayerCommandTest {
         RunRecord run = of("services:\n  api: {}\n");
 
         assertThat(PlayerCommand.of(run).orElseThrow().of(run, 0)).isEqualTo("drydock view my.yaml");
+        assertThat(PlayerCommand.of(of("queues:\n  orders: {}\n")).orElseThrow().start())
+                .isEqualTo("drydock view my.yaml");
     }
 
     @Test

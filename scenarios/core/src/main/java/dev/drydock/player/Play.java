@@ -1,5 +1,6 @@
 package dev.drydock.player;
 
+import dev.drydock.player.queues.MessagesDesk;
 import dev.drydock.player.scene.Course;
 import dev.drydock.player.services.ServicesDesk;
 import java.util.Map;
@@ -26,6 +27,11 @@ interface Play {
 
     /** The answers about services; empty if there are none. */
     default Optional<ServicesDesk> services() {
+        return Optional.empty();
+    }
+
+    /** The answers about queues; empty if there are none. */
+    default Optional<MessagesDesk> messages() {
         return Optional.empty();
     }
 

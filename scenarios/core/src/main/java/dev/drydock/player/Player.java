@@ -1,6 +1,7 @@
 package dev.drydock.player;
 
 import dev.drydock.player.own.OwnPlay;
+import dev.drydock.player.queues.MessagesDesk;
 import dev.drydock.player.scene.Columns;
 import dev.drydock.player.scene.Course;
 import dev.drydock.player.services.ServicesDesk;
@@ -151,6 +152,15 @@ public final class Player {
      */
     public ServicesDesk services() {
         return play().services().orElseThrow(() -> new InputException("what is open has no services"));
+    }
+
+    /**
+     * The answers about queues.
+     *
+     * @throws InputException if there are none
+     */
+    public MessagesDesk messages() {
+        return play().messages().orElseThrow(() -> new InputException("what is open has no queues"));
     }
 
     /** True if a person decides what happens. */

@@ -123,6 +123,22 @@ public final class PlayerDesk {
         return services().servicesFind(what, nanos, forward);
     }
 
+    public String messagesOverview() {
+        return player.messages().overview();
+    }
+
+    public byte[] messagesColumns() {
+        return player.messages().columns();
+    }
+
+    public String messagesWay(int queue, int number) {
+        return player.messages().way(queue, number);
+    }
+
+    public int messagesNear(int queue, int server, double nanos, double within) {
+        return player.messages().near(queue, server, nanos, within);
+    }
+
     /** Made when first asked for, because it prepares searches. */
     private ServicesDesk services() {
         if (services == null) {

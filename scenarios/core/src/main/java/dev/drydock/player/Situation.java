@@ -1,5 +1,6 @@
 package dev.drydock.player;
 
+import dev.drydock.player.queues.MessageName;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +17,30 @@ public sealed interface Situation {
      * @param variant of a sweep, from 1
      * @param trial from 1
      * @param atNanos the moment of interest
+     * @param message of a queue, whose way is shown first
      */
     record OfTrial(
-            String name, ScenarioText scenario, List<String> settings, int variant, int trial, OptionalLong atNanos)
+            String name,
+            ScenarioText scenario,
+            List<String> settings,
+            int variant,
+            int trial,
+            OptionalLong atNanos,
+            Optional<MessageName> message)
             implements Situation {
         public OfTrial {
             settings = List.copyOf(settings);
+        }
+
+        /** A trial in which no message is chosen. */
+        public OfTrial(
+                String name,
+                ScenarioText scenario,
+                List<String> settings,
+                int variant,
+                int trial,
+                OptionalLong atNanos) {
+            this(name, scenario, settings, variant, trial, atNanos, Optional.empty());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.player;
 
+import dev.drydock.player.queues.MessageName;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Reads situations from the JSON of links and pages: {@code scenario} (the text of a file), {@code name}, {@code
- * settings}, {@code variant}, {@code trial} and {@code at} in seconds; or {@code script}, with the {@code scenario} that
+ * settings}, {@code variant}, {@code trial}, {@code at} in seconds and {@code message}; or {@code script}, with the {@code scenario} that
  * it continues, if any.
  */
 final class Situations {
@@ -41,7 +42,8 @@ final class Situations {
                 number(json, "trial"),
                 json.get("at") instanceof Number seconds
                         ? OptionalLong.of((long) (seconds.doubleValue() * 1e9))
-                        : OptionalLong.empty());
+                        : OptionalLong.empty(),
+                Optional.ofNullable(json.get("message")).map(message -> MessageName.parse(message.toString())));
     }
 
     private static List<String> settings(Object given) {

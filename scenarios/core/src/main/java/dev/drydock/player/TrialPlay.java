@@ -2,6 +2,8 @@ package dev.drydock.player;
 
 import dev.drydock.player.own.OwnPlay;
 import dev.drydock.player.own.TrialMoment;
+import dev.drydock.player.queues.MessageTape;
+import dev.drydock.player.queues.MessagesDesk;
 import dev.drydock.player.scene.Course;
 import dev.drydock.player.scene.Overview;
 import dev.drydock.player.services.ServiceTape;
@@ -62,6 +64,10 @@ final class TrialPlay implements Play {
     /** Null if the scenario has no services. */
     private ServiceTape services;
 
+    private MessageTape messages;
+    /** From when the steps of nodes and the requests are recorded. */
+    private long recordedFrom;
+
     private TrialRun run;
     private TrialOutcome outcome;
 
@@ -93,13 +99,20 @@ final class TrialPlay implements Play {
         }
         seed = TrialSeeds.of(variant.scenario().seed(), situation.trial());
         durationNanos = Math.max(1, variant.scenario().durationNanos());
+        messages = new MessageTape(atNanos(), situation.message());
         recordFrom(0);
+        messages.checkWanted();
     }
 
     private void recordFrom(long nanos) {
+        recordedFrom = nanos;
         course = group == null ? Course.withoutNodes() : course(new Tape(group.count()), group.protocol());
         stretch = new Stretch(course.tape(), nanos, MOST_STEPS);
         services = spec.services().isEmpty() ? null : new ServiceTape(nanos, atNanos(), ServiceTape.MOST_REQUESTS);
+        messages = messages.again();
+        if (services != null) {
+            services.watchQueues(messages::queue);
+        }
         run = Trials.of(spec, seed, null, stretch, services);
     }
 
@@ -120,6 +133,8 @@ final class TrialPlay implements Play {
                 // Begins again, with the moment of interest in the middle.
                 recordFrom(Math.max(
                         0, atNanos() - (stretch.fullAt() - course.tape().time(0)) / 2));
+            } else if ((end.isPresent() || run.now() > atNanos()) && messages.missesMoment()) {
+                recordFrom(recordedFrom);
             } else if (end.isPresent()) {
                 outcome = end.get();
             } else if (sliceIsOver.getAsBoolean()) {
@@ -150,7 +165,8 @@ final class TrialPlay implements Play {
         overview.put("trial", situation.trial());
         overview.put("hash", outcome == null ? null : outcome.record().traceHash());
         overview.put("nodes", group == null ? List.of() : nodes());
-        overview.put("services", services == null ? null : true);
+        overview.put("services", (services != null && services.hasBalancers()) ? true : null);
+        overview.put("queues", messages.isEmpty() ? null : true);
         overview.put("partial", partial());
         overview.put("bands", outcome == null ? List.of() : bands());
         return overview;
@@ -222,6 +238,14 @@ final class TrialPlay implements Play {
     @Override
     public Optional<ServicesDesk> services() {
         return Optional.ofNullable(services).map(ServicesDesk::new);
+    }
+
+    @Override
+    public Optional<MessagesDesk> messages() {
+        return messages.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new MessagesDesk(
+                        messages, outcome == null ? run.now() : outcome.record().simulatedNanos()));
     }
 
     @Override

@@ -243,4 +243,24 @@ public final class Lab {
     public static String playServicesFind(String what, double nanos, boolean forward) {
         return answer(() -> player.servicesFind(what, nanos, forward));
     }
+
+    @JSExport
+    public static String playMessagesOverview() {
+        return answer(player::messagesOverview);
+    }
+
+    @JSExport
+    public static Int8Array playMessagesColumns() {
+        return Int8Array.copyFromJavaArray(answer(player::messagesColumns));
+    }
+
+    @JSExport
+    public static String playMessagesWay(int queue, int number) {
+        return answer(() -> player.messagesWay(queue, number));
+    }
+
+    @JSExport
+    public static int playMessagesNear(int queue, int server, double nanos, double within) {
+        return answer(() -> player.messagesNear(queue, server, nanos, within));
+    }
 }

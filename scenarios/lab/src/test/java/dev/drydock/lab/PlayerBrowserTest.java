@@ -2,16 +2,20 @@ package dev.drydock.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.player.PlayerDesk;
 import dev.drydock.report.browser.Browser;
+import dev.drydock.scenario.Protocols;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Steps through stories, trials and plays of one's own in the built page, as people do. */
 @Tag("browser")
@@ -128,6 +132,52 @@ class PlayerBrowserTest {
         await("playerView.isOpen && playerView.position === " + position);
 
         assertThat(text("#player-title")).isEqualTo("A short run");
+        assertThat(browser.problems()).isEmpty();
+    }
+
+    /** The page also simulates both brokers exactly as the JVM does, and has the same words for it. */
+    @Test
+    void aDeadLetterIsFoundAndFollowedIntoTheNextQueue() throws Exception {
+        String scenario = """
+                scenario: Two brokers
+                duration: 3s
+                queues:
+                  orders:
+                    kafka: { partitions: 3, maxAttempts: 2, deadLetterTopic: parked }
+                    publish: { poisson: 50/s }
+                    keys: { uniform: 5 }
+                    poison: { at: [1s] }
+                    outages: [ { at: 2s, for: 200ms } ]
+                    consumers: { count: 2 }
+                  parked: { rabbitmq: { prefetch: 2 }, latency: 1ms, consumers: { count: 1 } }
+                """;
+        PlayerDesk jvm = new PlayerDesk(Protocols.builtIn(), name -> name);
+        jvm.open(Map.of("scenario", scenario));
+        jvm.advance(1e9);
+        browser.evaluate("{ openPlayer({ scenario: `" + scenario + "`, name: 'two.yaml' }); }");
+        await("playerView.map.services.messages");
+        browser.evaluate("playerView.map.services.messages.first('dead letter')");
+        int number =
+                browser.evaluate("playerView.map.services.messages.way.number").intValue();
+        JsonMapper json = new JsonMapper();
+
+        assertThat(browser.evaluate("playerView.overview.hash"))
+                .isEqualTo(json.readTree(jvm.overview()).path("hash"));
+        assertThat(browser.evaluate("playerView.ask('playMessagesOverview').then(JSON.stringify)")
+                        .asString())
+                .isEqualTo(jvm.messagesOverview());
+        assertThat(browser.evaluate("JSON.stringify(playerView.map.services.messages.way)")
+                        .asString())
+                .isEqualTo(jvm.messagesWay(0, number));
+        assertThat(text(".message-way")).contains("It is poison", "It is published to parked as message 1.");
+
+        click(".message-link");
+        await("playerView.map.services.message === 'parked/1'");
+
+        assertThat(text(".message-way"))
+                .contains("dead letter of message " + number + " of orders", "it was acknowledged");
+        assertThat(browser.evaluate("playerView.current()").path("message").asString())
+                .isEqualTo("parked/1");
         assertThat(browser.problems()).isEmpty();
     }
 

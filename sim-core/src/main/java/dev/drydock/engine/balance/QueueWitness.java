@@ -1,10 +1,74 @@
 package dev.drydock.engine.balance;
 
+import dev.drydock.engine.server.Condition;
+
 /**
  * Sees everything that happens to the messages of one queue, for tools that step through a run. It must not change anything.
  * Times are in nanoseconds. A message is known by a small number, which is reused when {@link #published} is called with it again.
  */
 public interface QueueWitness {
+
+    /**
+     * A queue for people.
+     *
+     * @param broker its system and main settings, such as {@code Kafka, 12 partitions}
+     * @param partitions of each topic; 0 in a queue without partitions
+     * @param delayed whether messages take time from the broker to a consumer
+     * @param deadLetters the queue or service that gets them; null if there is none
+     */
+    record Described(
+            String name,
+            String broker,
+            int topics,
+            int partitions,
+            boolean autoAck,
+            boolean delayed,
+            String deadLetters) {
+
+        /** Names a partition that is counted through all topics, such as {@code partition 0 of topic 2}. */
+        public String partition(int number) {
+            return "partition " + number % partitions + (topics == 1 ? "" : " of topic " + (number / partitions + 1));
+        }
+
+        /** Returns a {@linkplain QueueWitness#remark remark} without the name of the queue in front. */
+        public String withoutName(String remark) {
+            return remark.startsWith(name + ": ") ? remark.substring(name.length() + 2) : remark;
+        }
+    }
+
+    /** What the queue knows of the message in a step, so that a witness need not remember millions of them. */
+    interface Facts {
+        long serial(int message);
+
+        /** Returns when it was published. */
+        long published(int message);
+
+        /** Returns true if it has been delivered more than once. */
+        boolean isRedelivered(int message);
+    }
+
+    /** Introduces the queue, before anything happens. */
+    default void begin(Described queue, Facts facts) {}
+
+    /** There is a new server, with a consumer on each core. Servers are numbered from 0 in this order. */
+    default void opened(long now, int cores) {}
+
+    /** The faults of a server may have changed. */
+    default void changed(long now, int server, Condition condition) {}
+
+    /** This many more messages wait at the consumers of a server; fewer if it is negative. */
+    default void prefetched(long now, int server, int change) {}
+
+    /** The consumer on a core is free and looks for work. A poll or a start that follows at this server is its own. */
+    default void asks(int server, int core) {}
+
+    /**
+     * The number of messages that the broker holds has changed.
+     *
+     * @param waiting for a delivery
+     * @param all ready and unacknowledged ones, or the lag
+     */
+    default void holds(long now, long waiting, long all) {}
 
     /** A message is new; serial numbers count from 1. */
     void published(long now, int message, long serial, boolean poisoned);
@@ -21,6 +85,7 @@ public interface QueueWitness {
     enum Step {
         /** The broker did not accept it. */
         REFUSED,
+        /** RabbitMQ has sent it to a consumer. In Kafka, a consumer takes it from its last poll. */
         DELIVERED,
         /** A consumer's handler has started. */
         STARTED,
@@ -32,7 +97,7 @@ public interface QueueWitness {
         INTERRUPTED,
         /** It waits for a delivery again. */
         RETURNED,
-        /** The broker no longer has it, after an acknowledgement or a commit. */
+        /** It had been handled, and the broker no longer has it: usually after an acknowledgement or a commit. */
         ACKNOWLEDGED,
         DEAD_LETTERED,
         LOST

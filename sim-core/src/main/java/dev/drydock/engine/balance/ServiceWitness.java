@@ -20,6 +20,7 @@ public interface ServiceWitness {
     /**
      * A service for people.
      *
+     * @param balancers 0 if its servers pull from a broker; everything else is then reported to {@link #queue}
      * @param policy its name in scenario files, with options that are not the defaults
      * @param rule what the policy does, in one line
      */

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service;
 
+import dev.drydock.engine.balance.QueueWitness;
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ServerLoad;
@@ -11,9 +12,11 @@ import dev.drydock.sim.service.measure.InProgress;
 import dev.drydock.sim.service.queue.Broker;
 import dev.drydock.sim.service.queue.Consumers;
 import dev.drydock.sim.service.queue.DeadLetters;
+import dev.drydock.sim.service.queue.MessageTrace;
 import dev.drydock.sim.service.queue.Outages;
 import dev.drydock.sim.service.queue.QueueLaws;
 import dev.drydock.sim.service.queue.QueueParts;
+import dev.drydock.sim.service.queue.WatchedConsumers;
 import dev.drydock.sim.service.queue.kafka.Kafka;
 import dev.drydock.sim.service.queue.rabbitmq.RabbitMq;
 import dev.drydock.sim.service.spec.BrokerSpec;
@@ -107,14 +110,19 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
                 number,
                 new ServiceWitness.Described(
                         spec.name(),
-                        1,
+                        0,
                         policy.provider().name(),
                         policy.provider().summary()));
-        parts.ledger().watch(witness.queue(number));
+        QueueWitness ofQueue = witness.queue(number);
+        if (ofQueue != null) {
+            servers.observer(WatchedConsumers.of(parts, consumers, ofQueue));
+        }
     }
 
     @Override
-    void trace(Tracing tracing) {}
+    void trace(Tracing tracing) {
+        MessageTrace.start(parts, tracing);
+    }
 
     @Override
     InProgress inProgress() {

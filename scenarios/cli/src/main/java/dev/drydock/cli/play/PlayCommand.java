@@ -135,7 +135,7 @@ public final class PlayCommand implements Callable<Integer> {
         }
         if (player.overview().get("nodes").equals(List.of())) {
             throw new InputException(
-                    "the terminal shows nodes, and this scenario has only services; see them in a browser: "
+                    "the terminal shows nodes, and this scenario has only services or queues; see them in a browser: "
                             + player.command(0) + ScenarioOptions.pluginWords(scenario.plugins()));
         }
         try (Simulating progress = new Simulating(spec.commandLine().getErr())) {

@@ -67,6 +67,12 @@ public final class ViewCommand implements Callable<Integer> {
             converter = Time.class)
     private Long atNanos;
 
+    @Option(
+            names = "--message",
+            paramLabel = "[QUEUE/]N",
+            description = "Show the way of this message of a queue, such as orders/17. Default queue: the first.")
+    private String message;
+
     @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's.")
     private Long seed;
 
@@ -94,7 +100,7 @@ public final class ViewCommand implements Callable<Integer> {
         }
         if (source == null && !isWhole()) {
             throw new InputException(
-                    "--trial, --variant, --at, --seed and --set need a scenario or the folder of a run");
+                    "--trial, --variant, --at, --message, --seed and --set need a scenario or the folder of a run");
         }
         LabPage page = LabPage.installed();
         Protocols protocols = scenario.protocols();
@@ -103,7 +109,7 @@ public final class ViewCommand implements Callable<Integer> {
                 .map(ViewedRun::of);
         if (script.isPresent() && !isWhole()) {
             throw new InputException(
-                    "--trial, --variant, --at, --seed and --set need a scenario; " + source + " is none");
+                    "--trial, --variant, --at, --message, --seed and --set need a scenario; " + source + " is none");
         }
         Optional<GivenScenario> given =
                 Optional.ofNullable(source).filter(word -> script.isEmpty()).map(GivenScenario::named);
@@ -135,11 +141,18 @@ public final class ViewCommand implements Callable<Integer> {
     }
 
     private ViewedRun viewed(GivenScenario given) {
-        return ViewedRun.of(given, scenario, seed, variant == null ? 1 : variant, trial == null ? 1 : trial, atNanos);
+        ViewedRun run =
+                ViewedRun.of(given, scenario, seed, variant == null ? 1 : variant, trial == null ? 1 : trial, atNanos);
+        return message == null ? run : run.withMessage(message);
     }
 
     /** Returns true if no trial was chosen, and nothing changed. */
     private boolean isWhole() {
-        return trial == null && variant == null && atNanos == null && seed == null && !scenario.changesScenario();
+        return trial == null
+                && variant == null
+                && atNanos == null
+                && message == null
+                && seed == null
+                && !scenario.changesScenario();
     }
 }

@@ -10,6 +10,7 @@ import dev.drydock.record.files.LiveFiles;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,6 +60,17 @@ record ViewedRun(String file, Map<String, Object> situation, Optional<GivenRun> 
                 RECORDED,
                 live.isPresent() ? true : null);
         return new ViewedRun(given.file().toString(), situation, live);
+    }
+
+    /** Returns the same trial with the way of a message, such as {@code orders/17}. */
+    ViewedRun withMessage(String message) {
+        if (live.isPresent()) {
+            throw new InputException(
+                    live.get().folder().path() + " is a live run, which has no queues: leave out --message");
+        }
+        Map<String, Object> chosen = new LinkedHashMap<>(situation);
+        chosen.put("message", message);
+        return new ViewedRun(file, chosen, live);
     }
 
     /** Throws an exception if the page could not open it, so that the terminal says why. */

@@ -23,6 +23,7 @@ class ViewCommandTest {
         assertThat(Done.drydock("view", "--port", 70_000))
                 .isEqualTo(new Done(Exit.WRONG_INPUT, "", "drydock: --port must be between 0 and 65535, not 70000\n"));
         assertThat(Done.drydock("view", "--at", "3s").err()).contains("need a scenario");
+        assertThat(Done.drydock("view", "--message", 3).err()).contains("need a scenario");
         assertThat(Done.drydock("view", "--trial", 3).err()).contains("need a scenario");
         assertThat(Done.drydock("view", "leader-crash-five-regions", "--at", "soon")
                         .status())

@@ -85,6 +85,13 @@ class ViewedRunTest {
     }
 
     @Test
+    void aMessageNeedsAQueue() {
+        assertThatThrownBy(() -> viewed(2).withMessage("17").check(Protocols.builtIn()))
+                .isInstanceOf(InputException.class)
+                .hasMessage("a message can only be chosen in a scenario with queues, and this one has none");
+    }
+
+    @Test
     void aLiveRunShowsWhatItRecorded() {
         makeLive();
         RecordedRun recorded = viewed(1).recorded();

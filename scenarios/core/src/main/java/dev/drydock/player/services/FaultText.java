@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Names the faults of a server. */
-final class FaultText {
+public final class FaultText {
     private static final int PERCENT = 100;
 
     private FaultText() {}
 
     /** Returns a few words, such as {@code 10 times slower}; empty for a server without faults. */
-    static String of(Condition condition) {
+    public static String of(Condition condition) {
         List<String> faults = new ArrayList<>();
         if (condition.down()) {
             faults.add(condition.silent() ? "down, without refusing requests" : "down");

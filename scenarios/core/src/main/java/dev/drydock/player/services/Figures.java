@@ -1,7 +1,7 @@
 package dev.drydock.player.services;
 
 /** Numbers and times for people. */
-final class Figures {
+public final class Figures {
     private static final long[] UNITS = {1, 1_000, 1_000_000, 1_000_000_000};
     private static final String[] NAMES = {" ns", " µs", " ms", " s"};
 
@@ -33,7 +33,7 @@ final class Figures {
     }
 
     /** Returns a whole number, at least 0, with commas between thousands. */
-    static String grouped(int number) {
+    public static String grouped(long number) {
         StringBuilder text = new StringBuilder().append(number);
         for (int place = text.length() - 3; place > 0; place -= 3) {
             text.insert(place, ',');
@@ -42,7 +42,7 @@ final class Figures {
     }
 
     /** Returns a span of time in the unit that fits. */
-    static String time(long nanos) {
+    public static String time(long nanos) {
         int unit = 0;
         while (unit < UNITS.length - 1 && nanos >= UNITS[unit + 1]) {
             unit++;

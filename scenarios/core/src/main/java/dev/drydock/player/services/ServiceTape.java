@@ -1,13 +1,16 @@
 package dev.drydock.player.services;
 
 import dev.drydock.engine.balance.Decision;
+import dev.drydock.engine.balance.QueueWitness;
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.engine.server.Condition;
+import dev.drydock.protocol.Described;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Servers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Records every request of a trial's services: which servers its balancer looked at, why it chose one, and what became
@@ -40,6 +43,7 @@ public final class ServiceTape implements ServiceWitness {
     private final SharedTexts faults = new SharedTexts();
     private long last;
     private long until = Long.MAX_VALUE;
+    private Supplier<QueueWitness> queues = () -> null;
 
     /** Creates a tape that records the first requests of a trial. */
     public ServiceTape() {
@@ -67,6 +71,21 @@ public final class ServiceTape implements ServiceWitness {
         this.from = from;
         this.moment = moment;
         this.most = most;
+    }
+
+    /** Sets what makes the witness of each queue. Without it, queues are not recorded. */
+    public void watchQueues(Supplier<QueueWitness> witnesses) {
+        queues = witnesses;
+    }
+
+    @Override
+    public QueueWitness queue(int service) {
+        return queues.get();
+    }
+
+    /** Returns true if any service has a balancer, and not a broker. */
+    public boolean hasBalancers() {
+        return services.stream().anyMatch(service -> service.balancers() > 0);
     }
 
     @Override

@@ -35,6 +35,8 @@ import org.tukaani.xz.LZMAOutputStream;
 final class Page {
     private static final Pattern STYLES = Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
     private static final Pattern SCRIPT = Pattern.compile("<script src=\"([^\"]+)\"></script>");
+    private static final Pattern MODULE_SCRIPT = Pattern.compile("<script type=\"module\" src=\"([^\"]+)\"></script>");
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import \\{[^}]*} from '\\./([^']+)';\n");
     private static final Pattern FOLDER = Pattern.compile("<.* (?:href|src)=\"([^\"]+)/\\*\\.(\\w+)\".*>\n");
     private static final Pattern POLICY = Pattern.compile("script-src [^;\"]*");
     private static final String MODULE = "lab.wasm";
@@ -141,6 +143,26 @@ final class Page {
         });
     }
 
+    /** Returns the texts of a JavaScript module and of those beside it that it imports, by name, each after those that it needs. */
+    private Map<String, String> modules(String name, Map<String, String> found) throws IOException {
+        if (!found.containsKey(name)) {
+            String text = text(name);
+            Matcher imports = IMPORT.matcher(text);
+            while (imports.find()) {
+                modules(name.substring(0, name.lastIndexOf('/') + 1) + imports.group(1), found);
+            }
+            found.put(name, text);
+        }
+        return found;
+    }
+
+    /** Returns a module with all that it imports as one, because inline modules cannot import each other. Their names must differ. */
+    private String joined(String name) throws IOException {
+        return IMPORT.matcher(
+                        String.join("", modules(name, new LinkedHashMap<>()).values()))
+                .replaceAll("");
+    }
+
     /** Writes one file that contains everything. */
     void writeFile(Path file) throws IOException {
         List<String> hashes = new ArrayList<>(HtmlReport.scriptHashes());
@@ -149,6 +171,11 @@ final class Page {
             String script = text(name.group(1)).replace("</script", "<\\/script");
             hashes.add(PageFrame.hash(script));
             return "<script>" + script + "</script>";
+        });
+        page = replaced(page, MODULE_SCRIPT, (element, name) -> {
+            String script = joined(name.group(1)).replace("</script", "<\\/script");
+            hashes.add(PageFrame.hash(script));
+            return "<script type=\"module\">" + script + "</script>";
         });
         StringBuilder embedded = new StringBuilder();
         for (Map.Entry<String, byte[]> part : parts.entrySet()) {
@@ -168,13 +195,17 @@ final class Page {
     void writeFolder(Path folder) throws IOException {
         Files.createDirectories(folder);
         String page = page();
-        for (Pattern pattern : List.of(STYLES, SCRIPT)) {
+        Map<String, String> files = new LinkedHashMap<>();
+        for (Pattern pattern : List.of(STYLES, SCRIPT, MODULE_SCRIPT)) {
             Matcher names = pattern.matcher(page);
             while (names.find()) {
-                Path file = folder.resolve(names.group(1));
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, text(names.group(1)));
+                modules(names.group(1), files);
             }
+        }
+        for (Map.Entry<String, String> each : files.entrySet()) {
+            Path file = folder.resolve(each.getKey());
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, each.getValue());
         }
         for (Map.Entry<String, byte[]> part : parts.entrySet()) {
             Files.write(folder.resolve(part.getKey()), part.getValue());

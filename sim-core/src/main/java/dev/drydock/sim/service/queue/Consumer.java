@@ -121,6 +121,7 @@ public abstract class Consumer implements JobSender {
     /** Lets it look for something to do, if it is free. */
     public final void wake() {
         if (isFree()) {
+            ledger.asks(server.number(), core);
             proceed();
         }
     }

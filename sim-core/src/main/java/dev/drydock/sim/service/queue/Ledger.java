@@ -17,13 +17,14 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
  * Follows each message of a queue from its publisher to its end. The broker and its consumers report every step here, and it passes them on
- * to the measures, the laws and a witness. A message is known by its row in {@link Messages}.
+ * to the measures, the laws and its witnesses. A message is known by its row in {@link Messages}.
  */
 public final class Ledger {
     private static final int MOST_REMARKS = 1_000;
@@ -43,8 +44,8 @@ public final class Ledger {
     private final List<TimelineEvent> timeline = new ArrayList<>();
     /** Takes the key of each dead letter; null if they are discarded. */
     private LongConsumer deadLetters;
-    /** Null if nobody watches. */
-    private QueueWitness witness;
+
+    private QueueWitness[] witnesses = {};
 
     /**
      * Creates the ledger of a service with a broker.
@@ -102,12 +103,13 @@ public final class Ledger {
 
     /** Reports every step to a witness as well. */
     public void watch(QueueWitness watching) {
-        witness = watching;
+        witnesses = Arrays.copyOf(witnesses, witnesses.length + 1);
+        witnesses[witnesses.length - 1] = watching;
     }
 
     /** Returns true if there is a witness. */
     public boolean isWatched() {
-        return witness != null;
+        return witnesses.length > 0;
     }
 
     /** Adds a message that is published now, and returns its row. The broker must store it or refuse it. */
@@ -122,7 +124,7 @@ public final class Ledger {
         messages.set(row, Extra.SEED, draw.seed);
         times.began(now);
         laws.published++;
-        if (witness != null) {
+        for (QueueWitness witness : witnesses) {
             witness.published(now, row, messages.serial(row), poisoned);
         }
         return row;
@@ -136,7 +138,7 @@ public final class Ledger {
         if (confirms) {
             answer(row, Ended.OK);
         }
-        if (witness != null) {
+        for (QueueWitness witness : witnesses) {
             witness.stored(simulation.now(), row, partition, offset, key);
         }
     }
@@ -173,8 +175,22 @@ public final class Ledger {
         boolean changes = messages.mark(row, Messages.OUT, !now);
         if (changes) {
             stats.length(now ? 1 : -1, simulation.now());
+            reportLength();
         }
         return changes;
+    }
+
+    private void reportLength() {
+        for (QueueWitness witness : witnesses) {
+            witness.holds(simulation.now(), stats.length(), stats.held());
+        }
+    }
+
+    /** The consumer on this core of a server is free and looks for work. */
+    void asks(int server, int core) {
+        for (QueueWitness witness : witnesses) {
+            witness.asks(server, core);
+        }
     }
 
     /**
@@ -218,11 +234,12 @@ public final class Ledger {
             laws.lost(messages.serial(row), now, why);
             step(row, Step.LOST, -1, why);
             settle(row, Ended.FAILED, 0, -1);
-        } else if (witness != null && messages.is(row, Messages.DONE)) {
+        } else if (isWatched() && messages.is(row, Messages.DONE)) {
             step(row, Step.ACKNOWLEDGED, -1, why);
         }
         waits(row, false);
         stats.held(-1, now);
+        reportLength();
         laws.gone++;
         messages.release(row);
     }
@@ -248,7 +265,7 @@ public final class Ledger {
     }
 
     void step(int row, Step step, int server, String why) {
-        if (witness != null) {
+        for (QueueWitness witness : witnesses) {
             witness.step(simulation.now(), row, step, server, why);
         }
     }
@@ -258,7 +275,7 @@ public final class Ledger {
         if (timeline.size() < MOST_REMARKS) {
             timeline.add(new TimelineEvent(simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, text));
         }
-        if (witness != null) {
+        for (QueueWitness witness : witnesses) {
             witness.remark(simulation.now(), text);
         }
     }

@@ -10,6 +10,7 @@ import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.SpeedChanges;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * One simulated server: accepts jobs, serves them in the order of its discipline, and notifies the sender of each job
@@ -55,6 +56,8 @@ public abstract class SimServer extends Entity {
     private FaultEffects faultEffects;
     /** Counts the messages that its consumers have fetched ahead, as if they were busy cores; null until there are any. */
     private Occupancy prefetched;
+    /** Gets each change of that number; null unless the trial is watched. */
+    public IntConsumer onPrefetch;
 
     SimServer(SimServers all, int number, ServerSpec spec) {
         super(all.simulation);
@@ -415,6 +418,9 @@ public abstract class SimServer extends Entity {
             prefetched = new Occupancy(simulation.now());
         }
         prefetched.busy(change, simulation.now());
+        if (onPrefetch != null) {
+            onPrefetch.accept(change);
+        }
     }
 
     /** Returns the integral over time of the number of jobs and prefetched messages at the server, in nanoseconds. */

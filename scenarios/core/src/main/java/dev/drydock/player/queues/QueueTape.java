@@ -1,0 +1,238 @@
+package dev.drydock.player.queues;
+
+import dev.drydock.engine.balance.QueueWitness;
+import dev.drydock.engine.server.Condition;
+import dev.drydock.player.queues.Notables.Kind;
+import dev.drydock.player.services.FaultText;
+import dev.drydock.protocol.Described;
+import dev.drydock.sim.service.spec.ServerSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Records one queue. Its length, its servers, its landmarks and which messages are notable cover the whole trial. Ways are kept only for
+ * a range of messages.
+ */
+final class QueueTape implements QueueWitness {
+    /** Most servers whose messages over time are recorded. */
+    static final int MOST_LANES = 500;
+
+    final List<Server> servers = new ArrayList<>();
+    final List<Way> ways = new ArrayList<>();
+    final Notables notables = new Notables();
+    final BrokerEvents events = new BrokerEvents();
+    final Levels.Curve length;
+    Described described;
+
+    private final MessageTape tape;
+    private Facts facts;
+    /** Number of the first message whose way is kept; 0 until one is published. */
+    private int first;
+
+    private int room;
+    private long waiting;
+    private boolean hasStarted;
+    /** By the moment of interest: the message that a handler started last, or else the one that was published last. */
+    private int current;
+    /** The message whose dead letter is published here next; null if there is none. */
+    private MessageName origin;
+
+    /** One server and its consumers. */
+    static final class Server {
+        final long opened;
+        /** Null if there are too many servers. */
+        final Levels.Curve holds;
+        /** By core: the time of its last poll, and the number of messages in it. */
+        private final long[] polled;
+
+        private final int[] batch;
+        /** The core that looked for work last. */
+        private int asking;
+
+        private int prefetched;
+        private int handling;
+
+        Server(long opened, int cores, Levels.Curve holds) {
+            this.opened = opened;
+            this.holds = holds;
+            this.polled = new long[cores];
+            this.batch = new int[cores];
+        }
+
+        int cores() {
+            return batch.length;
+        }
+
+        private void change(long now, int morePrefetched, int moreHandling) {
+            prefetched += morePrefetched;
+            handling += moreHandling;
+            if (holds != null) {
+                holds.set(now, prefetched, handling);
+            }
+        }
+    }
+
+    QueueTape(MessageTape tape) {
+        this.tape = tape;
+        this.length = tape.levels.add(0);
+    }
+
+    @Override
+    public void begin(Described queue, Facts known) {
+        described = queue;
+        facts = known;
+    }
+
+    @Override
+    public void opened(long now, int cores) {
+        servers.add(new Server(now, cores, servers.size() < MOST_LANES ? tape.levels.add(now) : null));
+    }
+
+    @Override
+    public void changed(long now, int server, Condition condition) {
+        events.fault(now, server, FaultText.of(condition));
+    }
+
+    @Override
+    public void asks(int server, int core) {
+        servers.get(server).asking = core;
+    }
+
+    @Override
+    public void prefetched(long now, int server, int change) {
+        Server at = servers.get(server);
+        at.change(now, change, 0);
+        if (change > 0) {
+            at.polled[at.asking] = now;
+            at.batch[at.asking] = change;
+        }
+    }
+
+    @Override
+    public void holds(long now, long ready, long all) {
+        waiting = ready;
+        length.set(now, (int) ready, (int) (all - ready));
+    }
+
+    @Override
+    public void published(long now, int message, long serial, boolean poisoned) {
+        if (first == 0) {
+            room = tape.room();
+            first = Math.max(1, tape.focus(this) - room / 2);
+        }
+        if (serial <= MessageName.MOST) {
+            int number = (int) serial;
+            notables.publish();
+            if (poisoned) {
+                notables.mark(Kind.POISON, number);
+            }
+            if (now <= tape.moment && !hasStarted) {
+                current = number;
+            }
+            if (number >= first && ways.size() < room) {
+                ways.add(new Way(now, poisoned, origin));
+            }
+        }
+        origin = null;
+    }
+
+    @Override
+    public void stored(long now, int message, int partition, long offset, String key) {
+        Way way = way(facts.serial(message));
+        if (way != null) {
+            way.stored = new Way.Stored(now, partition, offset, key, waiting - 1);
+        }
+    }
+
+    @Override
+    public void step(long now, int message, Step step, int server, String why) {
+        if (step == Step.STARTED || Way.endsHandler(step)) {
+            servers.get(server).change(now, 0, step == Step.STARTED ? 1 : -1);
+        }
+        long serial = facts.serial(message);
+        if (serial > MessageName.MOST) {
+            return;
+        }
+        int number = (int) serial;
+        note(now, message, number, step);
+        int deadLetter = step == Step.DEAD_LETTERED ? forward(number) : 0;
+        Way way = way(number);
+        if (way == null) {
+            return;
+        }
+        long time = now;
+        int detail = step == Step.STARTED ? servers.get(server).asking : deadLetter;
+        if (step == Step.DELIVERED) {
+            way.deliveries++;
+            Server at = servers.get(server);
+            time = isLog() ? at.polled[at.asking] : now;
+            detail = isLog() ? at.batch[at.asking] : at.prefetched + at.handling;
+        }
+        tape.add(way, new Way.Entry(time, step, server, way.deliveries, detail, why));
+    }
+
+    private void note(long now, int message, int number, Step step) {
+        if (Way.ends(step)) {
+            notables.ended(number);
+        }
+        switch (step) {
+            case DELIVERED -> {
+                if (facts.isRedelivered(message)) {
+                    notables.mark(Kind.REDELIVERED, number);
+                }
+            }
+            case STARTED -> {
+                if (now <= tape.moment) {
+                    hasStarted = true;
+                    current = number;
+                }
+            }
+            case DONE -> notables.done(number, now - facts.published(message));
+            case DONE_AGAIN -> notables.mark(Kind.DUPLICATE, number);
+            case DEAD_LETTERED -> notables.mark(Kind.DEAD_LETTER, number);
+            case LOST -> notables.mark(Kind.LOST, number);
+            case REFUSED -> notables.mark(Kind.REFUSED, number);
+            case FAILED, INTERRUPTED, RETURNED, ACKNOWLEDGED -> {}
+        }
+    }
+
+    /** Returns the number that a dead letter is about to get in the next queue; 0 if it goes to none. */
+    private int forward(int number) {
+        QueueTape next = tape.named(described.deadLetters());
+        if (next == null || next.notables.published() == MessageName.MOST) {
+            return 0;
+        }
+        next.origin = new MessageName(described.name(), number);
+        return next.notables.published() + 1;
+    }
+
+    @Override
+    public void remark(long now, String text) {
+        events.remark(now, described.withoutName(text));
+    }
+
+    /** Returns true if the queue has partitions, from which consumers poll. */
+    boolean isLog() {
+        return described.partitions() > 0;
+    }
+
+    /** Returns the way of a message; null if it is not kept. */
+    Way way(long number) {
+        return number >= first && number < first + ways.size() ? ways.get((int) (number - first)) : null;
+    }
+
+    /** Returns the number of the first message in {@link #ways}. */
+    int first() {
+        return first;
+    }
+
+    /** Returns the message that stands for the moment of interest; 0 if there was none yet. */
+    int current() {
+        return current;
+    }
+
+    /** Names the consumer on a core, as remarks do; the server alone if the core is negative or its only one. */
+    String consumer(int server, int core) {
+        return ServerSpec.name(server) + (core < 0 || servers.get(server).cores() == 1 ? "" : "/" + (core + 1));
+    }
+}

@@ -1,0 +1,121 @@
+package dev.drydock.player.queues;
+
+import dev.drydock.engine.balance.QueueWitness;
+import dev.drydock.player.services.Figures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Puts the whole way of one message into words, with what happened to its broker meanwhile. */
+final class WayText {
+    /** Most events of the broker in one way. */
+    private static final int MOST_EVENTS = 6;
+
+    private final QueueTape queue;
+    private final Way way;
+
+    private WayText(QueueTape queue, Way way) {
+        this.queue = queue;
+        this.way = way;
+    }
+
+    /** Returns the lines of a way in the order of time, for a trial that ends at this time. */
+    static List<Line> of(QueueTape queue, Way way, long end) {
+        return new WayText(queue, way).lines(end);
+    }
+
+    private List<Line> lines(long end) {
+        List<Line> own = new ArrayList<>();
+        own.add(published());
+        if (way.stored != null) {
+            own.add(stored(way.stored));
+        }
+        StepText steps = new StepText(queue, way, way.stored == null ? -1 : way.stored.time());
+        own.addAll(inOrder(steps, way.head()));
+        if (way.leftOut() > 0) {
+            own.add(gap(Math.max(way.firstLeftOut(), own.getLast().time())));
+            steps = new StepText(queue, way, -1);
+            own.addAll(inOrder(steps, way.tail()));
+        }
+        if (!way.isOver) {
+            own.add(steps.open(end));
+        }
+        return withEvents(own);
+    }
+
+    /** A poll is only known when its consumer starts on the message, so other steps may have been recorded before it. */
+    private static List<Line> inOrder(StepText steps, List<Way.Entry> entries) {
+        List<Line> lines = new ArrayList<>();
+        entries.forEach(entry -> lines.add(steps.of(entry)));
+        lines.sort(Comparator.comparingLong(Line::time));
+        return lines;
+    }
+
+    private Line published() {
+        String from = way.origin == null
+                ? ""
+                : ", as the dead letter of message " + Figures.grouped(way.origin.number()) + " of "
+                        + way.origin.queue();
+        String poison = way.poisoned ? " It is poison: no consumer can handle it." : "";
+        String text = "It is published to " + queue.described.name() + from + "." + poison;
+        return new Line(way.published, "published", -1, -1, text, way.origin);
+    }
+
+    private Line stored(Way.Stored stored) {
+        String text;
+        if (stored.partition() < 0) {
+            text = "The broker stores it"
+                    + (stored.ahead() == 0
+                            ? ". No other message is waiting."
+                            : " behind " + StepText.messages(stored.ahead()) + ".");
+        } else {
+            text = (stored.time() == way.published
+                            ? "The"
+                            : "After " + Figures.time(stored.time() - way.published) + " at the producer, the")
+                    + " broker appends it to " + queue.described.partition(stored.partition()) + " at offset "
+                    + Figures.grouped(stored.offset()) + "."
+                    + (stored.key() == null ? "" : " Its key is " + stored.key() + ".");
+        }
+        return new Line(stored.time(), "stored", text);
+    }
+
+    private Line gap(long time) {
+        Way.Entry next = way.tail().getFirst();
+        int before = next.delivery() - (next.step() == QueueWitness.Step.DELIVERED ? 1 : 0);
+        int deliveries = before - way.head().getLast().delivery();
+        String with = deliveries == 0
+                ? ""
+                : ", with " + Figures.grouped(deliveries) + (deliveries == 1 ? " delivery" : " deliveries");
+        return new Line(
+                time,
+                "gap",
+                Figures.grouped(way.leftOut()) + (way.leftOut() == 1 ? " step is" : " steps are") + " left out here"
+                        + with + ".");
+    }
+
+    /** Puts each event before the steps of the same instant, which it may have caused. */
+    private List<Line> withEvents(List<Line> own) {
+        List<BrokerEvents.Event> events = queue.events.all().stream()
+                .filter(event -> event.isRemark
+                        && event.from > way.published
+                        && event.from <= own.getLast().time()
+                        && (event.server < 0 || own.stream().anyMatch(line -> line.server() == event.server)))
+                .toList();
+        List<Line> lines = new ArrayList<>();
+        int shown = Math.min(events.size(), MOST_EVENTS);
+        int next = 0;
+        for (Line line : own) {
+            for (; next < shown && events.get(next).from <= line.time(); next++) {
+                int later = next == shown - 1 ? events.size() - shown : 0;
+                String more = later == 0
+                        ? ""
+                        : " " + Figures.grouped(later) + (later == 1 ? " later event is" : " later events are")
+                                + " not listed here.";
+                lines.add(new Line(
+                        events.get(next).from, "meanwhile", "Meanwhile, " + events.get(next).text + "." + more));
+            }
+            lines.add(line);
+        }
+        return lines;
+    }
+}
