@@ -26,13 +26,13 @@ public record CounterReading(long nanos, String process, SortedMap<String, Long>
     public static final String CHECKPOINT_BYTES = "checkpointBytes";
 
     /** Requests accepted by a server. */
-    public static final String REQUESTS = "requests.taken";
+    public static final String REQUESTS = "requests";
     /** Total busy time of a server's cores, in nanoseconds. */
-    public static final String BUSY = "busy";
+    public static final String BUSY = "busy.nanos";
     /** Sum over requests of their time at a server, waiting and in service, in nanoseconds. */
-    public static final String PRESENT = "present";
+    public static final String PRESENT = "present.nanos";
     /** Time that a server's cores spent on requests whose client had stopped waiting, in nanoseconds. */
-    public static final String WASTED = "wasted";
+    public static final String WASTED = "wasted.nanos";
 
     /** Ejections of servers by a balancer. */
     public static final String EJECTIONS = "ejections";
@@ -41,7 +41,7 @@ public record CounterReading(long nanos, String process, SortedMap<String, Long>
     /** Probes sent by a balancer. */
     public static final String PROBES = "probes";
     /** Time for which a balancer ignored health, in nanoseconds. */
-    public static final String PANIC = "panic";
+    public static final String PANIC = "panic.nanos";
 
     /** Attempts sent by a balancer. */
     public static final String PICKS = "picks";

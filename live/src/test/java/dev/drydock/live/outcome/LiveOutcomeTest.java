@@ -122,10 +122,10 @@ class LiveOutcomeTest {
                 counted(
                         "api-s1",
                         100,
-                        Map.of("busy", 100L, "requests.taken", 1L, "present", 0L, "requests.present", 5L)),
-                counted("api-s1", 1_000, Map.of("busy", 550L, "requests.taken", 7L, "present", 900L)),
-                counted("api-s2", 100, Map.of("busy", 0L, "requests.taken", 0L, "present", 0L)),
-                counted("api-s2", 1_000, Map.of("busy", 450L, "requests.taken", 4L, "present", 450L)),
+                        Map.of("busy.nanos", 100L, "requests", 1L, "present.nanos", 0L, "requests.held", 5L)),
+                counted("api-s1", 1_000, Map.of("busy.nanos", 550L, "requests", 7L, "present.nanos", 900L)),
+                counted("api-s2", 100, Map.of("busy.nanos", 0L, "requests", 0L, "present.nanos", 0L)),
+                counted("api-s2", 1_000, Map.of("busy.nanos", 450L, "requests", 4L, "present.nanos", 450L)),
                 counted("api-b1", 1_000, Map.of("probes", 24L)));
         TrialData data = new TrialData(
                 1,
