@@ -5,6 +5,8 @@
 #   scenarios/guards/src/test/sh/commands-test.sh
 # shellcheck source=scenarios/guards/src/test/sh/shipped.sh
 . "$(dirname "$0")/shipped.sh"
+# shellcheck source=scenarios/guards/src/test/sh/prometheus.sh
+. "$top/scenarios/guards/src/test/sh/prometheus.sh"
 
 ends 0 drydock --help
 commands=$(sed -n '/^Commands:/,/^$/s/^  \([a-z-]\+\) .*/\1/p' "$work/out")
@@ -45,7 +47,7 @@ holds '.variants[0].measures | .throughput.min > 40 and .elections.min >= 2 and 
 grep -q 'name="linearizable"' results.xml || fail "the JUnit file must have the expectation"
 ends 1 drydock run group.yaml --out failed --no-report --set 'expect=[unavailability < 1ms]'
 prints '^Failed\.'
-ends 0 drydock report group
+ends 0 drydock report group --monitor
 grep -q 'A leader crashes' group/report.html || fail "the report must have the title"
 ends 0 drydock replay group --trial 2
 prints 'leader in term [2-9]'
@@ -80,6 +82,40 @@ ends 0 drydock compare service.yaml --plugin target/mine.jar --policies random,m
 holds '(.answer | startswith("my-choice has the lowest")) and all(.variants[]; .measures.goodput.min > 350)'
 ends 0 drydock run mine/scenario.yaml --plugin target/mine.jar --trials 1 --out plugged --no-report --json
 holds 'all(.variants[]; .measures.throughput.min > 40)'
+
+cat >monitored.yaml <<'YAML'
+scenario: Containers, a service and two queues
+duration: 2m
+machines: { count: 2, cpu: 4, memory: 8GiB }
+nodes:
+  orchestrator: kubernetes
+  containers:
+    web: { replicas: 2, ready: 1s, probes: { liveness: { period: 5s } } }
+services:
+  api:
+    traffic: { arrivals: { constant: 10/s } }
+    work: 10ms
+    servers: { count: 2 }
+    balancer: { policy: round-robin, connections: { mode: client } }
+queues:
+  orders: { rabbitmq: { max-length: 5 }, publish: { constant: 10/s }, consumers: { count: 1, work: 200ms, prefetch: 1 } }
+  events: { kafka: {}, publish: { constant: 10/s }, consumers: { count: 1, work: 1ms, faults: [ { at: 30s, crash: s1, for: 20s } ] } }
+measure: { trials: 2 }
+sweep: { services.api.work: { 'a "quick" \ one': 10ms, slow: 50ms } }
+monitor: { scrape_interval: 15s, startTime: 2026-01-01T00:00:00Z, trials: 2 }
+YAML
+ends 0 drydock run monitored.yaml --out monitored --no-report
+load_into_prometheus monitored
+dashboard_works monitored simulated
+answers 'rate(drydock_service_requests_total{outcome="ok"}[1m])' 'length == 4 and all(.values[-1] | .[0] == 1767225720 and (.[1] | tonumber | round) == 10)'
+answers 'drydock_service_request_duration_seconds{quantile="0.5", variant="1", trial="2"}' \
+  '.[0] | .metric.settings == "work=a \"quick\" \\ one" and (.values[-1][1] | tonumber * 1000 | round) == 10'
+answers 'rate(drydock_queue_dead_letters_total{queue="orders"}[1m])' 'length == 4 and all(.values[-1][1] | tonumber | round == 5)'
+stop_prometheus
+load_into_prometheus group
+dashboard_works group simulated
+stop_prometheus
+ends 0 "$top/.ci/javascript" dashboards {monitored,group}/monitor/dashboard.json
 
 ends 0 drydock play raft <<<$'timeout n1 election\ndeliver\nshow'
 prints 'n1 +leader +1'

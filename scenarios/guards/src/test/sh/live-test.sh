@@ -9,6 +9,8 @@ fleet=${1-}
 [ "$fleet" = docker ] || [ "$fleet" = local ] || { echo "usage: live-test.sh docker|local" >&2; exit 2; }
 # shellcheck source=scenarios/guards/src/test/sh/shipped.sh
 . "$(dirname "$0")/shipped.sh"
+# shellcheck source=scenarios/guards/src/test/sh/prometheus.sh
+. "$top/scenarios/guards/src/test/sh/prometheus.sh"
 
 # Every variant had a leader and answered operations; its history, with the reads after all nodes were killed, is linearizable.
 group_worked='all(.variants[];
@@ -41,13 +43,66 @@ failed_in() {
   complains "^drydock: internal error in $1, a process of this run: $2"
 }
 
+# scrape RUN: lets Prometheus scrape the run that is about to be made in this folder.
+scrape() {
+  [ -z "$background" ] || stop_prometheus
+  rm -rf "$1"
+  from=$(date +%s)
+  start_prometheus "$1"
+  rm -f "$work"/served-*
+  keep_served "$1/monitor" &
+}
+
+# Keeps one answer of each kind of process, for Prometheus' linter.
+keep_served() {
+  local component address
+  while kill -0 "$background" 2>/dev/null; do
+    while read -r component address; do
+      [ -e "$work/served-$component" ] || ! curl --silent --fail --noproxy '*' --max-time 5 --output "$work/serving" \
+        --header @<(echo "Authorization: Bearer $(<"$1/token")") "http://$address/metrics" || mv "$work/serving" "$work/served-$component"
+    done < <(jq -r '.[] | "\(.labels.component) \(.targets[0])"' "$1/targets.json")
+    sleep 2
+  done 2>/dev/null
+}
+
+# Every query of the run's dashboard has scraped values. Prometheus takes five seconds to find targets, and a busy machine longer.
+was_scraped() {
+  await_prometheus
+  to=$(($(date +%s) + 1))
+  [ -z "$(empty_queries "$1" live)" ]
+}
+
+# The run's dashboard works for what was scraped, and for the measured and the simulated record. No label of a target clashed.
+monitoring_works() {
+  local each
+  for each in "$work"/served-*; do
+    ends 0 promtool check metrics <"$each"
+  done
+  dashboard_works "$1" live
+  answers '{job="drydock"}' 'length > 0 and all(.metric | keys | all(startswith("exported_") | not))'
+  stop_prometheus
+  [ ! -s "$1/monitor/token" ] || fail "the token must not outlive the run"
+  load_into_prometheus "$1"
+  dashboard_works "$1" live
+  dashboard_works "$1" simulated
+  stop_prometheus
+}
+
 shortened=(--fleet "$fleet" --simulated-trials 2 --set duration=8s --set measure.warmup=1s)
 
 protocol=$([ "$fleet" = docker ] && echo raft || echo multi-paxos)
 timeout=$([ "$fleet" = docker ] && echo electionTimeout || echo leaderTimeout)
-lives "$group_worked" drydock live "$protocol-leader-kill" "${shortened[@]}" --set nodes.group.count=3 \
-  --set "nodes.$protocol.$timeout=1s..2s" --set 'faults=[{at: 4s, crash: leader}]' --out group
+for length in 8s 60s; do
+  scrape group
+  ends 0,1 drydock live "$protocol-leader-kill" "${shortened[@]}" --set nodes.group.count=3 --set duration=$length \
+    --set "nodes.$protocol.$timeout=1s..2s" --set 'faults=[{at: 4s, crash: leader}]' --out group --json
+  was_scraped group && ! was_too_short "$group_worked" && break
+done
+holds "$group_worked"
+answers 'drydock_requests_total{kind="put", component="node"}' 'length > 0'
+monitoring_works group
 grep -q 'Simulated and measured' group/report.html || fail "the report must have the comparison"
+grep -q 'CPU %, mean' group/report.html || fail "the report must have the resources of each process"
 ends 0,1 drydock compare-live group
 prints '^Throughput +[0-9.]+/s +[0-9.]+/s'
 ends 0 drydock calibrate group --out model.yaml
@@ -57,12 +112,17 @@ policies=(policies-on-eight-servers "${shortened[@]}" --set 'services.api.balanc
 # Processes without the image's archive of classes take long to start.
 [ "$fleet" = docker ] || policies+=(--set 'services.api.servers.groups=[{count: 1, speed: 2}, {count: 1, speed: 0.5}]')
 for length in 8s 60s; do
+  scrape policies
   ends 0,1 drydock live "${policies[@]}" --set services.api.traffic.load=30% --set duration=$length --out policies --no-report
   mv "$work/out" ranking.txt
   ends 0,1 drydock report policies --json
-  was_too_short "$service_worked" || break
+  was_scraped policies && [ "$(query 'up{component="balancer"}' | jq length)" -gt 1 ] && ! was_too_short "$service_worked" && break
 done
 holds "$service_worked"
+holds 'all(.variants[].measures; .utilisation.min > 0 and .imbalance.min >= 1)'
+answers 'up{component="balancer"}' '[.[].metric.settings] | unique == ["policy=least-outstanding", "policy=random"]'
+monitoring_works policies
+[ "$fleet" = docker ] || ends 0 "$top/.ci/javascript" dashboards {group,policies}/monitor/dashboard.json
 mv ranking.txt "$work/out"
 prints '^Sojourn time, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
 
@@ -93,6 +153,7 @@ else
   failed_in n1 'java.lang.IllegalStateException: planted at .*BrokenNode.step'
 fi
 [ ! -e broken/run.json ] || fail "a run with an internal error must leave no record"
+[ ! -e broken/monitor ] || fail "a run with an internal error must leave no token and no targets"
 
 cat >placed.yaml <<'YAML'
 scenario: A database starts before its client

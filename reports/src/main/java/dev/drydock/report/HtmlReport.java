@@ -85,7 +85,7 @@ public final class HtmlReport {
     public static String render(RunRecord recorded, Optional<LiveResults> beside, ChartLibrary charts) {
         RunRecord whole = Places.in(PortableRun.of(recorded));
         RunRecord run = Variants.begun(whole);
-        Optional<LiveData> live = beside.map(LiveData::of);
+        Optional<LiveData> live = beside.map(found -> LiveData.of(run, found));
         PageData data = PageData.of(run);
         Map<String, String> numbers = new HashMap<>(Map.of("data", data.toJson()));
         live.ifPresent(found -> numbers.put("live-data", found.toJson()));

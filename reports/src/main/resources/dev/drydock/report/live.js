@@ -1,7 +1,7 @@
 /* A live run beside its simulation: distributions of latencies, and what processes used. */
 const live = JSON.parse(document.getElementById('live-data').textContent);
 const RESOURCE_FORMATS = [
-  value => digits(value), value => digits(100 * value) + ' %', value => quantity(value, 'BYTES'),
+  value => digits(100 * value) + ' %', value => digits(100 * value) + ' %', value => quantity(value, 'BYTES'),
   value => quantity(value, 'BYTES') + '/s', value => quantity(value, 'BYTES') + '/s',
 ];
 
@@ -32,6 +32,11 @@ function drawLiveCurves() {
 function drawLiveUsage() {
   const which = Number(element('live-resource').value);
   const format = RESOURCE_FORMATS[which];
+  // A model has the name of its process, so that the legend shows and hides both.
+  const models = which > 0 ? [] : live.usage.map((process, i) => ({
+    name: process.name, type: 'line', symbol: 'none', data: process.model, tooltip: { show: false },
+    lineStyle: { width: 1.2, color: curveColour(i), type: [10, 5] }, itemStyle: { color: curveColour(i) },
+  })).filter(model => model.data.length > 0);
   show('live-usage', Object.assign(base(), {
     grid: { left: 72, right: 28, top: 46, bottom: 44 },
     legend: bottomLegend(),
@@ -45,7 +50,7 @@ function drawLiveUsage() {
     series: live.usage.map((process, i) => ({
       name: process.name, type: 'line', symbol: 'none', data: process.points.map(point => [point[0], point[which + 1]]),
       lineStyle: { width: 1.8, color: curveColour(i), type: curveDash(i) }, itemStyle: { color: curveColour(i) },
-    })),
+    })).concat(models),
   }));
 }
 

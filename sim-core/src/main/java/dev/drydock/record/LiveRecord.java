@@ -14,10 +14,22 @@ import org.HdrHistogram.HistogramIterationValue;
  * @param sampled measured durations
  * @param usage resources used by processes, in order of time
  * @param notes remarks that matter for judging the run; whole sentences
+ * @param servers the processes that are servers of a service, in the first trial
  */
 public record LiveRecord(
-        String engine, List<String> means, List<Sampled> sampled, List<Usage> usage, List<String> notes) {
+        String engine,
+        List<String> means,
+        List<Sampled> sampled,
+        List<Usage> usage,
+        List<String> notes,
+        List<Server> servers) {
+    /** Creates a record without servers. */
+    public LiveRecord(String engine, List<String> means, List<Sampled> sampled, List<Usage> usage, List<String> notes) {
+        this(engine, means, sampled, usage, notes, List.of());
+    }
+
     public LiveRecord {
+        servers = List.copyOf(servers);
         means = List.copyOf(means);
         sampled = List.copyOf(sampled);
         usage = List.copyOf(usage);
@@ -103,6 +115,9 @@ public record LiveRecord(
      * @param timeNanos since the start of the run
      * @param processorNanos processor time, in user and kernel mode
      * @param throttledNanos time for which its processor limit held it back
+     * @param systemNanos the clock of {@code docker stats}: the time that the machine's processors have counted, divided
+     *     by their number; 0 if it is unknown
+     * @param memoryLimitBytes the container's limit, or the machine's memory if it has none; 0 if it is unknown
      */
     public record Usage(
             long timeNanos,
@@ -111,5 +126,27 @@ public record LiveRecord(
             long throttledNanos,
             long memoryBytes,
             long writtenBytes,
-            long sentBytes) {}
+            long sentBytes,
+            long systemNanos,
+            long memoryLimitBytes) {
+        /** Creates the usage of a process that is not in a container. */
+        public Usage(
+                long timeNanos,
+                String process,
+                long processorNanos,
+                long throttledNanos,
+                long memoryBytes,
+                long writtenBytes,
+                long sentBytes) {
+            this(timeNanos, process, processorNanos, throttledNanos, memoryBytes, writtenBytes, sentBytes, 0, 0);
+        }
+    }
+
+    /**
+     * A process that is a server.
+     *
+     * @param server its name in a {@link ServerLoad}, such as {@code s3}
+     * @param spins true if its cores compute while they work on a request, false if they sleep
+     */
+    public record Server(String process, String service, String server, int cores, boolean spins) {}
 }

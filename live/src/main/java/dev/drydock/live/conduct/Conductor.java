@@ -14,7 +14,9 @@ import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.ProcessPlan;
+import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.SystemPart;
+import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.system.RealSystem;
 import dev.drydock.record.LiveRecord;
@@ -97,8 +99,10 @@ public final class Conductor {
      * @throws ProcessErrorException when a process has an internal error
      * @throws CancellationException when the run was stopped before the end of its warm-up, or given up
      */
-    public RunResults run(RunPlan plan) throws InterruptedException {
+    public RunResults run(RunPlan plan, Scraper scraper) throws InterruptedException {
         String token = secret();
+        // Before the processes start, because Prometheus takes five seconds to notice new targets.
+        scraper.watch(plan.members(), ControlPort.metricsToken(token));
         ProcessOutput output = new ProcessOutput();
         try (Control control = new Control(token)) {
             RunLog runLog = new RunLog();
@@ -299,7 +303,11 @@ public final class Conductor {
 
         private void begin(long start) {
             for (Member member : plan.members()) {
-                if (processes.command(member.name(), "/control/begin", Map.of("at", start)) == null) {
+                if (processes.command(
+                                member.name(),
+                                "/control/begin",
+                                Map.of("at", start, "interval", plan.window().intervalNanos()))
+                        == null) {
                     throw new FleetException(member.name() + " did not accept the start of the run");
                 }
             }
@@ -366,7 +374,12 @@ public final class Conductor {
             sampled.addAll(counting.sampled());
             Capabilities capabilities = fleet.capabilities();
             LiveRecord live = new LiveRecord(
-                    capabilities.engine(), featureTexts(capabilities), sampled, usage(start), logbook.notes());
+                    capabilities.engine(),
+                    featureTexts(capabilities),
+                    sampled,
+                    usage(start),
+                    logbook.notes(),
+                    servers());
             MachineUse use = new MachineUse(load.busyShare(), processes.slowed());
             return new RunResults(
                     start,
@@ -379,6 +392,21 @@ public final class Conductor {
                     logbook.missing(),
                     stopped,
                     unserved);
+        }
+
+        private List<LiveRecord.Server> servers() {
+            List<LiveRecord.Server> servers = new ArrayList<>();
+            for (Member member : plan.members()) {
+                if (member.part() instanceof ServerPart part) {
+                    servers.add(new LiveRecord.Server(
+                            member.name(),
+                            part.service(),
+                            "s" + (part.number() + 1),
+                            part.cores(),
+                            part.manner() == ServerPart.Manner.SPIN));
+                }
+            }
+            return servers;
         }
 
         private static List<String> featureTexts(Capabilities capabilities) {
@@ -399,7 +427,9 @@ public final class Conductor {
                             sample.used().throttledNanos(),
                             sample.used().memoryBytes(),
                             sample.used().writtenBytes(),
-                            sample.used().sentBytes()))
+                            sample.used().sentBytes(),
+                            sample.used().systemNanos(),
+                            sample.used().memoryLimitBytes()))
                     .toList();
         }
     }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -37,7 +36,6 @@ final class RunAccess implements AutoCloseable {
             access.write("token", token);
             // curl reads headers from a file, which keeps the token out of the list of processes.
             access.write("authorization", "Authorization: Bearer " + token + "\n");
-            access.write("prometheus.yml", access.scraping());
         } catch (IOException e) {
             access.close();
             throw new FleetException("cannot write the run's token to " + access.folder + ": " + e.getMessage(), e);
@@ -56,7 +54,6 @@ final class RunAccess implements AutoCloseable {
                         .at()
                         .control()
                 + "/metrics");
-        notes.accept("metrics of all processes: prometheus --config.file=" + folder.resolve("prometheus.yml"));
     }
 
     private void write(String name, String text) throws IOException {
@@ -70,23 +67,6 @@ final class RunAccess implements AutoCloseable {
                         + (member.part() instanceof SystemPart ? " at " : " at http://")
                         + member.at().client())
                 .collect(Collectors.joining(", "));
-    }
-
-    /** Returns the Prometheus configuration for all processes. It refers to the token file in the same folder. */
-    private String scraping() {
-        StringBuilder text = new StringBuilder("""
-                scrape_configs:
-                  - job_name: drydock
-                    scrape_interval: 1s
-                    authorization: { credentials_file: token }
-                    static_configs:
-                """);
-        for (Member member : members) {
-            text.append("      - { targets: ['").append(member.at().control());
-            text.append("'], labels: { process: '").append(member.name()).append("', kind: ");
-            text.append(member.kind().name().toLowerCase(Locale.ROOT)).append(" } }\n");
-        }
-        return text.toString();
     }
 
     @Override

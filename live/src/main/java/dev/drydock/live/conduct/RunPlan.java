@@ -88,6 +88,7 @@ public record RunPlan(
      * @param durationNanos period in which operations and faults may begin
      * @param warmupNanos first part of that period, which is not measured
      * @param graceNanos additional time for unfinished operations
+     * @param intervalNanos of the curves over time
      */
-    public record Window(long durationNanos, long warmupNanos, long graceNanos) {}
+    public record Window(long durationNanos, long warmupNanos, long graceNanos, long intervalNanos) {}
 }

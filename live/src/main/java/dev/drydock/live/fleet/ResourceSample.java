@@ -11,6 +11,8 @@ package dev.drydock.live.fleet;
  * @param writtenBytes to disks
  * @param receivedBytes from networks
  * @param sentBytes to networks
+ * @param systemNanos time that the machine's processors have counted, divided by their number; 0 if it is unknown
+ * @param memoryLimitBytes the container's limit, or the machine's memory if it has none; 0 if it is unknown
  */
 public record ResourceSample(
         long timeNanos,
@@ -20,4 +22,8 @@ public record ResourceSample(
         long readBytes,
         long writtenBytes,
         long receivedBytes,
-        long sentBytes) {}
+        long sentBytes,
+        long systemNanos,
+        long memoryLimitBytes) {
+    public static final ResourceSample NOTHING = new ResourceSample(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+}

@@ -103,6 +103,7 @@ final class ClientProcess extends StoreClient {
     private void over(Outcome outcome) {
         current.outcome = outcome;
         current.ended = Math.max(current.invoked, now());
+        clients.loop.metrics.ended(outcome, current.intended, current.ended);
         current = null;
         asked = null;
     }

@@ -2,6 +2,7 @@ package dev.drydock.live.load;
 
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Longs;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -46,6 +47,9 @@ public abstract class Generator implements AutoCloseable {
 
     /** Returns result lines from this index on, all or the first of them; empty after the last. */
     abstract List<? extends ResultLine> lines(int from);
+
+    /** Returns the metrics for Prometheus. */
+    abstract MetricSnapshots metrics();
 
     /** Returns the first line of the result. */
     abstract ResultLine.Head head();

@@ -22,6 +22,7 @@ final class LoadLoop implements World, AutoCloseable {
     private final Histogram lateness = new Histogram(SIGNIFICANT_DIGITS);
     private final World streams;
     final Connections connections;
+    final ClientMetrics metrics = new ClientMetrics();
     private long start;
     private boolean ended;
 

@@ -4,6 +4,7 @@ import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.TrafficPart;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.ProcessContext;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * Starts load generators as part of a process, with their commands at its control port:
  *
  * <ul>
- *   <li>{@code POST /control/begin {"at": nanoTime}}: begins the load at this time
+ *   <li>{@code POST /control/begin {"at": nanoTime, "interval": nanos}}: begins the load at this time; the interval, which is optional, is that of the quantiles in its metrics
  *   <li>{@code POST /control/end}: ends the load now; answers with {@code {"at": nanoTime}}
  *   <li>{@code POST /control/forget}: forgets how late the generator was so far, at the end of the warm-up
  *   <li>{@code GET /control/progress}: returns a {@link Generator.Progress}
@@ -33,7 +34,7 @@ public final class LoadProcesses {
     public static Generator start(ProcessContext context, StoreLoadPart part) {
         StoreLoad load = new StoreLoad(part);
         ControlPort control = context.control();
-        registerCommon(control, load);
+        registerCommon(context, load);
         control.register("/control/final-reads", body -> load.finalReads());
         control.register("/control/members", body -> {
             load.members(numbers(body, "members"), body.path("changing").asBoolean(false));
@@ -53,15 +54,22 @@ public final class LoadProcesses {
     /** Starts the traffic of a service. */
     public static Generator start(ProcessContext context, TrafficPart part) {
         TrafficLoad load = new TrafficLoad(part);
-        registerCommon(context.control(), load);
+        registerCommon(context, load);
         return load;
     }
 
-    private static void registerCommon(ControlPort control, Generator load) {
+    private static void registerCommon(ProcessContext context, Generator load) {
+        MultiCollector metrics = () -> load.loop.call(load::metrics);
+        context.metrics().register(metrics);
+        ControlPort control = context.control();
         control.register("/control/begin", body -> {
             if (body == null || !body.path("at").canConvertToLong()) {
                 throw new IllegalArgumentException(
                         "the body must be {\"at\": NANOSECONDS}, a time of the machine's monotonic clock");
+            }
+            long interval = body.path("interval").asLong(0);
+            if (interval > 0) {
+                load.loop.soon(() -> load.loop.metrics.interval(interval));
             }
             load.begin(body.get("at").asLong());
             return null;

@@ -3,6 +3,7 @@ package dev.drydock.live.load;
 import dev.drydock.engine.client.IdleClients;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.StoreScript;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,6 +203,11 @@ public final class StoreLoad extends Generator {
      * @param answered number of keys that were read
      */
     public record Read(int keys, int answered) {}
+
+    @Override
+    MetricSnapshots metrics() {
+        return loop.metrics.ofGroup(loop.now());
+    }
 
     @Override
     ResultLine.Head head() {

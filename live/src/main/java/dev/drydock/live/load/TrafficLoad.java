@@ -7,6 +7,8 @@ import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.TrafficPart;
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.Outcome;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,6 +114,7 @@ public final class TrafficLoad extends Generator {
     private void end(Due due, Arrived how) {
         outstanding--;
         over.add(how);
+        loop.metrics.ended(how.how() == Ended.OK ? Outcome.OK : Outcome.FAIL, due.intended(), loop.now());
         if (how.how() == Ended.OK) {
             done++;
         }
@@ -133,6 +136,11 @@ public final class TrafficLoad extends Generator {
     @Override
     public Progress progress() {
         return loop.call(() -> progress(asked, done, over.size() - done, outstanding, waiting.size()));
+    }
+
+    @Override
+    MetricSnapshots metrics() {
+        return loop.metrics.ofService(part.service(), outstanding + waiting.size(), loop.now());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.drydock.live.node;
 
 import dev.drydock.protocol.Role;
+import dev.drydock.record.monitor.Metric;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -59,8 +60,8 @@ final class NodeMetrics {
 
     private void registerStatus(PrometheusRegistry registry) {
         GaugeWithCallback.builder()
-                .name("drydock_role")
-                .help("1 for the node's current role, 0 for the others")
+                .name(Metric.ROLE.queried())
+                .help(Metric.ROLE.help())
                 .labelNames("role")
                 .callback(gauge -> {
                     for (Role role : Role.values()) {
@@ -71,8 +72,8 @@ final class NodeMetrics {
                 })
                 .register(registry);
         GaugeWithCallback.builder()
-                .name("drydock_term")
-                .help("Current term, or round of the ballot")
+                .name(Metric.TERM.queried())
+                .help(Metric.TERM.help())
                 .callback(gauge -> gauge.call((double) status.view().term()))
                 .register(registry);
         GaugeWithCallback.builder()
@@ -92,8 +93,8 @@ final class NodeMetrics {
                 .callback(gauge -> gauge.call(status.view().halted().isPresent() ? 1 : 0))
                 .register(registry);
         CounterWithCallback.builder()
-                .name("drydock_elections_total")
-                .help("Elections in which the node was a candidate")
+                .name(Metric.ELECTIONS.queried())
+                .help(Metric.ELECTIONS.help())
                 .callback(counter -> counter.call((double) status.elections()))
                 .register(registry);
     }

@@ -38,7 +38,8 @@ public final class LiveRecords {
                 first.means(),
                 byPlace.values().stream().map(LiveRecords::pooled).toList(),
                 first.usage(),
-                notes.stream().distinct().toList());
+                notes.stream().distinct().toList(),
+                first.servers());
     }
 
     private static Sampled pooled(List<Sampled> some) {

@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JacksonException;
@@ -29,11 +31,15 @@ public final class ControlPort implements AutoCloseable {
     /** Path that a process under load answers from the thread that does its work, to show that it does not hang. */
     public static final String ALIVE = "/control/alive";
 
+    /** Path of the metrics for Prometheus. */
+    public static final String METRICS = "/metrics";
+
     private static final HttpLimits LIMITS = new HttpLimits(256, 256, 8_192, 16 << 20, 30_000_000_000L);
 
     private final Loop loop;
     private final HttpPort port;
     private final byte[] authorization;
+    private final byte[] metricsAuthorization;
     private final Watchdog watchdog;
     private final Map<String, Endpoint> endpoints = new ConcurrentHashMap<>();
 
@@ -62,6 +68,7 @@ public final class ControlPort implements AutoCloseable {
      */
     public ControlPort(Address at, String token, Watchdog watchdog, Events events) throws IOException {
         this.authorization = ("Bearer " + token).getBytes(StandardCharsets.UTF_8);
+        this.metricsAuthorization = ("Bearer " + metricsToken(token)).getBytes(StandardCharsets.UTF_8);
         this.watchdog = watchdog;
         loop = new Loop("control", InternalErrors::report);
         try {
@@ -73,17 +80,35 @@ public final class ControlPort implements AutoCloseable {
         }
     }
 
+    /** Returns the token that only reads {@value #METRICS}. The run's token cannot be computed from it. */
+    public static String metricsToken(String token) {
+        try {
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-256").digest((METRICS + token).getBytes(StandardCharsets.UTF_8));
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    private static boolean shows(Headers headers, byte[] expected) {
+        String shown = headers.value("authorization");
+        return shown != null && MessageDigest.isEqual(shown.getBytes(StandardCharsets.UTF_8), expected);
+    }
+
     private final class RequestHandler implements HttpPort.Handler {
         @Override
         public void admit(Headers headers) throws HttpException {
-            String shown = headers.value("authorization");
-            if (shown == null || !MessageDigest.isEqual(shown.getBytes(StandardCharsets.UTF_8), authorization)) {
+            if (!shows(headers, authorization) && !shows(headers, metricsAuthorization)) {
                 throw HttpException.unauthorized();
             }
         }
 
         @Override
         public void handle(Exchange exchange) throws HttpException {
+            if (!exchange.path().equals(METRICS) && !shows(exchange.headers(), authorization)) {
+                throw HttpException.unauthorized();
+            }
             Endpoint endpoint = endpoints.get(exchange.path());
             if (endpoint == null) {
                 throw new HttpException(404, "unknown path");

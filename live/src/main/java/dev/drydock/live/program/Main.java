@@ -99,6 +99,8 @@ public final class Main {
                 .setIncludeCreatedTimestamps(false)
                 .build();
         control.registerText(
-                "/metrics", PrometheusTextFormatWriter.CONTENT_TYPE, out -> format.write(out, metrics.scrape()));
+                ControlPort.METRICS,
+                PrometheusTextFormatWriter.CONTENT_TYPE,
+                out -> format.write(out, metrics.scrape()));
     }
 }

@@ -70,7 +70,7 @@ class IdleProcess implements FleetProcess {
 
     @Override
     public ResourceSample sample() {
-        return new ResourceSample(0, 0, 0, 0, 0, 0, 0, 0);
+        return ResourceSample.NOTHING;
     }
 
     @Override

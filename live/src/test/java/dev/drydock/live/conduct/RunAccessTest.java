@@ -39,13 +39,10 @@ final class RunAccessTest {
                     .contains("n1 at http://127.0.0.1:7002")
                     .contains("http://127.0.0.1:7000/metrics")
                     .doesNotContain(TOKEN, "load at");
-            folder = Path.of(notes.getLast().replaceFirst(".*--config.file=", ""))
+            folder = Path.of(notes.getLast().replaceFirst(".*-H @(.*) http.*", "$1"))
                     .getParent();
             assertThat(folder.resolve("token")).hasContent(TOKEN);
             assertThat(folder.resolve("authorization")).hasContent("Authorization: Bearer " + TOKEN);
-            assertThat(Files.readString(folder.resolve("prometheus.yml")))
-                    .contains("credentials_file: token", "['127.0.0.1:8000']", "process: 'load'")
-                    .doesNotContain(TOKEN);
             for (String secret : List.of("token", "authorization")) {
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(secret))))
                         .isEqualTo("rw-------");

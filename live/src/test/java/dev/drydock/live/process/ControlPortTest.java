@@ -98,4 +98,18 @@ class ControlPortTest {
         assertThat(get("/text/more", SHOWN)).startsWith("HTTP/1.1 404");
         assertThat(get("/", SHOWN)).startsWith("HTTP/1.1 404");
     }
+
+    @Test
+    void theTokenOfPrometheusOnlyReadsMetrics() throws IOException {
+        port.registerText(ControlPort.METRICS, "text/plain", out -> out.write('1'));
+        String reading = "Authorization: Bearer " + ControlPort.metricsToken(TOKEN) + "\r\n";
+
+        assertThat(get("/metrics", reading)).startsWith("HTTP/1.1 200");
+        assertThat(get("/metrics", SHOWN)).startsWith("HTTP/1.1 200");
+        assertThat(get("/metrics", "")).startsWith("HTTP/1.1 401");
+        assertThat(get("/metrics", "Authorization: Bearer " + ControlPort.metricsToken("of another run") + "\r\n"))
+                .startsWith("HTTP/1.1 401");
+        assertThat(get("/control/echo", reading)).startsWith("HTTP/1.1 401");
+        assertThat(get("/text", reading)).startsWith("HTTP/1.1 401");
+    }
 }

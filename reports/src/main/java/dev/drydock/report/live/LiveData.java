@@ -5,13 +5,13 @@ import dev.drydock.record.LiveComparison.Distribution;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Point;
 import dev.drydock.record.LiveRecord.Usage;
+import dev.drydock.record.RunRecord;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.report.wording.Titles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Data of a live run for the page's charts.
@@ -39,17 +39,20 @@ public record LiveData(List<Curve> curves, List<Used> usage) {
      *
      * @param points time in nanoseconds, processors used, share of the time that it was throttled, bytes of memory,
      *     bytes written per second, bytes sent per second
+     * @param model for a server, the processors that its cores keep busy in the simulation on average, at the beginning and the end of the measured time
      */
-    record Used(String name, List<double[]> points) {
+    record Used(String name, List<double[]> points, List<double[]> model) {
         private Map<String, Object> json() {
-            return JsonMap.of("name", name, "points", points);
+            return JsonMap.of("name", name, "points", points, "model", model);
         }
     }
 
-    public static LiveData of(LiveResults beside) {
+    public static LiveData of(RunRecord run, LiveResults beside) {
         return new LiveData(
                 beside.comparison().map(LiveData::curves).orElse(List.of()),
-                usage(beside.live().usage()));
+                ProcessResources.of(run, beside).stream()
+                        .map(process -> used(run, process))
+                        .toList());
     }
 
     /**
@@ -79,14 +82,20 @@ public record LiveData(List<Curve> curves, List<Used> usage) {
                 .toList();
     }
 
-    private static List<Used> usage(List<Usage> usage) {
-        Map<String, List<Usage>> byProcess = new TreeMap<>();
-        usage.forEach(each -> byProcess
-                .computeIfAbsent(each.process(), name -> new ArrayList<>())
-                .add(each));
-        List<Used> all = new ArrayList<>();
-        byProcess.forEach((name, some) -> all.add(new Used(name, rates(some))));
-        return all;
+    /** Returns the end of the load in the first variant, whose first trial the usage is of. */
+    static long endOfLoad(RunRecord run) {
+        return run.variants().isEmpty()
+                ? run.durationNanos()
+                : run.durationOf(run.variants().getFirst());
+    }
+
+    private static Used used(RunRecord run, ProcessResources process) {
+        List<double[]> model = process.modelledProcessors()
+                .map(busy -> List.of(
+                        new double[] {(double) run.warmupNanos(), busy}, new double[] {(double) endOfLoad(run), busy}))
+                .orElse(List.of());
+        // The start of Java, before the load begins, would set the scale.
+        return new Used(process.name(), rates(process.between(0, Long.MAX_VALUE)), model);
     }
 
     private static List<double[]> rates(List<Usage> usage) {
@@ -99,7 +108,7 @@ public record LiveData(List<Curve> curves, List<Used> usage) {
             if (nanos > 0 && now.processorNanos() >= before.processorNanos()) {
                 rates.add(new double[] {
                     (double) now.timeNanos(),
-                    (now.processorNanos() - before.processorNanos()) / nanos,
+                    ProcessResources.processors(before, now),
                     (now.throttledNanos() - before.throttledNanos()) / nanos,
                     (double) now.memoryBytes(),
                     (now.writtenBytes() - before.writtenBytes()) / (nanos / 1e9),

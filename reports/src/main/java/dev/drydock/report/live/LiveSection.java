@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 /** Sections that compare a live run with its simulation and show the load of the machine. */
 public final class LiveSection {
     private static final List<String> RESOURCES =
-            List.of("Processors", "Throttled", "Memory", "Written per second", "Sent per second");
+            List.of("CPU %", "Throttled", "Memory", "Written per second", "Sent per second");
 
     private LiveSection() {}
 
@@ -43,7 +43,7 @@ public final class LiveSection {
                 beside.comparison()
                         .map(comparison -> compared(run, beside, data, comparison))
                         .orElse(PageFrame.nothing()),
-                machine(beside.live(), data));
+                machine(run, beside, data));
     }
 
     private static DomContent compared(RunRecord run, LiveResults beside, LiveData data, LiveComparison comparison) {
@@ -151,7 +151,10 @@ public final class LiveSection {
                         lanes);
     }
 
-    private static DomContent machine(LiveRecord live, LiveData data) {
+    private static DomContent machine(RunRecord run, LiveResults beside, LiveData data) {
+        LiveRecord live = beside.live();
+        boolean modelled =
+                data.usage().stream().anyMatch(process -> !process.model().isEmpty());
         boolean drawn =
                 data.usage().stream().anyMatch(process -> process.points().size() > 1);
         return each(
@@ -161,7 +164,12 @@ public final class LiveSection {
                         drawn
                                 ? div(
                                         chooser("Show ", "live-resource", RESOURCES),
-                                        div().withId("live-usage").withClass("chart needs-script"))
+                                        div().withId("live-usage").withClass("chart needs-script"),
+                                        modelled
+                                                ? p("With CPU %, a thin dashed line is the model of the server with that colour: its mean utilisation times its cores.")
+                                                        .withClass("note needs-script")
+                                                : PageFrame.nothing(),
+                                        ResourceTable.of(run, beside))
                                 : p("The resource usage of processes was not measured.")
                                         .withClass("note"),
                         each(live.notes(), note -> p(note).withClass("note")),

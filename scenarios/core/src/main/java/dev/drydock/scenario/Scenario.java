@@ -2,6 +2,7 @@ package dev.drydock.scenario;
 
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.record.monitor.Monitoring;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
@@ -40,6 +41,7 @@ import java.util.TreeMap;
  *     combination is a variant
  * @param answer names of the measures and checks that answer its question; empty for the usual ones
  * @param parts the options of further kinds of parts, by their keys
+ * @param monitor what is written for Prometheus and Grafana; empty if the scenario does not say
  */
 public record Scenario(
         String title,
@@ -58,7 +60,48 @@ public record Scenario(
         Optional<ContainerLimits> live,
         Map<String, Object> sweep,
         List<String> answer,
-        Map<String, Record> parts) {
+        Map<String, Record> parts,
+        Optional<Monitoring> monitor) {
+    /** Creates a scenario that does not say what is monitored. */
+    public Scenario(
+            String title,
+            String about,
+            long seed,
+            long durationNanos,
+            NetworkSpec network,
+            Optional<MachinesSpec> machines,
+            Optional<Nodes> nodes,
+            List<ServiceSpec> services,
+            Optional<WorkloadSpec> workload,
+            List<FaultSpec> faults,
+            List<OperatorSpec> operator,
+            Measuring measure,
+            List<Expect> expect,
+            Optional<ContainerLimits> live,
+            Map<String, Object> sweep,
+            List<String> answer,
+            Map<String, Record> parts) {
+        this(
+                title,
+                about,
+                seed,
+                durationNanos,
+                network,
+                machines,
+                nodes,
+                services,
+                workload,
+                faults,
+                operator,
+                measure,
+                expect,
+                live,
+                sweep,
+                answer,
+                parts,
+                Optional.empty());
+    }
+
     /** Creates a scenario with the usual answer and no further parts. */
     public Scenario(
             String title,
@@ -172,7 +215,8 @@ public record Scenario(
                 live,
                 sweep,
                 answer,
-                parts);
+                parts,
+                monitor);
     }
 
     private ClusterSpec cluster(NodeGroup group, Nodes nodes, Protocols protocols, MeasureSpec measures) {

@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Collects the timeline and the faults of a trial, up to the number that a record can hold. */
 public final class TimelineRecorder {
+    /** Text of the remark with which a timeline ends that has no room for more. */
+    public static final String FULL = "later events are not recorded";
+
     private static final int MOST = 10_000;
 
     private final List<TimelineEvent> events = new ArrayList<>();
@@ -29,7 +32,7 @@ public final class TimelineRecorder {
         if (events.size() < MOST) {
             events.add(new TimelineEvent(now, kind, node, term, text));
         } else if (events.size() == MOST) {
-            events.add(new TimelineEvent(now, Kind.REMARK, "-", 0, "later events are not recorded"));
+            events.add(new TimelineEvent(now, Kind.REMARK, "-", 0, FULL));
         }
     }
 

@@ -59,13 +59,29 @@ final class DrydockFiles {
         return switch (name.substring(0, slash)) {
             case RunFolder.FIGURES -> FIGURE.matcher(below).matches();
             case LiveFiles.SIMULATED -> isName(below);
+            case MonitorFiles.MONITOR -> MonitorFiles.NAMES.contains(below);
             default -> false;
         };
     }
 
     /** Returns true if Drydock wrote the file of this name; {@code /} separates folders. */
     boolean isOwn(String name) {
+        if (name.startsWith(MonitorFiles.MONITOR + "/")) {
+            return isName(name) && isOwnForMonitoring(name.substring(name.indexOf('/') + 1));
+        }
         return isName(name) && (isRun || looksOwn(name));
+    }
+
+    /** People keep files with these names themselves, so the content must match in the folder of a run too. */
+    private boolean isOwnForMonitoring(String name) {
+        String beginning = begins(folder.resolve(MonitorFiles.MONITOR).resolve(name));
+        return switch (name) {
+            case MonitorFiles.OPENMETRICS ->
+                (beginning.startsWith("# TYPE ") && beginning.contains("job=\"drydock\""))
+                        || beginning.equals("# EOF\n");
+            case MonitorFiles.TARGETS, MonitorFiles.TOKEN -> isOwnForMonitoring(MonitorFiles.CONFIGURATION);
+            default -> beginning.contains(MonitorFiles.MARK);
+        };
     }
 
     /** Returns the files written by Drydock, relative to the folder. */

@@ -1,5 +1,6 @@
 package dev.drydock.record.files;
 
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,6 +32,18 @@ final class LaterComponents {
         nulls(trial, "conflict", "censored");
         trial.path("verdicts").forEach(verdict -> nulls(verdict, "evidence"));
         trial.path("series").forEach(point -> nulls(point, "delay"));
+    }
+
+    /** @throws ClassCastException if the tree is not that of a live record */
+    static void fillLive(JsonNode live) {
+        lists(live, "servers");
+        for (JsonNode usage : live.path("usage")) {
+            for (String name : List.of("systemNanos", "memoryLimitBytes")) {
+                if (!usage.has(name)) {
+                    ((ObjectNode) usage).put(name, 0);
+                }
+            }
+        }
     }
 
     private static void nulls(JsonNode object, String... names) {

@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
 import org.HdrHistogram.HistogramLogWriter;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What the folder of a live run holds besides the files of any run.
@@ -119,7 +121,7 @@ public record LiveFiles(RunFolder folder) {
      * @throws RecordFileException if it cannot be read or is damaged
      */
     public Optional<LiveRecord> live() {
-        return readJson(LIVE, LiveRecord.class);
+        return readJson(LIVE, LiveRecord.class, LaterComponents::fillLive);
     }
 
     /**
@@ -128,7 +130,7 @@ public record LiveFiles(RunFolder folder) {
      * @throws RecordFileException if it cannot be read or is damaged
      */
     public Optional<LiveComparison> comparison() {
-        return readJson(COMPARISON, LiveComparison.class);
+        return readJson(COMPARISON, LiveComparison.class, tree -> {});
     }
 
     /**
@@ -175,10 +177,14 @@ public record LiveFiles(RunFolder folder) {
         folder.write(name, json::writeTo);
     }
 
-    private <T> Optional<T> readJson(String name, Class<T> type) {
+    private <T> Optional<T> readJson(String name, Class<T> type, Consumer<JsonNode> fill) {
         try {
-            return bytes(name).map(bytes -> RunJson.MAPPER.readValue(bytes, type));
-        } catch (JacksonException problem) {
+            return bytes(name).map(bytes -> {
+                JsonNode tree = RunJson.MAPPER.readTree(bytes);
+                fill.accept(tree);
+                return RunJson.MAPPER.treeToValue(tree, type);
+            });
+        } catch (JacksonException | ClassCastException problem) {
             throw RecordFileException.damaged(folder.file(name), "", problem);
         }
     }

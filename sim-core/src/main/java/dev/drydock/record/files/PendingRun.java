@@ -2,6 +2,7 @@ package dev.drydock.record.files;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -170,6 +171,9 @@ public final class PendingRun implements AutoCloseable {
         for (String below :
                 List.of(LiveFiles.SIMULATED + "/" + RunFolder.FIGURES, LiveFiles.SIMULATED, RunFolder.FIGURES)) {
             MissingFolders.removeIfEmpty(folder.resolve(below));
+        }
+        if (Files.isDirectory(folder.resolve(MonitorFiles.MONITOR), LinkOption.NOFOLLOW_LINKS)) {
+            MissingFolders.removeIfEmpty(folder.resolve(MonitorFiles.MONITOR));
         }
     }
 

@@ -5,10 +5,8 @@ import tools.jackson.databind.JsonNode;
 
 /** Resources used by a container over all its restarts, computed from the engine's statistics of the current one. */
 final class Usage {
-    private static final ResourceSample NOTHING = new ResourceSample(0, 0, 0, 0, 0, 0, 0, 0);
-
-    private ResourceSample before = NOTHING;
-    private ResourceSample present = NOTHING;
+    private ResourceSample before = ResourceSample.NOTHING;
+    private ResourceSample present = ResourceSample.NOTHING;
 
     /** Returns the resources used so far, given the engine's current statistics. */
     synchronized ResourceSample add(long nanos, JsonNode statistics) {
@@ -29,7 +27,9 @@ final class Usage {
                 earlier.readBytes() + later.readBytes(),
                 earlier.writtenBytes() + later.writtenBytes(),
                 earlier.receivedBytes() + later.receivedBytes(),
-                earlier.sentBytes() + later.sentBytes());
+                earlier.sentBytes() + later.sentBytes(),
+                later.systemNanos(),
+                later.memoryLimitBytes());
     }
 
     private static ResourceSample sample(long nanos, JsonNode statistics) {
@@ -42,18 +42,30 @@ final class Usage {
                 disk(statistics, "read"),
                 disk(statistics, "write"),
                 network(statistics, "rx_bytes"),
-                network(statistics, "tx_bytes"));
+                network(statistics, "tx_bytes"),
+                system(processor),
+                statistics.path("memory_stats").path("limit").asLong(0));
+    }
+
+    /** Returns the clock by which {@code docker stats} divides processor time. Old engines do not count processors. */
+    private static long system(JsonNode processor) {
+        int online = processor.path("online_cpus").asInt(0);
+        int processors = online > 0
+                ? online
+                : processor.path("cpu_usage").path("percpu_usage").size();
+        return processors == 0 ? 0 : processor.path("system_cpu_usage").asLong(0) / processors;
     }
 
     /**
-     * Returns the memory in use without the page cache, which the kernel frees when necessary. This is Docker's own
-     * formula, for both versions of control groups (Docker Engine API 1.41, ContainerStats).
+     * Returns the memory in use without inactive files, which the kernel frees first, as {@code docker stats} does.
+     * Version 1 of control groups has them in {@code total_inactive_file}.
      */
     private static long memory(JsonNode memory) {
         long usage = memory.path("usage").asLong(0);
         JsonNode details = memory.path("stats");
-        String cache = details.has("cache") ? "cache" : "inactive_file";
-        return Math.max(0, usage - details.path(cache).asLong(0));
+        long inactive = details.path(details.has("total_inactive_file") ? "total_inactive_file" : "inactive_file")
+                .asLong(0);
+        return inactive < usage ? usage - inactive : usage;
     }
 
     private static long disk(JsonNode statistics, String operation) {

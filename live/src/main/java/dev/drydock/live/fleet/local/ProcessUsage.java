@@ -19,7 +19,7 @@ final class ProcessUsage {
     private long processorBefore;
     private long readBefore;
     private long writtenBefore;
-    private ResourceSample present = new ResourceSample(0, 0, 0, 0, 0, 0, 0, 0);
+    private ResourceSample present = ResourceSample.NOTHING;
 
     /**
      * Returns the resources used so far.
@@ -52,7 +52,7 @@ final class ProcessUsage {
     }
 
     private static ResourceSample sample(long processor, long memory, long read, long written) {
-        return new ResourceSample(System.nanoTime(), processor, 0, memory, read, written, 0, 0);
+        return new ResourceSample(System.nanoTime(), processor, 0, memory, read, written, 0, 0, 0, 0);
     }
 
     /** Reads the numbers of a file with lines such as {@code VmRSS: 1234 kB}; empty if the file does not exist. */

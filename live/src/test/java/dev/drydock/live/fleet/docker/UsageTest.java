@@ -15,10 +15,12 @@ class UsageTest {
     }
 
     @Test
-    void memoryIsCountedWithoutThePageCache() {
-        assertThat(memory("{ \"usage\": 900, \"stats\": { \"cache\": 500, \"inactive_file\": 300 } }"))
+    void memoryIsCountedWithoutInactiveFiles() {
+        assertThat(
+                        memory(
+                                "{ \"usage\": 900, \"stats\": { \"cache\": 500, \"inactive_file\": 300, \"total_inactive_file\": 350 } }"))
                 .as("version 1 of control groups")
-                .isEqualTo(400);
+                .isEqualTo(550);
         assertThat(memory("{ \"usage\": 900, \"stats\": { \"file\": 500, \"inactive_file\": 300 } }"))
                 .as("version 2")
                 .isEqualTo(600);
@@ -34,5 +36,21 @@ class UsageTest {
                 .isEqualTo(70);
         assertThat(usage.add(2, Plans.json().readTree(life.formatted(5))).processorNanos())
                 .isEqualTo(75);
+    }
+
+    @Test
+    void theClockIsThatOfOneProcessor() {
+        String counted = """
+                { "cpu_stats": { "system_cpu_usage": 8000, "online_cpus": 4 }, "memory_stats": { "limit": 512 } }""";
+        String listed = """
+                { "cpu_stats": { "system_cpu_usage": 8000, "cpu_usage": { "percpu_usage": [1, 2] } } }""";
+
+        assertThat(new Usage().add(1, Plans.json().readTree(counted)))
+                .extracting("systemNanos", "memoryLimitBytes")
+                .containsExactly(2_000L, 512L);
+        assertThat(new Usage().add(1, Plans.json().readTree(listed)).systemNanos())
+                .isEqualTo(4_000);
+        assertThat(new Usage().add(1, Plans.json().readTree("{}")).systemNanos())
+                .isZero();
     }
 }

@@ -16,8 +16,8 @@ public final class GivenOptions {
      * Options that do not affect the results: where they are written, how they are shown, how fast they are computed,
      * and which trial is repeated.
      */
-    private static final Set<String> NOT_REPEATED =
-            Set.of("--out", "--json", "--junit", "--quiet", "--no-report", "--jobs", "--trial", "--variant");
+    private static final Set<String> NOT_REPEATED = Set.of(
+            "--out", "--json", "--junit", "--quiet", "--no-report", "--monitor", "--jobs", "--trial", "--variant");
 
     /** Options that change the scenario; {@link RunNames} describes their effect. */
     private static final Set<String> OF_SCENARIO = Set.of("--seed", "--set", "--plugin", "--model");

@@ -10,6 +10,7 @@ import dev.drydock.cli.rollout.PlacedLive;
 import dev.drydock.cli.run.ResultOptions;
 import dev.drydock.cli.run.RunPlace;
 import dev.drydock.cli.run.RunResults;
+import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Protocols;
@@ -110,6 +111,7 @@ public final class LiveCommand implements Callable<Integer> {
             return placed(loaded, protocols, typed);
         }
         return new LiveRun(
+                        given.file().toString(),
                         options,
                         results.withReport(),
                         results.junit(),
@@ -145,6 +147,11 @@ public final class LiveCommand implements Callable<Integer> {
         if (!idle.isEmpty()) {
             throw new InputException("containers placed by an orchestrator run once, in Docker, without a"
                     + " record: remove " + String.join(" ", idle));
+        }
+        if (loaded.scenario().monitor().isPresent()) {
+            Console.note(
+                    spec.commandLine(),
+                    "drydock: monitor has no effect here, because containers placed by an orchestrator run without a record; drydock run writes the simulation's");
         }
         return new PlacedLive(
                         loaded.scenario().seed(),

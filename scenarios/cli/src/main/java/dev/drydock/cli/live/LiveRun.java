@@ -1,6 +1,7 @@
 package dev.drydock.cli.live;
 
 import dev.drydock.cli.junit.JunitOption;
+import dev.drydock.cli.run.MonitorOutput;
 import dev.drydock.cli.run.RunPlace;
 import dev.drydock.cli.run.RunResults;
 import dev.drydock.cli.run.RunTests;
@@ -14,27 +15,34 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
+import dev.drydock.record.files.MonitorFiles;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TraceWriter;
+import dev.drydock.record.monitor.Monitoring;
+import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
 import dev.drydock.scenario.live.HostMeasurements;
+import dev.drydock.scenario.live.LiveMonitor;
 import dev.drydock.scenario.live.LiveTrials;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Runs a scenario live, simulates it, compares both, and saves and prints the results.
  *
+ * @param file of the scenario
  * @param withReport whether to write the HTML report
  */
 record LiveRun(
+        String file,
         LiveRunOptions options,
         boolean withReport,
         JunitOption junit,
@@ -55,12 +63,14 @@ record LiveRun(
             throw new InputException("all variants of a live run must have the same container limits: remove"
                     + " live from the sweep, and start a separate run for each value");
         }
-        LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario()), results::note);
+        MonitorOutput.checkFree(place.home());
+        LiveMonitor monitor = new LiveMonitor(new MonitorFiles(place.home()), sides.live(), file, results::note);
+        LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario()), monitor, results::note);
         loaded.variants()
                 .forEach(variant ->
                         live.require(variant.scenario().trial(sides.live().protocols())));
         try {
-            return run(live);
+            return run(live, monitor);
         } catch (FleetException | IllegalStateException e) {
             if (stop.isAsked() && !(e.getCause() instanceof ProcessErrorException)) {
                 return nothingMeasured();
@@ -80,14 +90,16 @@ record LiveRun(
         return Exit.FAILED;
     }
 
-    private int run(LiveTrials live) {
+    private int run(LiveTrials live, LiveMonitor monitor) {
         stop.whilePreparing();
         try (ProcessFleet fleet = open()) {
             CapabilityText.lines(fleet.capabilities()).forEach(results::note);
         }
         Runner runner = sides.live().runnerOn(live, options.trials);
         stop.whileMeasuring(runner, live);
-        runner.run(1);
+        try (monitor) {
+            runner.run(1);
+        }
         if (runner.done() == 0) {
             return nothingMeasured();
         }
@@ -105,6 +117,7 @@ record LiveRun(
             throw Records.incomplete(kept.folder(), kept.missing());
         }
         junit.write(() -> RunTests.of(record));
+        kept.monitor().report(results, kept.folder());
         return Exit.of(record);
     }
 
@@ -113,7 +126,11 @@ record LiveRun(
     }
 
     /** Folder of the run, the comparison if one was made, and errors for files that could not be written. */
-    private record Kept(RunFolder folder, Optional<LiveComparison> comparison, List<RecordFileException> missing) {}
+    private record Kept(
+            RunFolder folder,
+            Optional<LiveComparison> comparison,
+            MonitorOutput monitor,
+            List<RecordFileException> missing) {}
 
     private Kept write(RunRecord record, Runner runner, HostMeasurements seen) {
         boolean compares = compares();
@@ -131,8 +148,13 @@ record LiveRun(
                 Optional<LiveComparison> comparison = compares ? compared(record, seen, live) : Optional.empty();
                 comparison.ifPresent(live::write);
                 List<RecordFileException> missing =
-                        withReport ? Records.page(record, files.files(), results::warn) : List.of();
-                return new Kept(place.keep(files, record.interrupted()), comparison, missing);
+                        new ArrayList<>(withReport ? Records.page(record, files.files(), results::warn) : List.of());
+                MonitorOutput monitor = new MonitorOutput(
+                        record,
+                        LiveResults.in(files.files()),
+                        sides.live().loaded().scenario().monitor().orElse(Monitoring.DEFAULTS));
+                missing.addAll(monitor.write(files.files()));
+                return new Kept(place.keep(files, record.interrupted()), comparison, monitor, missing);
             }
         } catch (RecordFileException e) {
             throw new EnvironmentException(e.getMessage() + "; " + left, e);

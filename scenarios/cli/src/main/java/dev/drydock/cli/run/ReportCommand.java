@@ -13,6 +13,8 @@ import dev.drydock.report.live.LiveResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,6 +32,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "  drydock report runs/leader-crash-five-regions-42",
             "  drydock report runs/leader-crash-five-regions-42 --out /tmp/page",
+            "  # for Prometheus and Grafana, with a sample every 15 s",
+            "  drydock report runs/latest --monitor --set monitor.scrape_interval=15s",
             "  # to publish it beside the folder dist/lab",
             "  drydock report runs/latest --out site/crash --lab ../lab/index.html"
         })
@@ -49,6 +53,15 @@ public final class ReportCommand implements Callable<Integer> {
             description = "Address of a published lab page, in which the report's buttons open the player, such as"
                     + " ../lab/index.html.")
     private String lab;
+
+    @Option(names = "--monitor", description = "Also write the run for Prometheus and Grafana.")
+    private boolean monitor;
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Change a key under monitor; implies --monitor, and may be repeated.")
+    private List<String> settings = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the results as JSON instead of a table.")
     private boolean json;
@@ -74,16 +87,28 @@ public final class ReportCommand implements Callable<Integer> {
                     + " contains another run, whose report would be replaced; choose another folder" + " with --out");
         }
         Optional<LiveResults> live = LiveResults.in(from);
+        Optional<MonitorOutput> output = Optional.empty();
+        if (monitor || !settings.isEmpty()) {
+            output = Optional.of(new MonitorOutput(run, live, MonitorOutput.stored(run, from, settings)));
+            output.get().checkSize();
+            MonitorOutput.checkFree(to);
+        }
         try (PendingRun page = PendingRun.in(to)) {
             Reports.write(run, live, page.files())
                     .ifPresent(warning -> spec.commandLine().getErr().println("drydock: " + warning));
             if (lab != null) {
                 Reports.linkTo(lab, page.files());
             }
+            output.flatMap(each -> each.write(page.files()).stream().findFirst())
+                    .ifPresent(failure -> {
+                        throw failure;
+                    });
             page.commitPage();
         }
         spec.commandLine().getErr().flush();
-        new RunResults(spec, json, quiet).print(run, live.flatMap(LiveResults::comparison), to);
+        RunResults results = new RunResults(spec, json, quiet);
+        results.print(run, live.flatMap(LiveResults::comparison), to);
+        output.ifPresent(each -> each.report(results, to));
         return Exit.OK;
     }
 

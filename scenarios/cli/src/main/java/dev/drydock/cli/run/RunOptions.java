@@ -51,6 +51,11 @@ final class RunOptions {
             description = "Number of the variant for --trial, in a sweep. Default: 1.")
     int variant;
 
+    @Option(
+            names = "--monitor",
+            description = "Also write the run for Prometheus and Grafana, as the key monitor does.")
+    boolean monitor;
+
     @Mixin
     ResultOptions results;
 
@@ -69,6 +74,9 @@ final class RunOptions {
         }
         if (trial != null && results.junit().isGiven()) {
             throw new InputException("--junit only applies to whole runs: remove it, or remove --trial");
+        }
+        if (trial != null && monitor) {
+            throw new InputException("--monitor only applies to whole runs: remove it, or remove --trial");
         }
         results.junit().check();
         if (trial == null && variant != 1) {

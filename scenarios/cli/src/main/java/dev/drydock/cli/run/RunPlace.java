@@ -81,7 +81,7 @@ public final class RunPlace {
     }
 
     /** The folder of this run, which may not exist yet. */
-    RunFolder home() {
+    public RunFolder home() {
         List<Path> names = names(folder);
         if (isNamed) {
             return new RunFolder(folder);

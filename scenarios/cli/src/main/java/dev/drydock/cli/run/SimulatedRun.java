@@ -17,6 +17,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.record.monitor.Monitoring;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
@@ -27,6 +28,7 @@ import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -82,8 +84,12 @@ final class SimulatedRun {
             given.run().map(GivenRun::record).ifPresent(replay::checkIsIn);
             return replay.run(loaded.variants(), protocols, place.home(), place.record(), interruption);
         }
+        Optional<Monitoring> monitoring = loaded.scenario()
+                .monitor()
+                .or(() -> Optional.of(Monitoring.DEFAULTS).filter(usual -> options.monitor));
+        monitoring.ifPresent(wanted -> MonitorOutput.checkFree(place.home()));
         Runner runner = simulate(run, interruption);
-        return runner.done() == 0 ? nothing() : keep(run.record(runner), runner, place);
+        return runner.done() == 0 ? nothing() : keep(run.record(runner), runner, place, monitoring);
     }
 
     /** Differences from a plain run of the scenario, as parts of a name. */
@@ -118,17 +124,19 @@ final class SimulatedRun {
         return Exit.FAILED;
     }
 
-    private int keep(RunRecord record, Runner runner, RunPlace place) {
-        List<RecordFileException> missing;
+    private int keep(RunRecord record, Runner runner, RunPlace place, Optional<Monitoring> monitoring) {
+        Optional<MonitorOutput> monitor = monitoring.map(wanted -> new MonitorOutput(record, Optional.empty(), wanted));
+        List<RecordFileException> missing = new ArrayList<>();
         RunFolder folder;
         try (PendingRun files = place.begin()) {
-            missing = Records.write(
+            missing.addAll(Records.write(
                     record,
                     place.fingerprint(),
                     runner.firstHistory(),
                     files.files(),
                     options.results.withReport(),
-                    results::warn);
+                    results::warn));
+            monitor.ifPresent(output -> missing.addAll(output.write(files.files())));
             RunFolder home = place.home();
             folder = place.keep(files, record.interrupted());
             if (!folder.equals(home)) {
@@ -146,6 +154,9 @@ final class SimulatedRun {
         results.speed(record, runner.events(), runner.simulatedNanos());
         if (record.interrupted() && options.results.withReport()) {
             results.withoutFigures(folder);
+        }
+        if (monitor.isPresent()) {
+            monitor.get().report(results, folder);
         }
         return Exit.of(record);
     }

@@ -122,7 +122,7 @@ final class LiveTrialPlan {
                 members,
                 group.map(nodes -> nodes.plan(streams)),
                 serverFaults,
-                new Window(measure.durationNanos(), measure.warmupNanos(), grace()),
+                new Window(measure.durationNanos(), measure.warmupNanos(), grace(), measure.intervalNanos()),
                 options.proof() && load.isPresent(),
                 streams::stream,
                 services.stream().findFirst().flatMap(ServiceMembers::registry));
@@ -157,7 +157,7 @@ final class LiveTrialPlan {
             notes.addAll(results.notes());
             sampled.add(LiveRecord.Sampled.of(LiveRecord.Kind.LATE, name, results.lateness()));
         });
-        return new LiveRecord(live.engine(), live.means(), sampled, live.usage(), notes);
+        return new LiveRecord(live.engine(), live.means(), sampled, live.usage(), notes, live.servers());
     }
 
     /** Duration of the load: as planned, unless the run was stopped. */

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 public final class LiveTrials implements TrialRunner {
     private final Supplier<ProcessFleet> fleets;
     private final LiveOptions options;
+    private final LiveMonitor monitor;
     private final Consumer<String> progress;
     private final HostMeasurements seen = new HostMeasurements();
     private Conductor conducting;
@@ -50,7 +51,9 @@ public final class LiveTrials implements TrialRunner {
      *
      * @param progress receives short descriptions of the current step
      */
-    public LiveTrials(Supplier<ProcessFleet> fleets, LiveOptions options, Consumer<String> progress) {
+    public LiveTrials(
+            Supplier<ProcessFleet> fleets, LiveOptions options, LiveMonitor monitor, Consumer<String> progress) {
+        this.monitor = monitor;
         this.fleets = fleets;
         this.options = options;
         this.progress = progress;
@@ -131,7 +134,8 @@ public final class LiveTrials implements TrialRunner {
         try (ProcessFleet fleet = fleets.get()) {
             Conductor conductor = new Conductor(fleet, progress);
             conducts(conductor, number);
-            RunResults collected = conductor.run(plan.plan(conductor.open(plan.processes())));
+            RunResults collected =
+                    conductor.run(plan.plan(conductor.open(plan.processes())), monitor.of(seen.variant(spec), number));
             boolean isCut = isCut(number, plan, collected);
             TrialData material = plan.material(number, collected);
             if (options.trace()) {

@@ -23,6 +23,7 @@ class GivenOptionsTest {
             "--junit",
             "--quiet",
             "--no-report",
+            "--monitor",
             "--jobs",
             "--trial",
             "--variant",

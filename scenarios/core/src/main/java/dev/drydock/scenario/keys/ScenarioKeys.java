@@ -236,6 +236,12 @@ public final class ScenarioKeys {
                                 + " 512 MiB.",
                         "{ cpu: 0.5, memory: 256MiB }",
                         Scenario::live)
+                .optional(
+                        MonitorKeys.KEY,
+                        MonitorKeys.FORM,
+                        "Writes the run for Prometheus and Grafana; changes no result. Default: only live runs are written.",
+                        "{ scrape_interval: 15s }",
+                        Scenario::monitor)
                 .key(
                         "sweep",
                         new MapForm<>("paths of keys", new SweptForm()),
@@ -264,6 +270,7 @@ public final class ScenarioKeys {
     private static Scenario scenario(MapOf map, Protocols protocols) {
         Map<String, Record> parts = new LinkedHashMap<>();
         protocols.parts().keySet().forEach(key -> map.<Record>maybe(key).ifPresent(options -> parts.put(key, options)));
+        MonitorKeys.checkNotSwept(map.<Map<String, Object>>the("sweep").keySet());
         long duration = map.the("duration");
         Measuring measure = map.the("measure");
         List<ServiceSpec> services = ServiceKeys.together(
@@ -288,7 +295,8 @@ public final class ScenarioKeys {
                 map.<List<String>>maybe("answer").orElse(List.of()).stream()
                         .map(entry::plain)
                         .toList(),
-                parts);
+                parts,
+                map.maybe(MonitorKeys.KEY));
     }
 
     /**

@@ -43,7 +43,8 @@ final class SameTraffic {
                 modelled.live(),
                 modelled.sweep(),
                 modelled.answer(),
-                modelled.parts());
+                modelled.parts(),
+                modelled.monitor());
     }
 
     private static ServiceSpec of(ServiceSpec service, ServiceSpec plain) {

@@ -1,0 +1,229 @@
+package dev.drydock.report.monitor;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Outcome;
+import dev.drydock.record.SeriesPoint;
+import dev.drydock.record.ServerLoad;
+import dev.drydock.record.Track;
+import dev.drydock.record.TrialRecord;
+import dev.drydock.record.course.QueueMeasures;
+import dev.drydock.record.monitor.Metric;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.LongToDoubleFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** The signals of what a trial has recorded for each interval: its series and its tracks. */
+final class CurveSignals {
+    private static final double NANOS = 1e9;
+    private static final String IN_FLIGHT = "inFlight";
+
+    private final TrialRecord trial;
+    private final long end;
+    private final long interval;
+
+    /** @param end of the load */
+    CurveSignals(TrialRecord trial, long end) {
+        this.trial = trial;
+        this.end = end;
+        this.interval = trial.series().size() > 1
+                ? trial.series().get(1).fromNanos()
+                : trial.tracks().stream()
+                        .mapToLong(Track::intervalNanos)
+                        .findFirst()
+                        .orElse(trial.series().isEmpty() ? 1 : Math.max(1, end));
+    }
+
+    /** Returns the length of the intervals; 1 if the trial has none. */
+    long intervalNanos() {
+        return interval;
+    }
+
+    /** Returns the service whose measures have no prefix, and whose requests a series can be of. */
+    static Optional<String> entry(TrialRecord trial) {
+        return Stream.concat(
+                        trial.tracks().stream()
+                                .filter(track -> track.name().equals(IN_FLIGHT))
+                                .map(Track::owner),
+                        trial.loads().stream().map(ServerLoad::service))
+                .filter(service -> !trial.measures().containsKey(service + "." + Measures.GOODPUT))
+                .findFirst();
+    }
+
+    /** A trial with a service and clients of a group has one series: live that of the group, simulated that of the service. */
+    List<Signal> signals(boolean isLive) {
+        List<Signal> signals = new ArrayList<>();
+        if (!trial.series().isEmpty()) {
+            boolean ofGroup = !trial.measures().containsKey(Measures.GOODPUT)
+                    || (isLive && trial.measures().containsKey(Measures.THROUGHPUT));
+            signals.addAll(ofGroup ? operations() : requests(entry(trial).orElse("")));
+        }
+        trial.tracks().stream()
+                .filter(track -> !track.values().isEmpty())
+                .map(this::signal)
+                .forEach(signals::add);
+        return signals;
+    }
+
+    private List<Signal> operations() {
+        return List.of(
+                Signal.of(Metric.OPERATIONS, total(SeriesPoint::ok), "outcome", Metric.label(Outcome.OK)),
+                Signal.of(Metric.OPERATIONS, total(SeriesPoint::failed), "outcome", Metric.label(Outcome.FAIL)),
+                Signal.of(Metric.OPERATIONS, total(SeriesPoint::unknown), "outcome", Metric.label(Outcome.INFO)),
+                summary(Metric.OPERATION_DURATION, List.of()));
+    }
+
+    private List<Signal> requests(String service) {
+        return List.of(
+                Signal.of(
+                        Metric.REQUESTS,
+                        total(SeriesPoint::ok),
+                        "service",
+                        service,
+                        "outcome",
+                        Metric.label(Outcome.OK)),
+                Signal.of(
+                        Metric.REQUESTS,
+                        total(SeriesPoint::failed),
+                        "service",
+                        service,
+                        "outcome",
+                        Metric.label(Outcome.FAIL)),
+                summary(Metric.REQUEST_DURATION, List.of("service", service)));
+    }
+
+    private Signal summary(Metric metric, List<String> labels) {
+        return new Signal(
+                metric,
+                labels,
+                List.of(
+                        new Signal.Line("", List.of("quantile", "0.5"), quantile(SeriesPoint::p50Nanos)),
+                        new Signal.Line("", List.of("quantile", "0.99"), quantile(SeriesPoint::p99Nanos)),
+                        new Signal.Line("_sum", List.of(), total(point -> point.meanNanos() * point.ok() / NANOS)),
+                        new Signal.Line("_count", List.of(), total(SeriesPoint::ok))),
+                Long.MAX_VALUE);
+    }
+
+    private LongToDoubleFunction quantile(ToDoubleFunction<SeriesPoint> nanos) {
+        return latest(
+                trial.series().stream()
+                        .mapToDouble(point -> point.ok() == 0 ? Double.NaN : nanos.applyAsDouble(point) / NANOS)
+                        .toArray(),
+                interval,
+                Double.NaN);
+    }
+
+    private LongToDoubleFunction total(ToDoubleFunction<SeriesPoint> each) {
+        return latest(sums(trial.series().stream().mapToDouble(each).toArray()), interval, 0);
+    }
+
+    private static double[] sums(double[] values) {
+        double[] sums = values.clone();
+        for (int i = 1; i < sums.length; i++) {
+            sums[i] += sums[i - 1];
+        }
+        return sums;
+    }
+
+    /** Returns the value of the last interval that has ended by a time. */
+    private LongToDoubleFunction latest(double[] values, long length, double atFirst) {
+        return nanos -> {
+            long ended = nanos >= end ? values.length : Math.min(values.length, nanos / length);
+            return ended == 0 ? atFirst : values[(int) ended - 1];
+        };
+    }
+
+    private Signal signal(Track track) {
+        boolean isOfService = trial.tracks().stream()
+                .anyMatch(
+                        other -> other.name().equals(IN_FLIGHT) && other.owner().equals(track.owner()));
+        boolean isOfWorkload =
+                trial.replicas().stream().anyMatch(point -> point.workload().equals(track.owner()));
+        return Stream.of(
+                        isOfService ? ofService(track) : Optional.<Signal>empty(),
+                        isOfWorkload ? ofWorkload(track) : Optional.<Signal>empty())
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseGet(() -> track.name().equals(Measures.OPERATIONS_REFUSED)
+                        ? Signal.of(Metric.OPERATIONS_REFUSED, latest(sums(values(track)), track.intervalNanos(), 0))
+                        : Signal.of(
+                                Metric.TRACK,
+                                gauge(track),
+                                "track",
+                                track.name(),
+                                "owner",
+                                track.owner(),
+                                "unit",
+                                unit(track)));
+    }
+
+    private Optional<Signal> ofService(Track track) {
+        String name = track.owner();
+        return Optional.ofNullable(
+                switch (track.name()) {
+                    case IN_FLIGHT -> Signal.of(Metric.IN_FLIGHT, gauge(track), "service", name);
+                    case "connections.open" -> Signal.of(Metric.CONNECTIONS, gauge(track), "service", name);
+                    case "connections.waiting" -> Signal.of(Metric.CONNECTION_WAITS, gauge(track), "service", name);
+                    case "connections.serversWithout" -> Signal.of(Metric.UNCONNECTED, gauge(track), "service", name);
+                    case "discovery.deadListed" -> Signal.of(Metric.DEAD_LISTED, gauge(track), "service", name);
+                    case "discovery.newWait" -> Signal.of(Metric.NEW_UNLISTED, gauge(track), "service", name);
+                    case "discovery.livingRemoved" -> Signal.of(Metric.LIVING_REMOVED, gauge(track), "service", name);
+                    case "length" -> Signal.of(Metric.QUEUE_READY, gauge(track), "queue", name);
+                    case "messages" -> Signal.of(Metric.QUEUE_MESSAGES, gauge(track), "queue", name);
+                    case "lag" -> Signal.of(Metric.QUEUE_LAG, gauge(track), "queue", name);
+                    case "paused" -> Signal.of(Metric.QUEUE_PAUSED, gauge(track), "queue", name);
+                    case "age" -> Signal.of(Metric.QUEUE_AGE, gauge(track), "queue", name);
+                    case QueueMeasures.REDELIVERED ->
+                        Signal.of(Metric.QUEUE_REDELIVERIES, events(track), "queue", name);
+                    case QueueMeasures.DUPLICATES -> Signal.of(Metric.QUEUE_DUPLICATES, events(track), "queue", name);
+                    case QueueMeasures.DEAD_LETTERS ->
+                        Signal.of(Metric.QUEUE_DEAD_LETTERS, events(track), "queue", name);
+                    case QueueMeasures.REFUSED -> Signal.of(Metric.QUEUE_REFUSED, events(track), "queue", name);
+                    case QueueMeasures.LOSSES -> Signal.of(Metric.QUEUE_LOST, events(track), "queue", name);
+                    default -> null;
+                });
+    }
+
+    /** The tracks of probes are totals already. */
+    private Optional<Signal> ofWorkload(Track track) {
+        return Optional.ofNullable(
+                        switch (track.name()) {
+                            case "running" -> Metric.REPLICAS_RUNNING;
+                            case "probes.failed" -> Metric.PROBE_FAILURES;
+                            case "probes.restarts" -> Metric.PROBE_RESTARTS;
+                            default -> null;
+                        })
+                .map(metric -> Signal.of(metric, gauge(track), "workload", track.owner()));
+    }
+
+    private static double[] values(Track track) {
+        double unit = track.unit() == Measure.Unit.NANOSECONDS ? NANOS : 1;
+        return track.values().stream().mapToDouble(value -> value / unit).toArray();
+    }
+
+    private static String unit(Track track) {
+        return switch (track.unit()) {
+            case NANOSECONDS -> "seconds";
+            case SHARE -> "ratio";
+            case PER_SECOND, COUNT, BYTES -> track.unit().name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    private LongToDoubleFunction gauge(Track track) {
+        return latest(values(track), track.intervalNanos(), 0);
+    }
+
+    /** Turns events per second into their number so far. */
+    private LongToDoubleFunction events(Track track) {
+        double[] counts = values(track);
+        long length = track.intervalNanos();
+        for (int i = 0; i < counts.length; i++) {
+            counts[i] = Math.rint(counts[i] * Math.max(0, Math.min(length, end - i * length)) / NANOS);
+        }
+        return latest(sums(counts), length, 0);
+    }
+}

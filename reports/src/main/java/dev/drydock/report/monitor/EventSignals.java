@@ -1,0 +1,161 @@
+package dev.drydock.report.monitor;
+
+import dev.drydock.record.FaultBand;
+import dev.drydock.record.ReplicaPoint;
+import dev.drydock.record.ServerLoad;
+import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.TimelineEvent.Kind;
+import dev.drydock.record.TrialRecord;
+import dev.drydock.record.course.TimelineRecorder;
+import dev.drydock.record.monitor.Metric;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongToDoubleFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** The signals of what a trial has recorded as events: states of nodes and servers, replicas, and faults. */
+final class EventSignals {
+    private static final List<Kind> ROLES =
+            List.of(Kind.LEARNER, Kind.FOLLOWER, Kind.PRE_CANDIDATE, Kind.CANDIDATE, Kind.LEADER);
+
+    private final TrialRecord trial;
+    private final Map<String, List<TimelineEvent>> byProcess = new LinkedHashMap<>();
+    private final List<Signal> signals = new ArrayList<>();
+    private final long until;
+
+    private EventSignals(TrialRecord trial) {
+        this.trial = trial;
+        this.until = cutOff(trial).orElse(Long.MAX_VALUE);
+        trial.timeline()
+                .forEach(event -> byProcess
+                        .computeIfAbsent(event.node(), name -> new ArrayList<>())
+                        .add(event));
+    }
+
+    static List<Signal> of(TrialRecord trial) {
+        EventSignals all = new EventSignals(trial);
+        all.byProcess.forEach((name, events) -> {
+            if (name.matches("n\\d+")) {
+                all.addNode(name, events);
+            }
+        });
+        all.addServers();
+        all.addReplicas();
+        all.addFaults();
+        return all.signals;
+    }
+
+    /** Returns when the timeline was full; empty if it is complete. */
+    static OptionalLong cutOff(TrialRecord trial) {
+        return trial.timeline().stream()
+                .filter(event -> event.kind() == Kind.REMARK && event.text().equals(TimelineRecorder.FULL))
+                .mapToLong(TimelineEvent::timeNanos)
+                .findFirst();
+    }
+
+    private void add(Metric metric, LongToDoubleFunction value, String process, String component, String... more) {
+        String[] labels = Stream.concat(Stream.of("process", process, "component", component), Stream.of(more))
+                .toArray(String[]::new);
+        signals.add(Signal.of(metric, value, labels).until(until));
+    }
+
+    /** A node that is not up has no role: a file cannot mark series as stale, as a failed scrape does. */
+    private void addNode(String name, List<TimelineEvent> events) {
+        Steps up = up(events, false);
+        Steps role = new Steps();
+        Steps term = new Steps();
+        Steps elections = new Steps();
+        int candidacies = 0;
+        for (TimelineEvent event : events) {
+            if (event.kind() == Kind.STARTED) {
+                role.set(event.timeNanos(), ROLES.indexOf(Kind.FOLLOWER));
+            } else if (ROLES.contains(event.kind())) {
+                role.set(event.timeNanos(), ROLES.indexOf(event.kind()));
+                term.set(event.timeNanos(), (double) event.term());
+                candidacies += event.kind() == Kind.CANDIDATE ? 1 : 0;
+                elections.set(event.timeNanos(), candidacies);
+            }
+        }
+        add(Metric.UP, up, name, "node");
+        for (Kind each : ROLES) {
+            int index = ROLES.indexOf(each);
+            add(
+                    Metric.ROLE,
+                    nanos -> (int) role.applyAsDouble(nanos) == index ? up.applyAsDouble(nanos) : 0,
+                    name,
+                    "node",
+                    "role",
+                    each.name().toLowerCase(Locale.ROOT));
+        }
+        add(Metric.TERM, term, name, "node");
+        add(Metric.ELECTIONS, elections, name, "node");
+    }
+
+    private static Steps up(List<TimelineEvent> events, boolean atFirst) {
+        Steps up = new Steps();
+        up.set(Long.MIN_VALUE, atFirst ? 1 : 0);
+        for (TimelineEvent event : events) {
+            switch (event.kind()) {
+                case STARTED, RESUMED -> up.set(event.timeNanos(), 1);
+                case CRASHED, HALTED, PAUSED -> up.set(event.timeNanos(), 0);
+                default -> {}
+            }
+        }
+        return up;
+    }
+
+    /** Servers may be containers, which come and go; the replicas then say how many there are. */
+    private void addServers() {
+        if (!trial.replicas().isEmpty()) {
+            return;
+        }
+        String entry = CurveSignals.entry(trial).orElse("");
+        for (ServerLoad load : trial.loads()) {
+            String shown = load.service().equals(entry) ? load.server() : load.service() + "." + load.server();
+            add(
+                    Metric.UP,
+                    up(byProcess.getOrDefault(shown, List.of()), true),
+                    load.service() + "-" + load.server(),
+                    "server");
+        }
+    }
+
+    private void addReplicas() {
+        Map<String, List<ReplicaPoint>> byWorkload = new LinkedHashMap<>();
+        trial.replicas()
+                .forEach(point -> byWorkload
+                        .computeIfAbsent(point.workload(), name -> new ArrayList<>())
+                        .add(point));
+        byWorkload.forEach((workload, points) -> {
+            signals.add(Signal.of(Metric.REPLICAS_WANTED, steps(points, ReplicaPoint::wanted), "workload", workload));
+            signals.add(
+                    Signal.of(Metric.REPLICAS_AVAILABLE, steps(points, ReplicaPoint::available), "workload", workload));
+            signals.add(Signal.of(Metric.REPLICAS_SERVING, steps(points, ReplicaPoint::serving), "workload", workload));
+        });
+    }
+
+    private static Steps steps(List<ReplicaPoint> points, ToDoubleFunction<ReplicaPoint> number) {
+        Steps steps = new Steps();
+        points.forEach(point -> steps.set(point.timeNanos(), number.applyAsDouble(point)));
+        return steps;
+    }
+
+    private void addFaults() {
+        Map<String, List<FaultBand>> byText = new LinkedHashMap<>();
+        trial.faults()
+                .forEach(band -> byText.computeIfAbsent(band.what(), what -> new ArrayList<>())
+                        .add(band));
+        byText.forEach((what, bands) -> signals.add(Signal.of(
+                Metric.FAULT, nanos -> bands.stream().anyMatch(band -> lasts(band, nanos)) ? 1 : 0, "fault", what)));
+    }
+
+    /** A fault that never ended is recorded as ending with the trial. */
+    private boolean lasts(FaultBand band, long nanos) {
+        return band.fromNanos() <= nanos && (nanos < band.untilNanos() || band.untilNanos() >= trial.simulatedNanos());
+    }
+}
