@@ -17,7 +17,6 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -44,8 +43,8 @@ public final class Ledger {
     private final List<TimelineEvent> timeline = new ArrayList<>();
     /** Takes the key of each dead letter; null if they are discarded. */
     private LongConsumer deadLetters;
-
-    private QueueWitness[] witnesses = {};
+    /** Null if nobody watches. */
+    private QueueWitness witness;
 
     /**
      * Creates the ledger of a service with a broker.
@@ -103,13 +102,12 @@ public final class Ledger {
 
     /** Reports every step to a witness as well. */
     public void watch(QueueWitness watching) {
-        witnesses = Arrays.copyOf(witnesses, witnesses.length + 1);
-        witnesses[witnesses.length - 1] = watching;
+        witness = witness == null ? watching : new BothWitnesses(witness, watching);
     }
 
     /** Returns true if there is a witness. */
     public boolean isWatched() {
-        return witnesses.length > 0;
+        return witness != null;
     }
 
     /** Adds a message that is published now, and returns its row. The broker must store it or refuse it. */
@@ -124,7 +122,7 @@ public final class Ledger {
         messages.set(row, Extra.SEED, draw.seed);
         times.began(now);
         laws.published++;
-        for (QueueWitness witness : witnesses) {
+        if (witness != null) {
             witness.published(now, row, messages.serial(row), poisoned);
         }
         return row;
@@ -138,7 +136,7 @@ public final class Ledger {
         if (confirms) {
             answer(row, Ended.OK);
         }
-        for (QueueWitness witness : witnesses) {
+        if (witness != null) {
             witness.stored(simulation.now(), row, partition, offset, key);
         }
     }
@@ -181,14 +179,14 @@ public final class Ledger {
     }
 
     private void reportLength() {
-        for (QueueWitness witness : witnesses) {
+        if (witness != null) {
             witness.holds(simulation.now(), stats.length(), stats.held());
         }
     }
 
     /** The consumer on this core of a server is free and looks for work. */
     void asks(int server, int core) {
-        for (QueueWitness witness : witnesses) {
+        if (witness != null) {
             witness.asks(server, core);
         }
     }
@@ -234,7 +232,7 @@ public final class Ledger {
             laws.lost(messages.serial(row), now, why);
             step(row, Step.LOST, -1, why);
             settle(row, Ended.FAILED, 0, -1);
-        } else if (isWatched() && messages.is(row, Messages.DONE)) {
+        } else if (witness != null && messages.is(row, Messages.DONE)) {
             step(row, Step.ACKNOWLEDGED, -1, why);
         }
         waits(row, false);
@@ -265,7 +263,7 @@ public final class Ledger {
     }
 
     void step(int row, Step step, int server, String why) {
-        for (QueueWitness witness : witnesses) {
+        if (witness != null) {
             witness.step(simulation.now(), row, step, server, why);
         }
     }
@@ -275,7 +273,7 @@ public final class Ledger {
         if (timeline.size() < MOST_REMARKS) {
             timeline.add(new TimelineEvent(simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, text));
         }
-        for (QueueWitness witness : witnesses) {
+        if (witness != null) {
             witness.remark(simulation.now(), text);
         }
     }

@@ -1,0 +1,43 @@
+package dev.drydock.sim.service.queue;
+
+import dev.drydock.engine.balance.QueueWitness;
+
+/** Passes what a {@link Ledger} reports to two witnesses, such as the player and a trace. */
+record BothWitnesses(QueueWitness first, QueueWitness second) implements QueueWitness {
+
+    @Override
+    public void asks(int server, int core) {
+        first.asks(server, core);
+        second.asks(server, core);
+    }
+
+    @Override
+    public void holds(long now, long waiting, long all) {
+        first.holds(now, waiting, all);
+        second.holds(now, waiting, all);
+    }
+
+    @Override
+    public void published(long now, int message, long serial, boolean poisoned) {
+        first.published(now, message, serial, poisoned);
+        second.published(now, message, serial, poisoned);
+    }
+
+    @Override
+    public void stored(long now, int message, int partition, long offset, String key) {
+        first.stored(now, message, partition, offset, key);
+        second.stored(now, message, partition, offset, key);
+    }
+
+    @Override
+    public void step(long now, int message, Step step, int server, String why) {
+        first.step(now, message, step, server, why);
+        second.step(now, message, step, server, why);
+    }
+
+    @Override
+    public void remark(long now, String text) {
+        first.remark(now, text);
+        second.remark(now, text);
+    }
+}
