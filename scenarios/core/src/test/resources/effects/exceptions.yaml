@@ -98,3 +98,5 @@
 - reason: It only names the image.
   in: [swarm, kubernetes, compose, placement, side-by-side, service-in-containers, group-in-containers]
   keys: [nodes.containers.web.image.name]
+- reason: They choose what is written after the trials, which MonitorTest checks.
+  keys: [monitor.scrape_interval, monitor.startTime, monitor.trials, monitor.write]

@@ -1,5 +1,7 @@
 package dev.drydock.scenario.theory;
 
+import org.apache.commons.math3.util.FastMath;
+
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.sim.service.queue.kafka.Assignors;
 import dev.drydock.sim.service.spec.BrokerSpec;
@@ -60,7 +62,7 @@ final class BrokerTheory {
         }
         QueueModel inTurn = new RoundRobin(farm.arrivals(), farm.serviceRate(), consumers);
         double busy = inTurn.meanWait().orElseThrow() / inTurn.meanSojourn();
-        return Optional.of(known(inTurn)).filter(any -> StrictMath.pow(busy, rabbit.window()) <= RARELY);
+        return Optional.of(known(inTurn)).filter(any -> FastMath.pow(busy, rabbit.window()) <= RARELY);
     }
 
     /** Dropping the head loses as many messages as refusing new ones, but the others wait less. */
