@@ -17,7 +17,7 @@ queues:
       prefetch: 0
       # Whether the broker forgets a message as soon as it has sent it. Then there is no prefetch limit.
       autoAck: false
-      # Whether a consumer returns a message that fails (basic.nack); otherwise it becomes a dead letter.
+      # Whether a consumer returns a message that fails (basic.reject); otherwise it becomes a dead letter.
       requeue: true
       # Time after which a message expires, once it is at the head of the queue. Default: never.
       #message-ttl: 1m
@@ -25,7 +25,7 @@ queues:
       #expiration: 500ms..3s
       # Max number of ready messages; unacknowledged ones do not count. Default: no limit.
       #max-length: 10000
-      # What a full queue does: drop-head, reject-publish or reject-publish-dlx.
+      # What a full queue does: drop-head, reject-publish or reject-publish-dlx. A quorum queue rejects from one message over max-length until it is down to 80% of it.
       overflow: drop-head
       # Number of times a quorum queue delivers a message again before it becomes a dead letter; -1: no limit. Default: 20, as from RabbitMQ 4.0.
       #delivery-limit: 3
@@ -160,7 +160,7 @@ queues:
       ignoreKeys: false
       # With ignoreKeys: what the producer sends to a partition before it changes to another (batch.size).
       batchSize: 16KiB
-      # With ignoreKeys: the size of a message.
+      # The size of a message. It fills batchSize, and the 1MiB that a consumer reads of one partition before it turns to the next.
       messageSize: 1KiB
       # Time for which the producer keeps a message while the broker is down (delivery.timeout.ms).
       deliveryTimeout: 120s
@@ -168,7 +168,7 @@ queues:
       groupProtocol: classic
       # range, roundrobin, sticky or cooperative-sticky (partition.assignment.strategy); with groupProtocol consumer: uniform or range (group.remote.assignor). Default: range, or uniform.
       #assignor: cooperative-sticky
-      # Time without a heartbeat after which a member is removed (session.timeout.ms).
+      # Time without a heartbeat after which a member is removed (session.timeout.ms, or group.consumer.session.timeout.ms).
       sessionTimeout: 45s
       # Time between heartbeats, which tell a member of a rebalance (heartbeat.interval.ms). Default: 3s, or 5s with groupProtocol consumer.
       #heartbeatInterval: 3s
@@ -178,7 +178,7 @@ queues:
       maxPollRecords: 500
       # Whether offsets are committed at intervals; otherwise after the messages of each poll (enable.auto.commit).
       enableAutoCommit: true
-      # Time between automatic commits, which happen in a poll (auto.commit.interval.ms).
+      # Time between automatic commits, which happen in a poll, and not during a classic rebalance (auto.commit.interval.ms).
       autoCommitInterval: 5s
       # Time for which an empty group waits for further members (group.initial.rebalance.delay.ms).
       initialRebalanceDelay: 3s

@@ -106,7 +106,7 @@ public final class CourseSection {
     /** The way from the visible stretch to the player, as far as the run has one. */
     private static DomContent steps(RunRecord run) {
         if (PlayerCommand.of(run).isPresent()) {
-            return PlayerControls.ofStretch(Variants.isOfServices(run));
+            return PlayerControls.ofStretch(Variants.isOfServices(run) && !Variants.beginsWithQueue(run));
         }
         return iff(
                 LIVE.matcher(run.command()).lookingAt(),

@@ -19,11 +19,11 @@ public final class PlayerControls {
     private PlayerControls() {}
 
     /** Controls for the visible stretch of the trial that the page shows. */
-    public static DomContent ofStretch(boolean isOfServices) {
+    public static DomContent ofStretch(boolean ofRequests) {
         return div(
                         time("From ", "from"),
                         time("until ", "until"),
-                        button("See every " + (isOfServices ? "request" : "message"))
+                        button("See every " + (ofRequests ? "request" : "message"))
                                 .withType("button")
                                 .withId("see")
                                 .withClass("main"),

@@ -86,7 +86,7 @@ public final class Variants {
     /** A service that publishes answers before the work is done, so the times of its queue say more than its own. */
     private static Stream<Measure> ofBusiestQueue(RunRecord run) {
         List<Measure> measures = measures(run);
-        if (measures.stream().anyMatch(measure -> measure.name().equals(QueueMeasures.LENGTH_MAX))) {
+        if (beginsWithQueue(run)) {
             return Stream.empty();
         }
         return ofLaterQueues(run, List.of(TAIL))
@@ -99,6 +99,12 @@ public final class Variants {
                         Stream.of(tail),
                         measures.stream()
                                 .filter(measure -> measure.name().equals(tail.sibling(Measures.SOJOURN + ".mean")))));
+    }
+
+    /** Returns true if the traffic goes straight to a broker. */
+    public static boolean beginsWithQueue(RunRecord run) {
+        return run.variants().stream()
+                .anyMatch(variant -> summary(variant, QueueMeasures.LENGTH_MAX).isPresent());
     }
 
     private static boolean isOfQueue(RunRecord run, Measure measure) {

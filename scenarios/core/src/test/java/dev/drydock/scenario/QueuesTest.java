@@ -167,6 +167,9 @@ class QueuesTest {
                 .containsEntry("redelivered", 4.0)
                 .containsEntry("failed.length.max", 2.0)
                 .doesNotContainKeys("failed.lost", "failed.utilisation");
+        assertThat(trial.simulatedNanos())
+                .as("the trial does not wait for dead letters")
+                .isLessThan(11_000_000_000L);
         assertThat(trial.verdicts()).allMatch(verdict -> verdict.status() == Verdict.Status.HELD);
     }
 

@@ -171,6 +171,13 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
         return stats.begun() > 0 || spec.traffic().isEmpty();
     }
 
+    @Override
+    boolean keepsAll() {
+        return !consumed
+                && spec.traffic().isEmpty()
+                && !(spec.broker().orElseThrow() instanceof RabbitMqSpec rabbit && rabbit.expires());
+    }
+
     private boolean isDisturbed() {
         QueueSpec.Contents contents = parts.contents();
         return consumed

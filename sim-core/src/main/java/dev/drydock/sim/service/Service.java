@@ -66,6 +66,11 @@ abstract class Service {
     /** Adds its tracks, other than those of its requests. */
     abstract void record(Recording recording);
 
+    /** Returns true if nothing is meant to end its requests, as in a queue of dead letters. */
+    boolean keepsAll() {
+        return false;
+    }
+
     /** Ends what is still being measured when the trial is over. */
     void close(long now) {}
 

@@ -177,11 +177,11 @@ public final class Services implements Part {
         return underWay() > 0 && simulation.now() < horizon();
     }
 
-    /** Returns the number of requests in progress. */
+    /** Returns the number of requests in progress, without messages that are meant to stay in their queue. */
     public long underWay() {
         long sum = 0;
         for (Service service : services) {
-            sum += service.stats.begun() - service.stats.over();
+            sum += service.keepsAll() ? 0 : service.stats.begun() - service.stats.over();
         }
         return sum;
     }

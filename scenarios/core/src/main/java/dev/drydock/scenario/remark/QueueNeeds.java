@@ -84,7 +84,7 @@ final class QueueNeeds implements RemarkRule {
                     "the queue has no consumers",
                     "add consumers"),
             Need.of(
-                    "batchSize messageSize",
+                    "batchSize",
                     service -> kafka(service).ignoreKeys(),
                     "the key chooses the partition",
                     "set ignoreKeys"),

@@ -10,6 +10,8 @@ import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.KafkaSpec;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -25,6 +27,9 @@ public final class Kafka extends Broker {
     private final IntQueue unsent = new IntQueue();
 
     private final IntQueue unsentTo = new IntQueue();
+    /** The names of their keys by row, if a witness needs them. */
+    private final Map<Integer, String> unsentKeys = new TreeMap<>();
+
     private final Timer deliveryTimeout;
 
     public Kafka(QueueParts parts, KafkaSpec spec) {
@@ -52,12 +57,16 @@ public final class Kafka extends Broker {
     @Override
     protected void publish(int row, long key) {
         int partition = partitioner.next(key);
+        String name = ledger.isWatched() ? partitioner.name(key) : null;
         if (!isDown()) {
-            append(row, partitions.get(partition), ledger.isWatched() ? partitioner.name(key) : null);
+            append(row, partitions.get(partition), name);
             return;
         }
         unsent.add(row);
         unsentTo.add(partition);
+        if (name != null) {
+            unsentKeys.put(row, name);
+        }
         if (unsent.size() == 1) {
             deliveryTimeout.arm(spec.deliveryTimeoutNanos());
         }
@@ -81,6 +90,7 @@ public final class Kafka extends Broker {
                 return;
             }
             unsentTo.take();
+            unsentKeys.remove(unsent.at(0));
             ledger.refused(unsent.take(), Ended.TIMED_OUT, "the broker was down for longer than deliveryTimeout");
         }
     }
@@ -99,7 +109,8 @@ public final class Kafka extends Broker {
     protected void comesUp() {
         deliveryTimeout.cancel();
         while (!unsent.isEmpty()) {
-            append(unsent.take(), partitions.get(unsentTo.take()), null);
+            int row = unsent.take();
+            append(row, partitions.get(unsentTo.take()), unsentKeys.remove(row));
         }
         group.resume();
     }

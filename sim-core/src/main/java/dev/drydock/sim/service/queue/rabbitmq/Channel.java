@@ -20,7 +20,6 @@ final class Channel extends Entity {
     private static final int CLOSE = 2;
     private static final int MARK = 3;
     private static final int CHECK = 4;
-    private static final Outcome[] OUTCOMES = Outcome.values();
 
     /** Time between two checks of {@code consumer_timeout} ({@code channel_tick_interval}). */
     private static final long TICK = 60_000_000_000L;
@@ -164,13 +163,13 @@ final class Channel extends Entity {
         } else if (latency.isNone()) {
             answered(how);
         } else {
-            send(ANSWER, how.ordinal(), 0, null);
+            send(ANSWER, 0, how);
         }
     }
 
-    private void send(int kind, long argument, long delay, String why) {
+    private void send(int kind, long delay, Object content) {
         atBroker = Math.max(atBroker, simulation.now() + delay + latency.oneWay());
-        simulation.schedule(this, atBroker - simulation.now(), kind, argument, why);
+        simulation.schedule(this, atBroker - simulation.now(), kind, 0, content);
     }
 
     private void answered(Outcome how) {
@@ -202,7 +201,7 @@ final class Channel extends Entity {
     /** Notes that the consumer has closed it, or that the consumer's process has ended and its socket is closed. */
     void hangUp(boolean orderly) {
         detach();
-        send(CLOSE, 0, orderly ? 0 : NOTICE, orderly ? "its consumer stopped" : "its consumer crashed");
+        send(CLOSE, orderly ? 0 : NOTICE, orderly ? "its consumer stopped" : "its consumer crashed");
     }
 
     /** Notes that the consumer is gone. */
@@ -236,7 +235,7 @@ final class Channel extends Entity {
     /** Notes that the dead consumer's machine is back, and resets the connection at the broker's next heartbeat. */
     void reset() {
         if (broker.spec.heartbeatNanos() > 0 && open) {
-            send(CLOSE, 0, broker.parts.random().nextLong(broker.spec.heartbeatNanos() / 2), "its consumer crashed");
+            send(CLOSE, broker.parts.random().nextLong(broker.spec.heartbeatNanos() / 2), "its consumer crashed");
         }
     }
 
@@ -291,7 +290,7 @@ final class Channel extends Entity {
                 landed.count = 0;
                 arrive(count);
             }
-            case ANSWER -> answered(OUTCOMES[(int) argument]);
+            case ANSWER -> answered((Outcome) payload);
             case CLOSE -> close((String) payload);
             case MARK -> mark();
             default -> check(argument);
