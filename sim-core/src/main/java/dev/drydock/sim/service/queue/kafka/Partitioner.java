@@ -3,7 +3,6 @@ package dev.drydock.sim.service.queue.kafka;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.traffic.KeySource;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
@@ -34,7 +33,22 @@ public final class Partitioner {
 
     /** Returns the partition of a key among this number of them. */
     public static int of(String key, int partitions) {
-        return of(key.getBytes(StandardCharsets.UTF_8), partitions);
+        return of(utf8(key), partitions);
+    }
+
+    /** Simulated code may not use {@code java.nio}, where the character sets are. */
+    private static byte[] utf8(String text) {
+        byte[] bytes = new byte[3 * text.length()];
+        int size = 0;
+        for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
+            int point = text.codePointAt(at);
+            int more = point < 0x80 ? 0 : point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
+            bytes[size++] = (byte) (more == 0 ? point : (0xff80 >> more) | (point >> (6 * more)));
+            while (more-- > 0) {
+                bytes[size++] = (byte) (0x80 | ((point >> (6 * more)) & 0x3f));
+            }
+        }
+        return Arrays.copyOf(bytes, size);
     }
 
     private static int of(byte[] key, int partitions) {
