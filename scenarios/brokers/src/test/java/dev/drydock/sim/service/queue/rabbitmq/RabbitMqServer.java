@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -156,6 +157,10 @@ final class RabbitMqServer implements AutoCloseable {
         for (Process process : processes.reversed()) {
             List<ProcessHandle> descendants = process.descendants().toList();
             descendants.forEach(ProcessHandle::destroyForcibly);
+            if (!descendants.isEmpty()) {
+                // The script collects Erlang's exit status, and ends.
+                process.onExit().completeOnTimeout(process, 5, TimeUnit.SECONDS).join();
+            }
             process.destroyForcibly().onExit().join();
         }
     }
