@@ -74,7 +74,7 @@
   needs: [queues.jobs.consumers.faults, queues.jobs.outages]
   under: queues.jobs.kafka
   cases:
-    - { partitions: 6 -> 7, topics: -> 2, ignoreKeys: -> true, batchSize: -> 2KiB, messageSize: -> 8KiB, deliveryTimeout: -> 10ms }
+    - { partitions: 6 -> 7, topics: -> 2, ignoreKeys: -> true, batchSize: -> 2KiB, messageSize: -> 1MiB, deliveryTimeout: -> 10ms }
     - { ignoreKeys: true, batchSize: -> 2KiB, messageSize: -> 8KiB }
     - { groupProtocol: -> consumer, assignor: -> roundrobin, sessionTimeout: -> 4s, maxPollInterval: -> 10ms }
     - { maxPollRecords: -> 1, enableAutoCommit: -> false, autoCommitInterval: -> 100ms, leaveGroupOnClose: -> false }
@@ -92,7 +92,7 @@
 - under: services.api.balancer.policy
   cases:
     - rabbitmq: { prefetch: -> 1 }
-    - kafka: { partitions: 4 -> 8 }
+    - kafka: { partitions: 4 -> 8, initialRebalanceDelay: 0s }
 - given: { services.api.balancer.policy: rabbitmq }
   under: services.api
   cases:

@@ -36,7 +36,7 @@ public final class SimulatedQueue implements ServerQueue {
     /** Prefix of the names of its random streams. */
     public static final String STREAMS = "service/api/server/s1";
 
-    private final Service service;
+    private final BalancedService service;
     private final Simulation simulation;
     private final Diary diary;
     private final Map<Integer, Integer> requests = new HashMap<>();
@@ -63,7 +63,8 @@ public final class SimulatedQueue implements ServerQueue {
                 .withSignals(new Signals(InformationSpec.LIVE, ProbeSpec.FREE, new Signals.IdleReports(1), loadWindow));
         ServiceSpec spec = new ServiceSpec("api", Optional.empty(), Distribution.constant(1), servers, balancer)
                 .withCaller(Optional.of(setup -> new Watcher()));
-        service = new Service(simulation, spec.withWorkPer(WorkPer.REQUEST), new Window(0, 1L << 60, 1L << 50), null);
+        service = new BalancedService(
+                simulation, spec.withWorkPer(WorkPer.REQUEST), new Window(0, 1L << 60, 1L << 50), null);
         service.start();
     }
 

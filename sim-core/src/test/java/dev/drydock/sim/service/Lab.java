@@ -79,7 +79,7 @@ final class Lab {
     }
 
     final Simulation simulation;
-    final Service service;
+    final BalancedService service;
     final ServiceStats stats;
     private final Listener listener;
 
@@ -87,7 +87,7 @@ final class Lab {
         this.simulation = new Simulation(seed);
         this.listener = listener;
         Window window = new Window(0, 1_000_000 * SECOND, 1_000 * SECOND);
-        this.service = new Service(simulation, spec(servers, new ArrivalSpec.Poisson(1), 1e6), window, null);
+        this.service = new BalancedService(simulation, spec(servers, new ArrivalSpec.Poisson(1), 1e6), window, null);
         this.stats = service.stats;
         service.start();
     }
