@@ -170,7 +170,7 @@ queues:
       #assignor: cooperative-sticky
       # Time without a heartbeat after which a member is removed (session.timeout.ms, or group.consumer.session.timeout.ms).
       sessionTimeout: 45s
-      # Time between heartbeats, which tell a member of a rebalance (heartbeat.interval.ms). Default: 3s, or 5s with groupProtocol consumer.
+      # Time between heartbeats, by which a member learns of a rebalance (heartbeat.interval.ms). Default: 3s, or 5s with groupProtocol consumer.
       #heartbeatInterval: 3s
       # Time in which a member must have handled what it polled, or it leaves the group (max.poll.interval.ms).
       maxPollInterval: 300s

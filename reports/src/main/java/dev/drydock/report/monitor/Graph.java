@@ -11,7 +11,7 @@ import java.util.Set;
  * @param unit Grafana's name for it
  */
 record Graph(String row, String title, String unit, List<Query> queries) {
-    /** Stands for the range of a rate in an expression. */
+    /** The placeholder for the range of a rate in an expression. */
     static final String RANGE = "[RANGE]";
 
     private static final String TRIAL = "run, source, variant, settings, trial";

@@ -89,7 +89,7 @@ final class ConsumingReplicas extends ReplicaServers {
         servers.values().removeIf(each -> !each.up && isGone(each.container));
     }
 
-    /** Returns what the broker would tell an autoscaler now. */
+    /** Returns what the broker would report to an autoscaler now. */
     QueueStatus status() {
         return new QueueStatus(queue.name(), queue.partitions(), !queue.isBrokerDown(), queue.ready(), queue.held());
     }

@@ -1,7 +1,7 @@
 package dev.drydock.sim.orchestration;
 
 /**
- * What a broker tells an autoscaler about a queue.
+ * What a broker reports to an autoscaler about a queue.
  *
  * @param partitions of all its topics; 0 for RabbitMQ
  * @param up false while the broker is down, so that an autoscaler gets no numbers

@@ -114,7 +114,7 @@ public final class MessagesDesk {
     }
 
     /**
-     * Tells the way of a message, and names the next and the previous message of each kind. There are no lines if the way is not
+     * Describes the way of a message, and names the next and the previous message of each kind. There are no lines if the way is not
      * recorded.
      *
      * @throws InputException if there is no such message

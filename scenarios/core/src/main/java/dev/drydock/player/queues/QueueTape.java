@@ -226,7 +226,7 @@ final class QueueTape implements QueueWitness {
         return first;
     }
 
-    /** Returns the message that stands for the moment of interest; 0 if there was none yet. */
+    /** Returns the message nearest to the moment of interest; 0 if there was none yet. */
     int current() {
         return current;
     }

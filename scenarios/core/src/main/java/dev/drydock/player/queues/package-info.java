@@ -1,2 +1,2 @@
-/** Records the messages of a trial's queues, and tells the way of each. */
+/** Records the messages of a trial's queues, and describes the way of each. */
 package dev.drydock.player.queues;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 
-/** Runs a consumer on each core of each server of a queue, and tells it what happens to its process. */
+/** Runs a consumer on each core of each server of a queue, and notifies it of what happens to its process. */
 public final class Consumers implements ServerObserver {
     private final QueueParts parts;
     private final Broker broker;

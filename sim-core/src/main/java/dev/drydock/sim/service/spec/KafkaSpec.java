@@ -60,7 +60,7 @@ public record KafkaSpec(
 
         @About(
                 value =
-                        "Time between heartbeats, which tell a member of a rebalance (heartbeat.interval.ms). Default: 3s, or 5s with groupProtocol consumer.",
+                        "Time between heartbeats, by which a member learns of a rebalance (heartbeat.interval.ms). Default: 3s, or 5s with groupProtocol consumer.",
                 example = "3s")
         @Range(min = 1e6, max = 1e15)
         OptionalLong heartbeatIntervalNanos,

@@ -95,7 +95,7 @@ public final class ModelBroker implements QueueWitness {
         servers.observer(new Consumers(parts, broker));
     }
 
-    /** Stands in for discovery, which consumers do not need, and for the consumers until all servers are down. */
+    /** Replaces discovery, which consumers do not need, and for the consumers until all servers are down. */
     private static final class NoListener implements Discovery, ServerObserver {
         @Override
         public void opened(SimServer server) {}

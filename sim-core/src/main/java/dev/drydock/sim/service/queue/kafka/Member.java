@@ -21,7 +21,7 @@ final class Member {
     boolean active = true;
     /** What the assignor gave it last. */
     List<Integer> assigned = List.of();
-    /** Whether a heartbeat has told it of a change, on which it acts in its next poll. */
+    /** Whether it has learned of a change by a heartbeat, on which it acts in its next poll. */
     boolean told;
 
     Stage stage = Stage.STABLE;

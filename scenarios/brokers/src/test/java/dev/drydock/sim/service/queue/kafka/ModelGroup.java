@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** A simulated group. A blocked handler is one whose server all but stands still. */
+/** A simulated group. A blocked handler is one whose server is almost stopped. */
 final class ModelGroup implements ScriptedGroup {
     private static final double BLOCKED = 1e-9;
 
