@@ -1,7 +1,5 @@
 package dev.drydock.scenario.theory;
 
-import org.apache.commons.math3.util.FastMath;
-
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.sim.service.queue.kafka.Assignors;
 import dev.drydock.sim.service.spec.BrokerSpec;
@@ -14,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.apache.commons.math3.util.FastMath;
 
 /** Finds the queue with an exact solution that a broker and its consumers are equivalent to. */
 final class BrokerTheory {
