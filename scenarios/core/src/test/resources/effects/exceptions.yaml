@@ -13,7 +13,6 @@
   in: [none]
   keys:
     - services.api.traffic.keys.conflicts
-    - queues.jobs.keys.conflicts
     - workload.arrivals.trace.works
     - workload.arrivals.trace.work.columns
     - workload.arrivals.trace.work.perUnit

@@ -87,7 +87,6 @@
     - { queues.jobs.keyNames: '[a, b] -> [c, d]', queues.jobs.keys: '-> { uniform: 9 }' }
     - queues.jobs.keys: { uniform: 2 -> 100 }
     - queues.jobs.keys: { zipf: { count: 2 -> 100, exponent: 0.5 -> 3 } }
-    - queues.jobs.keys: { conflicts: 1% -> 90% }
 
 - under: services.api.balancer.policy
   cases:

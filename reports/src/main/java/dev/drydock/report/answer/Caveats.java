@@ -34,8 +34,12 @@ final class Caveats {
     private static final double NOTICEABLE_NANOS = 1e8;
 
     private static final String DEAD_LISTED = "discovery.deadListed";
-    private static final List<String> CAUSES =
-            List.of("probes.restarts", DEAD_LISTED, QueueMeasures.DUPLICATES, QueueMeasures.DEAD_LETTERS);
+    private static final List<String> CAUSES = List.of(
+            "probes.restarts",
+            DEAD_LISTED,
+            QueueMeasures.DUPLICATES,
+            QueueMeasures.DEAD_LETTERS,
+            QueueMeasures.REFUSED);
 
     private Caveats() {}
 
@@ -83,12 +87,13 @@ final class Caveats {
 
     /**
      * Names the workloads in which probes restarted containers, other services than the first that listed dead
-     * servers, and queues with duplicates or dead letters, in the variant with the most, unless the answer does.
+     * servers, and queues with duplicates, dead letters or refusals, in the variant with the most, unless the answer does.
      */
     static Stream<String> causes(RunRecord run, String answer) {
         return Variants.measures(run).stream()
                 .filter(measure -> CAUSES.contains(measure.plainName()) && !answer.contains(measure.phrase()))
-                .filter(measure -> !measure.name().equals(DEAD_LISTED))
+                .filter(measure ->
+                        !measure.name().equals(DEAD_LISTED) && !measure.name().equals(QueueMeasures.REFUSED))
                 .flatMap(measure -> run.variants().stream()
                         .filter(variant -> mean(variant, measure.name()) > 0)
                         .max(Comparator.comparingDouble(variant -> mean(variant, measure.name())))

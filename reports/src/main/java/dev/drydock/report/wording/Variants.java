@@ -27,6 +27,8 @@ public final class Variants {
             TAIL,
             QueueMeasures.LENGTH_MAX,
             QueueMeasures.LAG_MAX,
+            QueueMeasures.BUSY,
+            QueueMeasures.REFUSED,
             QueueMeasures.REDELIVERED,
             QueueMeasures.DUPLICATES,
             QueueMeasures.DEAD_LETTERS);

@@ -186,6 +186,82 @@ class QueuesTest {
     }
 
     @Test
+    void catchingUpIncludesWhatConsumersHavePrefetched() {
+        TrialRecord trial = queue(
+                "60s",
+                "rabbitmq: {}, publish: { constant: 100/s }, consumers: { count: 2, work: 10ms, faults: [ { at: 5s, for: 20s, pause: all } ] }");
+
+        assertThat(trial.measures()).containsEntry("length.max", 0.0);
+        assertThat(trial.measures().get("catchUp") / SECOND).isCloseTo(20, within(0.2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rabbitmq", "kafka"})
+    void noMessageIsFasterThanTheNetwork(String broker) {
+        TrialRecord trial =
+                queue("10s", broker + ": {}, publish: { poisson: 200/s }, latency: 50ms, consumers: { work: 1ms }");
+
+        assertThat(trial.measures().get("sojourn.mean")).isBetween(51e6, 55e6);
+    }
+
+    @Test
+    void aHandlerThatHangsPausesItsPartitionsAndTheTrialEndsOnTime() {
+        TrialRecord trial = queue(
+                "60s",
+                "kafka: { partitions: 2 }, publish: { poisson: 50/s }, consumers: { count: 2, faults: [ { at: 10s, blackHole: s2 } ] }");
+
+        assertThat(trial.simulatedNanos()).isEqualTo(120_000_000_000L);
+        assertThat(trial.censored().get("pause.max") / SECOND).isCloseTo(110, within(0.5));
+    }
+
+    @Test
+    void consumersAreBusyWhileTheyWaitForCalls() {
+        TrialRecord trial = trial("""
+                duration: 10s
+                services: { db: { work: 49ms, servers: { cores: 9 }, balancer: { policy: random } } }
+                queues:
+                  orders: { rabbitmq: {}, publish: { constant: 20/s }, consumers: { count: 2, work: 1ms, calls: [ { service: db } ] } }
+                """);
+
+        assertThat(trial.measures().get("utilisation")).isCloseTo(0.01, within(0.001));
+        assertThat(trial.measures().get("busy")).isCloseTo(0.5, within(0.01));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "kafka: { partitions: 6 }                    | 100 | 0",
+                "kafka: { partitions: 6 }                    | 250 | 1",
+                "rabbitmq: { prefetch: 1 }                   | 250 | 1",
+                "rabbitmq: { prefetch: 1, max-length: 1200 } | 250 | 0"
+            })
+    void onlyABacklogThatWouldGoOnGrowingIsAnOverload(String broker, int rate, double overloaded) {
+        TrialRecord trial = queue(
+                "60s",
+                broker + ", publish: { poisson: " + rate
+                        + "/s }, consumers: { count: 3, work: 10ms, faults: [ { at: 30s, crash: s1 } ] }");
+
+        assertThat(trial.measures()).containsEntry("overloaded", overloaded);
+    }
+
+    @Test
+    void namesOfKeysThatNoPublisherUsesGetAWarning() {
+        String text = """
+                services: { api: { traffic: { %s }, balancer: { policy: random }, calls: [ { service: q } ] } }
+                queues: { q: { kafka: { partitions: 2 }, keyNames: [hot], consumers: {} } }
+                """;
+        ScenarioLoader loader = new ScenarioLoader(Protocols.builtIn());
+
+        assertThat(loader.load(InlineTrials.text(text.formatted("")), List.of()).remarks())
+                .singleElement()
+                .satisfies(remark -> assertThat(remark.key()).isEqualTo("queues.q.keyNames"));
+        assertThat(loader.load(InlineTrials.text(text.formatted("keys: { uniform: 1 }")), List.of())
+                        .remarks())
+                .isEmpty();
+    }
+
+    @Test
     void aBacklogThatOutlastsTheLoadHasNoTimeToCatchUp() {
         TrialRecord trial = queue("4s", "kafka: {}, backlog: 200, consumers: { work: 100ms }");
 

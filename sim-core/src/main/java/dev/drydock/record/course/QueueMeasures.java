@@ -9,6 +9,7 @@ public final class QueueMeasures {
     public static final String LENGTH_MAX = "length.max";
     public static final String AGE = "age.max";
     public static final String UNACKED = "unacked.mean";
+    public static final String BUSY = "busy";
     public static final String LAG_MEAN = "lag.mean";
     public static final String LAG_MAX = "lag.max";
     public static final String CATCH_UP = "catchUp";
@@ -48,7 +49,15 @@ public final class QueueMeasures {
                                 "Unacknowledged, mean",
                                 "Mean number of messages that consumers of RabbitMQ hold.")
                         .preferring(Measure.Better.NEITHER)
-                        .phrased("mean number of unacknowledged messages"),
+                        .phrased("mean number of unacknowledged messages")
+                        .ranked(122),
+                Measure.share(
+                                BUSY,
+                                "Consumers busy",
+                                "Share of their time in which running consumers had a message in the handler, waits for calls included.")
+                        .preferring(Measure.Better.NEITHER)
+                        .phrased("share of time in which consumers were busy")
+                        .ranked(129),
                 Measure.count(
                                 LAG_MEAN,
                                 "Lag, mean",
@@ -60,8 +69,9 @@ public final class QueueMeasures {
                 Measure.period(
                                 CATCH_UP,
                                 "Time to catch up",
-                                "Time from the max length until the queue was next empty, if there are faults, outages, containers or a backlog.")
-                        .with(traits -> traits.ifUnended("the consumers did not catch up within %s")),
+                                "Time from the max backlog, prefetched messages included, until it was nearly gone; if there are faults, outages, containers or a backlog.")
+                        .with(traits -> traits.ifUnended("the consumers did not catch up within %s"))
+                        .ranked(128),
                 Measure.count(
                                 REDELIVERED,
                                 "Redeliveries",
@@ -103,7 +113,7 @@ public final class QueueMeasures {
                 Measure.time(
                                 PAUSE_MAX,
                                 "Partition paused, longest",
-                                "Longest time in which a partition had no consumer, or one that was dead or frozen.")
+                                "Longest time in which a partition had no consumer, or one that was dead, frozen or hung.")
                         .phrased("longest pause of a partition")
                         .ranked(127),
                 Measure.time(

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /** What a queue measures besides the times and outcomes of its messages, which are in {@link ServiceStats}. */
 public final class QueueStats {
+    /** Number of waiting messages for each busy consumer that still counts as having caught up. */
+    private static final int USUAL_BACKLOG = 5;
+
     private final Window window;
     /** 0 for a queue without partitions. */
     private final int partitions;
@@ -18,11 +21,12 @@ public final class QueueStats {
     private final Gauge length;
     private final Gauge held;
     private final Gauge paused;
+    private final Gauge busy;
     private final Ages ages;
     private final Map<Event, Tallies> events = new EnumMap<>(Event.class);
     private long peak;
     private long peakAt;
-    /** Negative until the queue has been empty after its peak. */
+    /** Negative until the backlog has gone after its peak. */
     private long catchUp;
 
     private long longestPause;
@@ -55,6 +59,7 @@ public final class QueueStats {
         this.length = new Gauge(window);
         this.held = new Gauge(window);
         this.paused = new Gauge(window);
+        this.busy = new Gauge(window);
         this.ages = new Ages(window);
         Stream.of(Event.values()).forEach(event -> events.put(event, new Tallies(window)));
     }
@@ -62,15 +67,43 @@ public final class QueueStats {
     /** Changes the number of messages that wait for a delivery. */
     public void length(int more, long now) {
         length.add(more, now);
+        followBacklog(now);
+    }
+
+    /** Changes the number of consumers that have a message in their handler. */
+    public void busy(int more, long now) {
+        busy.add(more, now);
+        followBacklog(now);
+    }
+
+    /** The backlog includes what RabbitMQ has sent ahead. With many consumers or with latency, it is never quite 0. */
+    private void followBacklog(long now) {
+        long backlog = partitions > 0 ? length.value() : held.value() - busy.value();
         if (now >= window.warmupNanos() && now < window.endNanos()) {
-            if (length.value() > peak) {
-                peak = length.value();
+            if (backlog > peak) {
+                peak = backlog;
                 peakAt = now;
                 catchUp = -1;
-            } else if (catchUp < 0 && length.value() == 0) {
+            } else if (catchUp < 0 && backlog <= Math.min(peak / 100, USUAL_BACKLOG * busy.value())) {
                 catchUp = now - peakAt;
             }
         }
+    }
+
+    /** Returns the time that consumers had a message in their handler, between the warm-up and the end of the load. */
+    public double busyNanos(long now) {
+        busy.add(0, now);
+        return busy.measured();
+    }
+
+    /** Returns true if a partition has no working consumer. */
+    public boolean hasPause() {
+        return paused.value() > 0;
+    }
+
+    /** Returns the number of events of a kind after the warm-up. */
+    public long total(Event event) {
+        return events.get(event).total();
     }
 
     /** Returns the number of messages that wait for a delivery. */
@@ -81,6 +114,7 @@ public final class QueueStats {
     /** Changes the number of messages that the broker holds, delivered or not. */
     public void held(int more, long now) {
         held.add(more, now);
+        followBacklog(now);
     }
 
     /** Returns the number of messages that the broker holds: ready and unacknowledged ones, or the lag. */
@@ -135,7 +169,7 @@ public final class QueueStats {
             measures.put(prefix + QueueMeasures.CATCH_UP, (double) catchUp);
         }
         for (Event event : counted()) {
-            measures.put(prefix + event.measure, (double) events.get(event).total());
+            measures.put(prefix + event.measure, (double) total(event));
         }
         if (partitions == 0) {
             measures.put(prefix + QueueMeasures.UNACKED, Math.max(0, held.mean() - length.mean()));

@@ -5,6 +5,8 @@ import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.course.QueueMeasures;
+import dev.drydock.record.course.QueueStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
@@ -19,6 +21,7 @@ import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.queue.WatchedConsumers;
 import dev.drydock.sim.service.queue.kafka.Kafka;
 import dev.drydock.sim.service.queue.rabbitmq.RabbitMq;
+import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
@@ -44,6 +47,10 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
     private final ServerPool pool;
     /** Null if dead letters are discarded. */
     private DeadLetters deadLetters;
+    /** The time for which consumers ran between the warm-up and the end of the load, all together. */
+    private double consumerNanos;
+    /** Whether the load ended during a fault, with enough consumers left: a backlog that grows then is no overload. */
+    private boolean interrupted;
 
     /**
      * Creates the parts of a queue.
@@ -154,6 +161,14 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
     void measure(String prefix, Map<String, Double> measures) {
         if (consumed) {
             super.measure(prefix, measures);
+            if (consumerNanos > 0) {
+                measures.put(
+                        prefix + QueueMeasures.BUSY,
+                        Math.min(1, parts.ledger().stats().busyNanos(simulation.now()) / consumerNanos));
+            }
+            if (isBounded() || (interrupted && stats.over() == stats.begun())) {
+                measures.computeIfPresent(prefix + Measures.OVERLOADED, (name, growing) -> 0.0);
+            }
         } else {
             Map<String, Double> all = new TreeMap<>();
             stats.measure(prefix, all);
@@ -164,6 +179,46 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
         parts.ledger()
                 .stats()
                 .measure(prefix, isDisturbed(), simulation.now(), hasMeasures() ? measures : new TreeMap<>());
+    }
+
+    @Override
+    void markWarmup() {
+        super.markWarmup();
+        consumerNanos = -upNanos();
+    }
+
+    @Override
+    void markEnd() {
+        super.markEnd();
+        consumerNanos += upNanos();
+        double capacity = servers.all().stream()
+                .filter(SimServer::speaks)
+                .mapToDouble(server -> server.rate() * server.spec().cores())
+                .sum();
+        interrupted = (broker.isDown()
+                        || parts.ledger().stats().hasPause()
+                        || !servers.all().stream().allMatch(SimServer::speaks))
+                && stats.begun() * spec.work().mean() < capacity * simulation.now();
+        if (stats.over() < stats.begun()) {
+            // Without an event there, the trial would go on until the next timeout, however far away.
+            simulation.timer(() -> {}).arm(simulation.now());
+        }
+    }
+
+    /** Returns the time for which consumers have been running, all together. */
+    private double upNanos() {
+        return servers.all().stream()
+                .mapToDouble(server -> (double) server.upNanos() * server.spec().cores())
+                .sum();
+    }
+
+    /** Returns true if a limit on its length or on the age of its messages has acted, so that it does not grow for ever. */
+    private boolean isBounded() {
+        QueueStats counts = parts.ledger().stats();
+        return spec.broker().orElseThrow() instanceof RabbitMqSpec rabbit
+                && rabbit.window() < Integer.MAX_VALUE
+                && (rabbit.maxLength().isPresent() || rabbit.expires())
+                && counts.total(QueueStats.Event.DEAD_LETTER) + counts.total(QueueStats.Event.REFUSAL) > 0;
     }
 
     /** Without messages, zeros would meet every bound. But an empty queue of dead letters is a result. */

@@ -67,6 +67,19 @@ class HeadlineTest {
     }
 
     @Test
+    void deadLettersThatTheirQueueRefusesAreNamed() {
+        Answered run = run("""
+                duration: 10s
+                measure: { trials: 2 }
+                queues:
+                  jobs: { rabbitmq: { requeue: false, dead-letter-exchange: failed }, publish: { poisson: 50/s }, consumers: {}, poison: { at: [1s] } }
+                  failed: { rabbitmq: {}, outages: [ { at: 0s } ] }
+                """);
+
+        assertThat(run.answer()).contains("number of refused messages in failed was 1");
+    }
+
+    @Test
     void aQueueThatHandlesNothingMeetsNoBoundOnItsTimes() {
         Answered stuck = run("""
                 duration: 10s

@@ -2,6 +2,7 @@ package dev.drydock.scenario.keys;
 
 import static dev.drydock.scenario.keys.TimeForms.DISTRIBUTION;
 
+import dev.drydock.scenario.form.ChoiceForm;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.MapForm;
@@ -35,6 +36,13 @@ final class QueueKeys {
     private static final Form<Integer> PREFETCH =
             Forms.INTEGER.as(count -> RabbitMqSpec.DEFAULTS.withPrefetch(count).prefetch(), count -> count);
 
+    private static final Form<KeySpec> KEYS = new ChoiceForm<>(
+            "keys",
+            "{ zipf: { count: 1000, exponent: 0.99 } } or { uniform: 1000 }",
+            List.of(
+                    OptionForms.<KeySpec>namedRecord(KeySpec.Uniform.class),
+                    OptionForms.<KeySpec>namedRecord(KeySpec.Zipf.class)));
+
     /** The arrivals of a queue that has nothing but its backlog. */
     private static final ArrivalSpec NO_ARRIVALS = new ArrivalSpec.Trace(List.of());
 
@@ -61,10 +69,9 @@ final class QueueKeys {
 
     private QueueKeys() {}
 
-    /** Returns the form of {@code queues}. */
-    static Form<List<ServiceSpec>> form() {
-        return new MapForm<>("names of queues", queue()).as(ServiceKeys::named, ServiceKeys::byName);
-    }
+    /** The form of {@code queues}. */
+    static final Form<List<ServiceSpec>> FORM =
+            new MapForm<>("names of queues", queue()).as(ServiceKeys::named, ServiceKeys::byName);
 
     private static RecordForm<Consumers> consumers() {
         return RecordForm.<Consumers>of("consumers, a map with keys such as count and work")
@@ -119,7 +126,7 @@ final class QueueKeys {
                                 .filter(arrivals -> !arrivals.equals(NO_ARRIVALS)))
                 .optional(
                         "keys",
-                        OptionForms.choice(KeySpec.class),
+                        KEYS,
                         "Keys of the messages from outside. Default: those of keyNames, equally popular; without these, each message has its own.",
                         "{ zipf: { count: 1000, exponent: 0.99 } }",
                         queue -> queue.traffic().flatMap(TrafficSpec::keys))

@@ -183,7 +183,7 @@ public final class ScenarioKeys {
                                 .toList())
                 .optional(
                         "queues",
-                        QueueKeys.form(),
+                        QueueKeys.FORM,
                         "Message queues by name, as in RabbitMQ or Kafka. Default: none.",
                         "{ orders: { rabbitmq: {}, publish: { poisson: 50/s }, consumers: {} } }",
                         scenario -> Optional.of(scenario.services().stream()

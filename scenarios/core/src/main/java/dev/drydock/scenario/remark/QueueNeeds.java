@@ -7,6 +7,7 @@ import dev.drydock.sim.service.spec.RabbitMqSpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.SpeedChanges;
+import dev.drydock.sim.service.spec.TrafficSpec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -113,6 +114,15 @@ final class QueueNeeds implements RemarkRule {
     @Override
     public void check(VariantView view) {
         for (ServiceSpec service : view.scenario().services()) {
+            if (service.traffic().isEmpty()
+                    && view.scenario().services().stream()
+                            .noneMatch(each ->
+                                    each.traffic().flatMap(TrafficSpec::keys).isPresent())) {
+                view.remark(
+                        service.key() + ".keyNames",
+                        "each message that is published to it has a key of its own",
+                        "set traffic.keys of the service that publishes, such as { uniform: 3 } for three names");
+            }
             service.broker().ifPresent(broker -> {
                 boolean queue = service.queue().isPresent();
                 String prefix = service.key() + (queue ? "." : ".balancer.policy.")

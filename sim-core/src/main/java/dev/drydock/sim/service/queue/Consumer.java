@@ -134,6 +134,7 @@ public abstract class Consumer implements JobSender {
         partition = from;
         started = parts.simulation().now();
         hung = server.condition().stalled();
+        ledger.stats().busy(1, started);
         ledger.step(row, Step.STARTED, server.number(), "");
         job = parts.servers().jobs().open(this, row, 0, server.number(), messages.work(row), Long.MAX_VALUE);
         job.key = messages.get(row, Extra.KEY);
@@ -214,6 +215,7 @@ public abstract class Consumer implements JobSender {
 
     private void clear() {
         ledger.messages().release(row);
+        ledger.stats().busy(-1, parts.simulation().now());
         row = -1;
         outcome = null;
         crashes = false;

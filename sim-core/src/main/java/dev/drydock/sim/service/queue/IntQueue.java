@@ -4,6 +4,9 @@ import java.util.stream.IntStream;
 
 /** A queue of numbers that can be read at any position. */
 public final class IntQueue {
+    /** Longer rings shrink, so that a backlog that moves from one queue to another is not kept twice. */
+    private static final int LARGE = 1 << 20;
+
     private int[] ring = new int[8];
     private int head;
     private int size;
@@ -11,13 +14,18 @@ public final class IntQueue {
     /** Adds a number at the back. */
     public void add(int number) {
         if (size == ring.length) {
-            int[] larger = new int[2 * size];
-            System.arraycopy(ring, head, larger, 0, size - head);
-            System.arraycopy(ring, 0, larger, size - head, head);
-            ring = larger;
-            head = 0;
+            resize(2 * size);
         }
         ring[(head + size++) & (ring.length - 1)] = number;
+    }
+
+    private void resize(int length) {
+        int[] other = new int[length];
+        int first = Math.min(size, ring.length - head);
+        System.arraycopy(ring, head, other, 0, first);
+        System.arraycopy(ring, 0, other, first, size - first);
+        ring = other;
+        head = 0;
     }
 
     /** Removes and returns the first number; there must be one. */
@@ -25,6 +33,9 @@ public final class IntQueue {
         int first = ring[head];
         head = (head + 1) & (ring.length - 1);
         size--;
+        if (ring.length > LARGE && size == ring.length / 4) {
+            resize(size);
+        }
         return first;
     }
 

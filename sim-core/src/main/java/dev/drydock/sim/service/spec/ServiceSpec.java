@@ -40,7 +40,9 @@ public record ServiceSpec(
     public ServiceSpec {
         if (!name.matches("[A-Za-z][A-Za-z0-9-]*")) {
             throw new IllegalArgumentException("the name of a "
-                    + (queue.isPresent() ? "queue must be a word such as orders" : "service must be a word such as api")
+                    + (queue.isPresent()
+                            ? "queue must be letters, digits and dashes, such as orders"
+                            : "service must be a word such as api")
                     + ", not '" + name + "'");
         }
         if (traffic.isPresent() && traffic.get().load().isPresent() && !Double.isFinite(work.mean())) {

@@ -55,6 +55,23 @@ class MessagesTest {
     }
 
     @Test
+    void aLongQueueKeepsItsOrderAsItGrowsAndShrinks() {
+        IntQueue queue = new IntQueue();
+        int added = 0;
+        int taken = 0;
+        while (taken < 4_000_000) {
+            for (int i = added < 4_000_000 ? 4 : 0; i > 0; i--) {
+                queue.add(added++);
+            }
+            if (queue.take() != taken++) {
+                break;
+            }
+        }
+
+        assertThat(queue.isEmpty()).isTrue();
+    }
+
+    @Test
     void theRankOfAKeyFollowsFromItsHash() {
         assertThat(IntStream.of(0, 1, 999, 9_999_999)).allMatch(rank -> KeySource.rank(KeySource.hash(rank)) == rank);
         assertThat(KeySource.rank(new RandomStream(1).nextLong())).isEqualTo(-1);

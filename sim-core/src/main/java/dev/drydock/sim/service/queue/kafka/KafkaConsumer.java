@@ -33,6 +33,8 @@ final class KafkaConsumer extends Consumer {
 
     private Partition current;
     private long nextCommit;
+    /** The time in which the messages of the last poll came from the broker. */
+    private long travel;
     /** Whether the last poll found nothing, so that nothing has been fetched ahead. */
     private boolean idle;
     /** Whether the time for a poll ran out while it was frozen. */
@@ -68,13 +70,29 @@ final class KafkaConsumer extends Consumer {
         if (rows.isEmpty() && !pause.isArmed()) {
             poll();
         }
-        if (!rows.isEmpty() && !pause.isArmed()) {
+        if (!rows.isEmpty() && !pause.isArmed() && hasArrived(rows.at(0))) {
             int row = rows.take();
+            hangs(server().condition().stalled());
             current = kafka.partitions.get(partitions.take());
             server().prefetched(-1);
             ledger.delivered(row, server().number());
             process(row, current.number);
             ledger.messages().release(row);
+        }
+    }
+
+    /** Returns true if a message has had the time to travel from the broker, and otherwise waits for that. */
+    private boolean hasArrived(int row) {
+        long left = ledger.messages().published(row) + travel - simulation.now();
+        if (left > 0) {
+            pause.arm(left);
+        }
+        return left <= 0;
+    }
+
+    private void hangs(boolean now) {
+        if (isMember()) {
+            member.hangs(now);
         }
     }
 
@@ -105,8 +123,9 @@ final class KafkaConsumer extends Consumer {
         }
         server().prefetched(rows.size());
         pollTimeout.arm(spec.maxPollIntervalNanos());
-        if (idle && !parts.latency().isNone()) {
-            pause.arm(parts.latency().oneWay());
+        travel = parts.latency().oneWay();
+        if (idle && travel > 0) {
+            pause.arm(travel);
         }
         idle = false;
     }
@@ -138,6 +157,7 @@ final class KafkaConsumer extends Consumer {
 
     @Override
     protected void handled(int message, Outcome how) {
+        hangs(false);
         if (how == Outcome.DONE) {
             if (isMember()) {
                 member.advance(current);

@@ -39,6 +39,7 @@ final class Member {
     private long beat;
 
     private boolean silent;
+    private boolean hung;
     /** Whether a heartbeat that had something to report could not be sent. */
     private boolean missed;
     /** Number of messages that are left of the fetch of the first fetchable partition. */
@@ -103,11 +104,19 @@ final class Member {
         }
     }
 
+    /** Notes whether its handler hangs, which stops its partitions although its heartbeats go on. */
+    void hangs(boolean now) {
+        if (hung != now) {
+            hung = now;
+            owned.forEach(partition -> partition.pause(silent || hung));
+        }
+    }
+
     /** Stops its heartbeats, or lets them go on. */
     void silent(boolean now) {
         if (active && silent != now) {
             silent = now;
-            owned.forEach(partition -> partition.pause(now));
+            owned.forEach(partition -> partition.pause(silent || hung));
             if (now) {
                 session.arm(kafka.spec.sessionTimeoutNanos() - sinceHeard());
             } else {

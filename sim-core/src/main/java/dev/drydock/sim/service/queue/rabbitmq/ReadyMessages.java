@@ -12,9 +12,9 @@ class ReadyMessages {
     private final boolean classic;
     private final boolean limited;
     private final IntQueue waiting = new IntQueue();
-    /** Of a quorum queue: returned messages, which come first, in the order of their return. */
+    /** Returned messages, which come first, in the order of their return. In a classic queue only those that came in order. */
     private final IntQueue returned = new IntQueue();
-    /** Of a classic queue: returned messages as a heap by serial number. All are older than those that were never delivered. */
+    /** Of a classic queue: the other returned messages, as a heap by serial number. All are older than those that were never delivered. */
     private int[] heap = new int[8];
 
     private int heapSize;
@@ -41,7 +41,7 @@ class ReadyMessages {
 
     /** Takes a message back from a channel that has closed. */
     void restore(int row) {
-        if (!classic) {
+        if (!classic || returned.isEmpty() || isOlder(returned.at(returned.size() - 1), row)) {
             returned.add(row);
             return;
         }
@@ -59,14 +59,18 @@ class ReadyMessages {
         return serial.applyAsLong(row) < serial.applyAsLong(other);
     }
 
+    private boolean heapIsFirst() {
+        return heapSize > 0 && (returned.isEmpty() || isOlder(heap[0], returned.at(0)));
+    }
+
     /** Returns the next message; there must be one. */
     int head() {
-        return heapSize > 0 ? heap[0] : returned.isEmpty() ? waiting.at(0) : returned.at(0);
+        return heapIsFirst() ? heap[0] : returned.isEmpty() ? waiting.at(0) : returned.at(0);
     }
 
     /** Removes and returns the next message; there must be one. */
     int take() {
-        if (heapSize == 0) {
+        if (!heapIsFirst()) {
             return returned.isEmpty() ? waiting.take() : returned.take();
         }
         int oldest = heap[0];
