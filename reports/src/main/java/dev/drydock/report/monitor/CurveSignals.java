@@ -10,6 +10,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.monitor.Metric;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,7 +52,12 @@ final class CurveSignals {
                                 .map(Track::owner),
                         trial.loads().stream().map(ServerLoad::service))
                 .filter(service -> !trial.measures().containsKey(service + "." + Measures.GOODPUT))
-                .findFirst();
+                // A queue without consumers has no goodput, but other measures with its prefix.
+                .min(Comparator.comparing(service -> hasPrefixedMeasures(trial, service)));
+    }
+
+    private static boolean hasPrefixedMeasures(TrialRecord trial, String service) {
+        return trial.measures().keySet().stream().anyMatch(name -> name.startsWith(service + "."));
     }
 
     /** A trial with a service and clients of a group has one series: live that of the group, simulated that of the service. */
@@ -105,6 +111,7 @@ final class CurveSignals {
                         new Signal.Line("", List.of("quantile", "0.99"), quantile(SeriesPoint::p99Nanos)),
                         new Signal.Line("_sum", List.of(), total(point -> point.meanNanos() * point.ok() / NANOS)),
                         new Signal.Line("_count", List.of(), total(SeriesPoint::ok))),
+                0,
                 Long.MAX_VALUE);
     }
 
@@ -150,9 +157,9 @@ final class CurveSignals {
                 .findFirst()
                 .orElseGet(() -> track.name().equals(Measures.OPERATIONS_REFUSED)
                         ? Signal.of(Metric.OPERATIONS_REFUSED, latest(sums(values(track)), track.intervalNanos(), 0))
-                        : Signal.of(
+                        : level(
                                 Metric.TRACK,
-                                gauge(track),
+                                track,
                                 "track",
                                 track.name(),
                                 "owner",
@@ -165,18 +172,18 @@ final class CurveSignals {
         String name = track.owner();
         return Optional.ofNullable(
                 switch (track.name()) {
-                    case IN_FLIGHT -> Signal.of(Metric.IN_FLIGHT, gauge(track), "service", name);
-                    case "connections.open" -> Signal.of(Metric.CONNECTIONS, gauge(track), "service", name);
-                    case "connections.waiting" -> Signal.of(Metric.CONNECTION_WAITS, gauge(track), "service", name);
-                    case "connections.serversWithout" -> Signal.of(Metric.UNCONNECTED, gauge(track), "service", name);
-                    case "discovery.deadListed" -> Signal.of(Metric.DEAD_LISTED, gauge(track), "service", name);
-                    case "discovery.newWait" -> Signal.of(Metric.NEW_UNLISTED, gauge(track), "service", name);
-                    case "discovery.livingRemoved" -> Signal.of(Metric.LIVING_REMOVED, gauge(track), "service", name);
-                    case "length" -> Signal.of(Metric.QUEUE_READY, gauge(track), "queue", name);
-                    case "messages" -> Signal.of(Metric.QUEUE_MESSAGES, gauge(track), "queue", name);
-                    case "lag" -> Signal.of(Metric.QUEUE_LAG, gauge(track), "queue", name);
-                    case "paused" -> Signal.of(Metric.QUEUE_PAUSED, gauge(track), "queue", name);
-                    case "age" -> Signal.of(Metric.QUEUE_AGE, gauge(track), "queue", name);
+                    case IN_FLIGHT -> level(Metric.IN_FLIGHT, track, "service", name);
+                    case "connections.open" -> level(Metric.CONNECTIONS, track, "service", name);
+                    case "connections.waiting" -> level(Metric.CONNECTION_WAITS, track, "service", name);
+                    case "connections.serversWithout" -> level(Metric.UNCONNECTED, track, "service", name);
+                    case "discovery.deadListed" -> level(Metric.DEAD_LISTED, track, "service", name);
+                    case "discovery.newWait" -> level(Metric.NEW_UNLISTED, track, "service", name);
+                    case "discovery.livingRemoved" -> level(Metric.LIVING_REMOVED, track, "service", name);
+                    case "length" -> level(Metric.QUEUE_READY, track, "queue", name);
+                    case "messages" -> level(Metric.QUEUE_MESSAGES, track, "queue", name);
+                    case "lag" -> level(Metric.QUEUE_LAG, track, "queue", name);
+                    case "paused" -> level(Metric.QUEUE_PAUSED, track, "queue", name);
+                    case "age" -> level(Metric.QUEUE_AGE, track, "queue", name);
                     case QueueMeasures.REDELIVERED ->
                         Signal.of(Metric.QUEUE_REDELIVERIES, events(track), "queue", name);
                     case QueueMeasures.DUPLICATES -> Signal.of(Metric.QUEUE_DUPLICATES, events(track), "queue", name);
@@ -197,7 +204,7 @@ final class CurveSignals {
                             case "probes.restarts" -> Metric.PROBE_RESTARTS;
                             default -> null;
                         })
-                .map(metric -> Signal.of(metric, gauge(track), "workload", track.owner()));
+                .map(metric -> level(metric, track, "workload", track.owner()));
     }
 
     private static double[] values(Track track) {
@@ -213,8 +220,10 @@ final class CurveSignals {
         };
     }
 
-    private LongToDoubleFunction gauge(Track track) {
-        return latest(values(track), track.intervalNanos(), 0);
+    /** A counter starts at 0, but a gauge is unknown until its first interval has ended: a queue may start with a backlog. */
+    private Signal level(Metric metric, Track track, String... labels) {
+        return Signal.of(metric, latest(values(track), track.intervalNanos(), 0), labels)
+                .from(metric.type() == Metric.Type.GAUGE ? track.intervalNanos() : 0);
     }
 
     /** Turns events per second into their number so far. */

@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A dashboard for Grafana. Its queries have no variables, so they also work in Prometheus itself; an ad hoc filter chooses runs, variants and trials.
+ * A dashboard for Grafana. Its queries have no variables, so they also work in Prometheus itself; they select one run, and an ad hoc filter chooses variants and trials.
  *
- * @param run its value of the label {@code run}
+ * @param runs its values of the label {@code run}, the first of which names it; a live run has two, for written and for scraped samples
  * @param metrics that Prometheus will have; queries of others are left out
  * @param intervalNanos between two samples
  */
-public record Dashboard(String run, String title, Set<Metric> metrics, long intervalNanos) {
+public record Dashboard(List<String> runs, String title, Set<Metric> metrics, long intervalNanos) {
     private static final int SCHEMA_VERSION = 39;
     private static final int WIDTH = 12;
     private static final int HEIGHT = 8;
@@ -32,6 +32,10 @@ public record Dashboard(String run, String title, Set<Metric> metrics, long inte
 
     /** A range of time, in milliseconds since 1970. */
     record Period(long from, long to) {}
+
+    private String run() {
+        return runs.getFirst();
+    }
 
     /** Returns the JSON for a run that is going on: it shows the last five minutes, and refreshes itself. */
     public String following() {
@@ -59,7 +63,7 @@ public record Dashboard(String run, String title, Set<Metric> metrics, long inte
                 "tooltip",
                 "The time in which the live run took place",
                 "url",
-                "/d/" + run + "?from=" + scraped.from() + "&to=" + scraped.to(),
+                "/d/" + run() + "?from=" + scraped.from() + "&to=" + scraped.to(),
                 "icon",
                 "dashboard",
                 "tags",
@@ -82,10 +86,10 @@ public record Dashboard(String run, String title, Set<Metric> metrics, long inte
                         "description",
                         MonitorFiles.MARK + ". Simulated curves are dashed.",
                         "uid",
-                        run,
+                        run(),
                         // Grafana refuses a second dashboard with the same title.
                         "title",
-                        title + " (" + run + ")",
+                        title + " (" + run() + ")",
                         "tags",
                         List.of(RunLabels.JOB),
                         "schemaVersion",
@@ -176,12 +180,14 @@ public record Dashboard(String run, String title, Set<Metric> metrics, long inte
 
     private String expression(Graph.Query query) {
         return query.expression()
+                .replace(Graph.RUN, (runs.size() == 1 ? "run=\"" : "run=~\"") + String.join("|", runs) + "\"")
                 .replace(Graph.RANGE, "[" + PrometheusFiles.duration(INTERVALS_IN_A_RATE * intervalNanos) + "]");
     }
 
     /** Returns the path at which Prometheus itself draws the first query over a period; empty without queries. */
     Optional<String> firstGraph(Period period) {
-        long end = Math.ceilDiv(period.to(), 1_000);
+        // The page of Prometheus 2.42 drops the seconds of the end.
+        long end = Math.ceilDiv(period.to(), 60_000) * 60;
         return Graph.ALL.stream()
                 .flatMap(graph -> graph.only(metrics).queries().stream())
                 .findFirst()

@@ -66,7 +66,7 @@ final class EventSignals {
 
     /** A node that is not up has no role: a file cannot mark series as stale, as a failed scrape does. */
     private void addNode(String name, List<TimelineEvent> events) {
-        Steps up = up(events, false);
+        Steps up = nodeUp(events);
         Steps role = new Steps();
         Steps term = new Steps();
         Steps elections = new Steps();
@@ -96,15 +96,33 @@ final class EventSignals {
         add(Metric.ELECTIONS, elections, name, "node");
     }
 
-    private static Steps up(List<TimelineEvent> events, boolean atFirst) {
+    private static Steps nodeUp(List<TimelineEvent> events) {
         Steps up = new Steps();
-        up.set(Long.MIN_VALUE, atFirst ? 1 : 0);
         for (TimelineEvent event : events) {
             switch (event.kind()) {
                 case STARTED, RESUMED -> up.set(event.timeNanos(), 1);
                 case CRASHED, HALTED, PAUSED -> up.set(event.timeNanos(), 0);
                 default -> {}
             }
+        }
+        return up;
+    }
+
+    /** A server runs from the start. Its crashes and pauses may overlap, and the end of one does not end the other. */
+    private static Steps serverUp(List<TimelineEvent> events) {
+        Steps up = new Steps();
+        up.set(Long.MIN_VALUE, 1);
+        boolean down = false;
+        boolean paused = false;
+        for (TimelineEvent event : events) {
+            switch (event.kind()) {
+                case CRASHED, HALTED -> down = true;
+                case STARTED -> down = false;
+                case PAUSED -> paused = true;
+                case RESUMED -> paused = false;
+                default -> {}
+            }
+            up.set(event.timeNanos(), down || paused ? 0 : 1);
         }
         return up;
     }
@@ -119,7 +137,7 @@ final class EventSignals {
             String shown = load.service().equals(entry) ? load.server() : load.service() + "." + load.server();
             add(
                     Metric.UP,
-                    up(byProcess.getOrDefault(shown, List.of()), true),
+                    serverUp(byProcess.getOrDefault(shown, List.of())),
                     load.service() + "-" + load.server(),
                     "server");
         }

@@ -14,6 +14,9 @@ record Graph(String row, String title, String unit, List<Query> queries) {
     /** The placeholder for the range of a rate in an expression. */
     static final String RANGE = "[RANGE]";
 
+    /** The placeholder for the matcher of the label {@code run} in an expression. */
+    static final String RUN = "RUN";
+
     private static final String TRIAL = "run, source, variant, settings, trial";
 
     /** All panels. Those of a run are the ones whose metrics it has. */
@@ -24,12 +27,12 @@ record Graph(String row, String title, String unit, List<Query> queries) {
                     "Group",
                     "Leader",
                     "none",
-                    new Query(Metric.ROLE, Metric.ROLE.queried() + "{role=\"leader\"}", "{{process}}")),
+                    new Query(Metric.ROLE, series(Metric.ROLE.queried(), "role=\"leader\""), "{{process}}")),
             of(
                     "Group",
                     "Highest term",
                     "none",
-                    new Query(Metric.TERM, "max by (" + TRIAL + ") (" + Metric.TERM.queried() + ")", "")),
+                    new Query(Metric.TERM, "max by (" + TRIAL + ") (" + series(Metric.TERM.queried()) + ")", "")),
             of(
                     "Group",
                     "Candidacies",
@@ -95,8 +98,8 @@ record Graph(String row, String title, String unit, List<Query> queries) {
                     "short",
                     new Query(
                             Metric.UP,
-                            "sum by (" + TRIAL + ", component) (up{job=\"" + RunLabels.JOB
-                                    + "\", component=~\"node|server\"})",
+                            "sum by (" + TRIAL + ", component) ("
+                                    + series(Metric.UP.queried(), "component=~\"node|server\"") + ")",
                             "{{component}}s")),
             of("Faults", "Faults that last", "none", gauge(Metric.FAULT, "{{fault}}")),
             of("Plug-ins", "Curves", "short", gauge(Metric.TRACK, "{{owner}} {{track}} ({{unit}})")));
@@ -119,13 +122,13 @@ record Graph(String row, String title, String unit, List<Query> queries) {
                 row,
                 title,
                 "s",
-                new Query(metric, name + "{quantile=\"0.5\"}", legend + "median"),
-                new Query(metric, name + "{quantile=\"0.99\"}", legend + "p99"),
+                new Query(metric, series(name, "quantile=\"0.5\""), legend + "median"),
+                new Query(metric, series(name, "quantile=\"0.99\""), legend + "p99"),
                 new Query(metric, rate(name + "_sum") + " / " + rate(name + "_count"), legend + "mean"));
     }
 
     private static Query gauge(Metric metric, String legend) {
-        return new Query(metric, metric.queried(), legend);
+        return new Query(metric, series(metric.queried()), legend);
     }
 
     private static Query rate(Metric metric, String legend) {
@@ -133,7 +136,15 @@ record Graph(String row, String title, String unit, List<Query> queries) {
     }
 
     private static String rate(String counter) {
-        return "rate(" + counter + RANGE + ")";
+        return "rate(" + series(counter) + RANGE + ")";
+    }
+
+    private static String series(String name) {
+        return name + "{" + RUN + "}";
+    }
+
+    private static String series(String name, String matcher) {
+        return name + "{" + RUN + ", " + matcher + "}";
     }
 
     /** Returns this panel with only the queries that these metrics answer. */

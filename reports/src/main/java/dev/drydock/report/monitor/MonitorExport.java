@@ -158,7 +158,7 @@ public final class MonitorExport {
     private String dashboard() {
         Set<Metric> metrics = OpenMetrics.metrics(trials);
         if (!isLive) {
-            return new Dashboard(run, record.title(), metrics, stepNanos()).showing(period(), Optional.empty());
+            return written(metrics).showing(period(), Optional.empty());
         }
         if (metrics.contains(Metric.DEAD_LISTED)) {
             metrics.removeAll(OF_NODES);
@@ -166,16 +166,21 @@ public final class MonitorExport {
         metrics.retainAll(SCRAPED);
         Dashboard.Period scraped =
                 new Dashboard.Period(ranAtMillis, ranAtMillis + record.machine().wallMillis() + 1_000);
+        List<String> runs = List.of(run, RunLabels.run(record.file(), record.scenario()));
         return writes(Output.OPENMETRICS)
-                ? new Dashboard(run, record.title(), metrics, stepNanos()).showing(period(), Optional.of(scraped))
-                : new Dashboard(run, record.title(), metrics, options.liveIntervalNanos())
+                ? new Dashboard(runs, record.title(), metrics, stepNanos()).showing(period(), Optional.of(scraped))
+                : new Dashboard(runs, record.title(), metrics, options.liveIntervalNanos())
                         .showing(scraped, Optional.empty());
+    }
+
+    private Dashboard written(Set<Metric> metrics) {
+        return new Dashboard(List.of(run), record.title(), metrics, stepNanos());
     }
 
     /** Returns the path of a first graph in a Prometheus that has loaded the OpenMetrics file; empty if there is none. */
     public Optional<String> firstGraph() {
         return writes(Output.OPENMETRICS)
-                ? new Dashboard(run, record.title(), OpenMetrics.metrics(trials), stepNanos()).firstGraph(period())
+                ? written(OpenMetrics.metrics(trials)).firstGraph(period())
                 : Optional.empty();
     }
 
@@ -195,6 +200,10 @@ public final class MonitorExport {
                 + (record.variants().size() > 1 ? " of each variant" : "") + ", every "
                 + PrometheusFiles.duration(stepNanos()) + " from " + Instant.ofEpochMilli(period().from()) + " to "
                 + Instant.ofEpochMilli(period().to()) + ".");
+        if (written < options.trials()) {
+            notes.add("monitor.trials is " + options.trials() + ", but the run has only " + written
+                    + (written == 1 ? " trial." : " trials."));
+        }
         if (options.scrapeIntervalNanos().isPresent() && stepNanos() != wantedNanos) {
             notes.add("monitor.scrape_interval was rounded up from " + PrometheusFiles.duration(wantedNanos)
                     + " to a multiple of measure.interval; set that too for finer samples.");

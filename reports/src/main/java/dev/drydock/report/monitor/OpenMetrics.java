@@ -56,9 +56,7 @@ final class OpenMetrics {
     private void write(TrialSignals trial, Signal signal) throws IOException {
         List<String> names =
                 signal.lines().stream().map(line -> name(trial, signal, line)).toList();
-        for (long nanos : trial.moments(stepNanos)
-                .filter(each -> each <= signal.untilNanos())
-                .toArray()) {
+        for (long nanos : trial.moments(signal, stepNanos).toArray()) {
             String seconds = BigDecimal.valueOf(startMillis + nanos / MILLI, 3)
                     .stripTrailingZeros()
                     .toPlainString();

@@ -9,9 +9,10 @@ import java.util.function.LongToDoubleFunction;
  *
  * @param labels names and values in turn, without those of the trial
  * @param lines what one moment is written as: one line, or several for a summary
+ * @param fromNanos when the record first knows it
  * @param untilNanos when the record stops knowing it
  */
-record Signal(Metric metric, List<String> labels, List<Line> lines, long untilNanos) {
+record Signal(Metric metric, List<String> labels, List<Line> lines, long fromNanos, long untilNanos) {
     /**
      * One time series.
      *
@@ -23,10 +24,14 @@ record Signal(Metric metric, List<String> labels, List<Line> lines, long untilNa
 
     /** Returns a gauge or a counter that is known throughout. */
     static Signal of(Metric metric, LongToDoubleFunction value, String... labels) {
-        return new Signal(metric, List.of(labels), List.of(new Line("", List.of(), value)), Long.MAX_VALUE);
+        return new Signal(metric, List.of(labels), List.of(new Line("", List.of(), value)), 0, Long.MAX_VALUE);
     }
 
     Signal until(long nanos) {
-        return new Signal(metric, labels, lines, nanos);
+        return new Signal(metric, labels, lines, fromNanos, nanos);
+    }
+
+    Signal from(long nanos) {
+        return new Signal(metric, labels, lines, nanos, untilNanos);
     }
 }

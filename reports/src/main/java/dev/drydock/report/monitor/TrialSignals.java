@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  */
 record TrialSignals(
         Map<String, String> labels, List<Signal> signals, long endNanos, long intervalNanos, boolean isCutOff) {
+    private static final long MILLI = 1_000_000;
+
     /** Returns the signals of the first trials of each variant. */
     static List<TrialSignals> of(RunRecord record, String run, String source, int trials) {
         List<TrialSignals> all = new ArrayList<>();
@@ -59,12 +61,16 @@ record TrialSignals(
         return intervalNanos >= endNanos ? wantedNanos : Math.ceilDiv(wantedNanos, intervalNanos) * intervalNanos;
     }
 
-    /** Returns the moments of its samples: each step from 0, and the end. No two are in the same millisecond. */
-    LongStream moments(long wantedNanos) {
+    /** Returns the moments of a signal's samples: the first at which it is known, each later step from 0, and the end. No two are in the same millisecond. */
+    LongStream moments(Signal signal, long wantedNanos) {
         long step = step(wantedNanos);
-        long lastMilli = endNanos - endNanos % 1_000_000;
-        return LongStream.concat(
-                LongStream.range(0, Math.ceilDiv(lastMilli, step)).map(i -> i * step), LongStream.of(endNanos));
+        long lastMilli = endNanos - endNanos % MILLI;
+        long first = signal.fromNanos();
+        LongStream steps = LongStream.range(0, Math.ceilDiv(lastMilli, step))
+                .map(i -> i * step)
+                .filter(nanos -> nanos / MILLI > first / MILLI);
+        LongStream beforeEnd = LongStream.concat(LongStream.of(first), steps).filter(nanos -> nanos < lastMilli);
+        return LongStream.concat(beforeEnd, LongStream.of(endNanos)).filter(nanos -> nanos <= signal.untilNanos());
     }
 
     /** Returns the number of its samples, at most. */

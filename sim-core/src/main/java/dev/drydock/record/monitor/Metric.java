@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The metrics that a record can be written as. Live processes that serve one of them take its name from here. */
 public enum Metric {
-    UP("up", Type.GAUGE, "1 if a node or server runs, 0 if it is down or frozen"),
+    UP("up", Type.GAUGE, "0 while a node or server is down or paused by a fault; 1 otherwise, also in its own pauses"),
     FAULT("drydock_fault_active", Type.GAUGE, "1 while a fault of the scenario lasts"),
 
     ROLE("drydock_role", Type.GAUGE, "1 for the node's current role, 0 for the others"),

@@ -45,6 +45,7 @@ public final class LiveMonitor implements AutoCloseable {
         this.files = files;
         this.loaded = scenario.loaded();
         this.options = loaded.scenario().monitor().orElse(Monitoring.DEFAULTS);
+        // MonitorExport derives the same value from the record, so that its dashboard selects the scraped samples.
         this.run = RunLabels.run(file, scenario.resolved());
         this.progress = progress;
     }
@@ -72,7 +73,8 @@ public final class LiveMonitor implements AutoCloseable {
         if (options.write().contains(Output.DASHBOARD)) {
             files.write(
                     MonitorFiles.DASHBOARD,
-                    new Dashboard(run, loaded.scenario().title(), metrics, options.liveIntervalNanos()).following());
+                    new Dashboard(List.of(run), loaded.scenario().title(), metrics, options.liveIntervalNanos())
+                            .following());
         }
         if (options.write().contains(Output.CONFIGURATION)) {
             PrometheusFiles.write(

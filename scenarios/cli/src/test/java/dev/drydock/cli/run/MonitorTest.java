@@ -108,9 +108,11 @@ class MonitorTest {
         assertThat(done.err())
                 .contains(
                         "retention",
-                        "/graph?g0.expr=rate%28drydock_service_requests_total%5B8s%5D%29&",
-                        "=11s&",
-                        "1970-01-01+00%3A01%3A51");
+                        "/graph?g0.expr=rate%28drydock_service_requests_total%7Brun%3D%22my-lab-",
+                        "%22%7D%5B8s%5D%29&",
+                        "=20s&",
+                        "1970-01-01+00%3A02%3A00")
+                .doesNotContain("monitor.trials");
     }
 
     @Test
@@ -157,12 +159,69 @@ class MonitorTest {
     }
 
     @Test
+    void aBacklogShowsAsSoonAsTheRecordKnowsIt() throws IOException {
+        run("""
+                scenario: A backlog
+                duration: 60s
+                queues:
+                  orders: { rabbitmq: {}, backlog: 100, publish: { constant: 1/s }, consumers: { count: 1, work: 100ms, prefetch: 1 } }
+                measure: { trials: 1, warmup: 0s }
+                monitor: { scrape_interval: 30s, startTime: 1970-01-01T00:00:00Z }
+                """);
+
+        Map<String, Double> ready = series("drydock_queue_messages_ready");
+        assertThat(ready.keySet()).containsExactly("0.5", "30", "60");
+        assertThat(ready.get("0.5")).isBetween(90.0, 100.0);
+        assertThat(series("drydock_queue_redeliveries_total").keySet()).containsExactly("0", "30", "60");
+    }
+
+    @Test
+    void consumersOfEveryQueueAreDownUntilCrashAndPauseHaveEnded() throws IOException {
+        run("""
+                scenario: Consumers that crash
+                duration: 6s
+                queues:
+                  failed: { rabbitmq: {} }
+                  orders:
+                    rabbitmq: { dead-letter-exchange: failed }
+                    publish: { constant: 2/s }
+                    consumers: { count: 2, work: 10ms, faults: [ { at: 500ms, crash: s1, for: 1s } ] }
+                  events:
+                    kafka: {}
+                    publish: { constant: 2/s }
+                    consumers: { count: 1, work: 10ms, faults: [ { at: 1500ms, pause: s1, for: 2s }, { at: 2500ms, crash: s1, for: 2s } ] }
+                measure: { trials: 1, warmup: 0s }
+                monitor: {}
+                """);
+
+        assertThat(series("up", "orders-s1").values()).containsExactly(1.0, 0.0, 1.0, 1.0, 1.0, 1.0, 1.0);
+        assertThat(series("drydock_service_requests_total", "service=\"orders\"", "\"ok\""))
+                .isNotEmpty();
+        assertThat(series("up", "orders-s2").values()).containsOnly(1.0);
+        assertThat(series("up", "events-s1").values()).containsExactly(1.0, 1.0, 0.0, 0.0, 0.0, 1.0, 1.0);
+    }
+
+    @Test
+    void everyQuerySelectsItsOwnRun() throws IOException {
+        run(SERVICE, "--monitor");
+        String label = Files.readString(file(MonitorFiles.OPENMETRICS)).replaceFirst("(?s).*?run=\"([^\"]+)\".*", "$1");
+
+        assertThat(Files.readAllLines(file(MonitorFiles.DASHBOARD)))
+                .filteredOn(line -> line.contains("\"expr\""))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line.replace("{run=\\\"" + label + "\\\"", "!"))
+                        .contains("!")
+                        .doesNotContainPattern("(drydock_\\w++|\\bup\\b)(?!!)"));
+    }
+
+    @Test
     void variantsAndTrialsHaveLabelsWithEscapes() throws IOException {
-        run(SERVICE + """
+        Done done = run(SERVICE + """
                 sweep: { services.api.work: { "a \\"b\\" \\\\ c": 10ms, other: 20ms } }
                 monitor: { trials: 5 }
                 """);
 
+        assertThat(done.err()).contains("monitor.trials is 5, but the run has only 2 trials.");
         assertThat(series("up", "api-s1", "variant=\"1\",settings=\"work=a \\\"b\\\" \\\\ c\",trial=\"2\""))
                 .hasSize(12);
         assertThat(series("up", "api-s1", "variant=\"2\",settings=\"work=other\",trial=\"1\""))
