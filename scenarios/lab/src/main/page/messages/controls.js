@@ -5,9 +5,16 @@ import { grouped, LANDMARK_KINDS } from './data.js';
 
 /** @type {Record<string, string>} */
 export const MESSAGE_KINDS = {
-  any: 'message', slowest: 'slowest message', redelivered: 'redelivered message', poison: 'poison message', duplicate: 'duplicate',
+  any: 'message', slowest: 'slowest message', redelivered: 'redelivered message', poison: 'poison message', duplicate: 'message with duplicates',
   'dead letter': 'dead letter', lost: 'lost message', refused: 'refused message', unfinished: 'unfinished message',
 };
+
+/**
+ * Words beside a number of messages. They differ from the names of the measures, which count every redelivery and every duplicate.
+ *
+ * @type {Record<string, string>}
+ */
+export const COUNTED_AS = { any: 'all', redelivered: 'delivered more than once', duplicate: 'done more than once', 'dead letter': 'dead-lettered' };
 
 export class MessageControls {
   /** @type {Way | null} */
@@ -46,7 +53,7 @@ export class MessageControls {
       make('option', { value, disabled: count === 0 && value !== 'any', selected: value === before && count > 0 }, `${text} (${grouped(count)})`);
     this.queue.selectedIndex = number;
     this.kind.replaceChildren(
-      make('optgroup', { label: 'Messages' }, ...Object.keys(MESSAGE_KINDS).map(kind => option(kind, kind === 'any' ? 'all' : kind, counts[kind]))),
+      make('optgroup', { label: 'Messages' }, ...Object.keys(MESSAGE_KINDS).map(kind => option(kind, COUNTED_AS[kind] ?? kind, counts[kind]))),
       make('optgroup', { label: 'Landmarks' }, ...Object.entries(LANDMARK_KINDS).map(([kind, text]) =>
         option(kind, text, events.filter(({ what }) => what === kind).length))));
   }

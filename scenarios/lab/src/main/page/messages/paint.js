@@ -214,18 +214,18 @@ export class MessagePainter {
   }
 
   /**
-   * Returns the height of a message in its strip; unfinished ones are at the top.
+   * Returns the height of a message in its strip.
    *
    * @param {number} queue
-   * @param {{ nanos: number, look: number }} message
+   * @param {{ nanos: number }} message
    */
-  heightOf(queue, { nanos, look }) {
+  heightOf(queue, { nanos }) {
     const { top, bottom } = this.sections[queue].strip;
-    return bottom - 3 - (bottom - top - 7) * (look === 3 ? 1 : Math.sqrt(Math.min(1, nanos / (this.#tallest[queue] || 1))));
+    return bottom - 3 - (bottom - top - 7) * Math.sqrt(Math.min(1, nanos / (this.#tallest[queue] || 1)));
   }
 
   /**
-   * Draws each message at its end, as high as it took long.
+   * Draws each message at its end, as high as it took long; an unfinished one where it was published, as high as it has waited.
    *
    * @param {Curves} curves
    * @param {number} queue
@@ -344,12 +344,13 @@ export class MessagePainter {
       }
     });
     for (const { what, time, server } of steps.filter(step => step.what !== 'gap' && step.what !== 'open')) {
-      const bad = ['failed', 'interrupted', 'dead_lettered', 'lost', 'refused'].includes(what);
+      const bad = ['failed', 'crashed', 'interrupted', 'dead_lettered', 'lost', 'refused'].includes(what);
       this.#dot(x(time), height(server), bad ? colours.failed : ['returned', 'done_again'].includes(what) ? colours.slow : colours.chosen);
     }
     if (strip.top < strip.bottom) {
       const published = steps[0].time;
-      this.#dot(x(Math.max(published, ended)), this.heightOf(queue, { nanos: ended - published, look: ended < 0 ? 3 : 0 }), colours.chosen);
+      const nanos = (ended < 0 ? steps[steps.length - 1].time : ended) - published;
+      this.#dot(x(Math.max(published, ended)), this.heightOf(queue, { nanos }), colours.chosen);
     }
   }
 

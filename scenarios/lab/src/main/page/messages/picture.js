@@ -62,7 +62,7 @@ export class MessagePicture {
       ['handler', 'in a handler'], ...['rebalance', 'outage'].filter(kind => queues.some(({ events }) => events.some(({ what }) => what === kind)))
         .map(kind => [kind, kind]),
       ...has('redelivered') ? [['dot again', 'redelivered']] : [], ...has('dead letter', 'lost', 'refused') ? [['dot given-up', 'given up']] : [],
-      ...queues.some(({ counts, servers }) => counts.unfinished > 0 && servers.length) ? [['dot unfinished', 'unfinished']] : [],
+      ...queues.some(({ counts, servers }) => counts.unfinished > 0 && servers.length) ? [['dot unfinished', 'unfinished, with its wait so far']] : [],
       ['way', 'this message, waiting'], ['way works', 'this message, in a handler']];
     return make('ul', { className: 'queue-legend' }, ...signs.map(([kind, text]) => make('li', {}, make('i', { className: kind }), text)),
       grain ? make('li', {}, `Curves have only the highest and the last value of every ${laneDuration(grain)}.`) : null);

@@ -60,7 +60,7 @@ export class MessagePointer {
     const when = laneMoment(time, view.span, false);
     if (spot.part === 'strip') {
       const dot = this.#dot(spot.queue, x, y);
-      return dot ? `Message ${grouped(dot.number)}: ${LOOKS[dot.look]}${dot.look < 3 ? ` after ${laneDuration(dot.nanos)}` : ''}` : '';
+      return dot ? `Message ${grouped(dot.number)}: ${LOOKS[dot.look]} after ${laneDuration(dot.nanos)}` : '';
     }
     if (spot.part === 'flags') {
       const landmark = this.#landmark(spot.queue, x);

@@ -1,5 +1,5 @@
 /* The queues of a trial in the player: pick a message, and see its way. */
-import { MESSAGE_KINDS, MessageControls } from './controls.js';
+import { COUNTED_AS, MESSAGE_KINDS, MessageControls } from './controls.js';
 import { grouped, LANDMARK_KINDS, landmarkText, readCurves } from './data.js';
 import { MessagePicture } from './picture.js';
 import { WayWords } from './words.js';
@@ -69,9 +69,10 @@ export class MessageView {
   #head() {
     return make('header', { className: 'queue-head' }, ...this.queues.map(({ name, broker, counts, partial }) => {
       const notable = Object.keys(MESSAGE_KINDS).filter(kind => kind !== 'any' && kind !== 'slowest' && counts[kind] > 0)
-        .map(kind => `, ${grouped(counts[kind])} ${kind}${counts[kind] > 1 && ['duplicate', 'dead letter'].includes(kind) ? 's' : ''}`);
+        .map(kind => `${grouped(counts[kind])} ${COUNTED_AS[kind] ?? kind}`);
+      const some = notable.length ? `: ${notable.join(', ')}` : '';
       return make('p', {}, make('strong', {}, name), `: ${broker}. `,
-        make('span', { className: 'note' }, `${grouped(counts.any)} ${counts.any === 1 ? 'message' : 'messages'}${notable.join('')}. ${partial}`));
+        make('span', { className: 'note' }, `${grouped(counts.any)} ${counts.any === 1 ? 'message' : 'messages'}${some}. ${partial}`));
     }));
   }
 

@@ -170,6 +170,7 @@ class PlayerBrowserTest {
                         .asString())
                 .isEqualTo(jvm.messagesWay(0, number));
         assertThat(text(".message-way")).contains("It is poison", "It is published to parked as message 1.");
+        assertThat(text(".message-view .queue-head")).contains("delivered more than once");
 
         click(".message-link");
         await("playerView.map.services.message === 'parked/1'");

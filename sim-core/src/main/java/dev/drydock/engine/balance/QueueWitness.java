@@ -56,6 +56,35 @@ public interface QueueWitness {
     /** The faults of a server may have changed. */
     default void changed(long now, int server, Condition condition) {}
 
+    /** What can happen to the process of a server, and with it to all its consumers. */
+    enum Turn {
+        /** It starts for the first time, after the beginning of the trial. */
+        STARTS("starts"),
+        RESTARTS("starts again"),
+        CRASHES("crashes"),
+        FREEZES("freezes"),
+        RESUMES("resumes"),
+        CUT_OFF("is cut off from the broker"),
+        REACHABLE("can reach the broker again"),
+        STOPS("is asked to stop consuming"),
+        CONTINUES("is asked to consume again"),
+        EXITS("exits");
+
+        private final String words;
+
+        Turn(String words) {
+            this.words = words;
+        }
+
+        /** Returns what follows the name of the server in a sentence. */
+        public String words() {
+            return words;
+        }
+    }
+
+    /** Something has happened to the process of a server. */
+    default void turned(long now, int server, Turn turn) {}
+
     /** This many more messages wait at the consumers of a server; fewer if it is negative. */
     default void prefetched(long now, int server, int change) {}
 

@@ -256,7 +256,7 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
 
     @Override
     List<TimelineEvent> timeline(String prefix) {
-        return parts.ledger().timeline();
+        return consumers.timeline(prefix);
     }
 
     @Override

@@ -81,7 +81,8 @@ final class BrokerEvents {
         }
     }
 
-    private static int server(String text) {
+    /** Returns the first server that a remark names; -1 if it names none. */
+    static int server(String text) {
         Matcher name = SERVER.matcher(text);
         return name.find() ? Integer.parseInt(name.group(1)) - 1 : -1;
     }

@@ -15,8 +15,8 @@ import java.util.List;
  * <ul>
  *   <li>its broker: the messages that wait for a delivery, and the others that it holds
  *   <li>each server with a lane: the messages that wait there, and those in handlers
- *   <li>each recorded message, at its end, or else when it was published: the milliseconds until its end, and 4 times its place in the
- *       recorded range, plus 0 if it was simply done, 1 if done after several deliveries, 2 if given up, 3 if unfinished
+ *   <li>each recorded message, at its end, or else when it was published: the milliseconds until its end or that of the trial,
+ *       and 4 times its place in the recorded range, plus 0 if it was simply done, 1 if done after several deliveries, 2 if given up, 3 if unfinished
  * </ul>
  */
 final class MessageColumns {
@@ -26,7 +26,7 @@ final class MessageColumns {
 
     private MessageColumns() {}
 
-    static byte[] of(MessageTape tape) {
+    static byte[] of(MessageTape tape, long end) {
         int points = 0;
         for (QueueTape queue : tape.queues) {
             points += queue.ways.size()
@@ -40,7 +40,7 @@ final class MessageColumns {
                     bytes.putFloat((float) curve.waiting(point)).putFloat((float) curve.active(point));
                 }
             }
-            messages(queue.ways, bytes);
+            messages(queue.ways, end, bytes);
         }
         return bytes.array();
     }
@@ -52,7 +52,7 @@ final class MessageColumns {
         return curves;
     }
 
-    private static void messages(List<Way> ways, ByteBuffer bytes) {
+    private static void messages(List<Way> ways, long end, ByteBuffer bytes) {
         List<Integer> places = new ArrayList<>();
         for (int place = 0; place < ways.size(); place++) {
             places.add(place);
@@ -62,7 +62,8 @@ final class MessageColumns {
             Way way = ways.get(place);
             int look = way.end == null ? 3 : way.end.step() != Step.DONE ? 2 : way.deliveries > 1 ? 1 : 0;
             bytes.putDouble((double) time(way));
-            bytes.putFloat((time(way) - way.published) / MILLISECOND).putFloat((float) (LOOKS * place + look));
+            long until = way.end == null ? end : way.end.time();
+            bytes.putFloat((until - way.published) / MILLISECOND).putFloat((float) (LOOKS * place + look));
         }
     }
 

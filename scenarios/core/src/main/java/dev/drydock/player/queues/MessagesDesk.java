@@ -103,7 +103,7 @@ public final class MessagesDesk {
 
     /** Returns the curves and the messages for drawing; see {@link MessageColumns} for the layout. */
     public byte[] columns() {
-        return MessageColumns.of(tape);
+        return MessageColumns.of(tape, end);
     }
 
     private QueueTape queue(int number) {

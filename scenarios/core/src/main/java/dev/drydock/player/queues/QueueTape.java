@@ -21,6 +21,7 @@ final class QueueTape implements QueueWitness {
     final List<Way> ways = new ArrayList<>();
     final Notables notables = new Notables();
     final BrokerEvents events = new BrokerEvents();
+    final ProcessEvents processes = new ProcessEvents();
     final Levels.Curve length;
     Described described;
 
@@ -51,6 +52,15 @@ final class QueueTape implements QueueWitness {
 
         private int prefetched;
         private int handling;
+        private Condition condition = Condition.WELL;
+        /** Whether it is down without a fault, after poison. */
+        private boolean poisoned;
+        /** The first poison message that has failed in its process; 0 if none has. */
+        private long poison;
+        /** When poison last crashed it; -1 if it never has. */
+        private long poisonedAt = -1;
+        /** The last event of its process; null if there was none. */
+        private Turn last;
 
         Server(long opened, int cores, Levels.Curve holds) {
             this.opened = opened;
@@ -90,7 +100,26 @@ final class QueueTape implements QueueWitness {
 
     @Override
     public void changed(long now, int server, Condition condition) {
-        events.fault(now, server, FaultText.of(condition));
+        servers.get(server).condition = condition;
+        noteFaults(now, server);
+    }
+
+    private void noteFaults(long now, int server) {
+        Server at = servers.get(server);
+        events.fault(now, server, at.poisoned && !at.condition.down() ? "down" : FaultText.of(at.condition));
+    }
+
+    @Override
+    public void turned(long now, int server, Turn turn) {
+        Server at = servers.get(server);
+        long poison = turn == Turn.CRASHES && at.poisonedAt == now ? at.poison : 0;
+        processes.add(new ProcessEvents.Event(now, events.all().size(), server, turn, poison));
+        at.last = turn;
+        if (turn == Turn.CRASHES || turn == Turn.RESTARTS) {
+            at.poison = 0;
+            at.poisoned = turn == Turn.CRASHES && !at.condition.down();
+            noteFaults(now, server);
+        }
     }
 
     @Override
@@ -150,6 +179,9 @@ final class QueueTape implements QueueWitness {
             servers.get(server).change(now, 0, step == Step.STARTED ? 1 : -1);
         }
         long serial = facts.serial(message);
+        if (step == Step.FAILED && why.equals("it is poison") && servers.get(server).poison == 0) {
+            servers.get(server).poison = serial;
+        }
         if (serial > MessageName.MOST) {
             return;
         }
@@ -208,7 +240,13 @@ final class QueueTape implements QueueWitness {
 
     @Override
     public void remark(long now, String text) {
-        events.remark(now, described.withoutName(text));
+        String clause = described.withoutName(text);
+        int server = BrokerEvents.server(clause);
+        if (clause.startsWith("a poison message crashes")) {
+            servers.get(server).poisonedAt = now;
+        }
+        boolean earlier = clause.contains("the session of ") && servers.get(server).last == Turn.RESTARTS;
+        events.remark(now, earlier ? clause + " (that of its previous process)" : clause);
     }
 
     /** Returns true if the queue has partitions, from which consumers poll. */

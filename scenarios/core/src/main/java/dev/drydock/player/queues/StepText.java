@@ -113,7 +113,13 @@ final class StepText {
             case FAILED -> " fails" + after + because(entry);
             default -> " stops" + after + " without finishing it" + because(entry);
         };
-        return line(entry, entry.server(), start == null ? -1 : start.time(), who + text);
+        boolean unacknowledged = (entry.step() == Step.DONE || entry.step() == Step.DONE_AGAIN)
+                && !entry.why().isEmpty()
+                && !queue.described.autoAck();
+        String but = unacknowledged
+                ? " But " + entry.why() + (queue.isLog() ? ", so the attempt counts as failed." : ".")
+                : "";
+        return line(entry, entry.server(), start == null ? -1 : start.time(), who + text + but);
     }
 
     private Line returned(Way.Entry entry) {

@@ -6,11 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Puts the whole way of one message into words, with what happened to its broker meanwhile. */
+/** Puts the whole way of one message into words, with what happened to its broker and its consumers meanwhile. */
 final class WayText {
-    /** Most events of the broker in one way. */
-    private static final int MOST_EVENTS = 6;
-
     private final QueueTape queue;
     private final Way way;
 
@@ -95,24 +92,12 @@ final class WayText {
 
     /** Puts each event before the steps of the same instant, which it may have caused. */
     private List<Line> withEvents(List<Line> own) {
-        List<BrokerEvents.Event> events = queue.events.all().stream()
-                .filter(event -> event.isRemark
-                        && event.from > way.published
-                        && event.from <= own.getLast().time()
-                        && (event.server < 0 || own.stream().anyMatch(line -> line.server() == event.server)))
-                .toList();
+        List<Line> events = Meanwhile.of(queue, way, own);
         List<Line> lines = new ArrayList<>();
-        int shown = Math.min(events.size(), MOST_EVENTS);
         int next = 0;
         for (Line line : own) {
-            for (; next < shown && events.get(next).from <= line.time(); next++) {
-                int later = next == shown - 1 ? events.size() - shown : 0;
-                String more = later == 0
-                        ? ""
-                        : " " + Figures.grouped(later) + (later == 1 ? " later event is" : " later events are")
-                                + " not listed here.";
-                lines.add(new Line(
-                        events.get(next).from, "meanwhile", "Meanwhile, " + events.get(next).text + "." + more));
+            for (; next < events.size() && events.get(next).time() <= line.time(); next++) {
+                lines.add(events.get(next));
             }
             lines.add(line);
         }

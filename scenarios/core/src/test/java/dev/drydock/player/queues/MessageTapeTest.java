@@ -196,7 +196,7 @@ class MessageTapeTest {
                 11 orders SEND s1 message 2: delivered
                 11 s1 DELIVER orders message 2: started
                 21 s1 APPLY orders message 2: done 21.000 ms after publishing
-                21 orders REPLY - message 2: removed: its offset was committed
+                21 orders REPLY - message 2: out of the lag: its offset was committed
                 500 orders REMARK - the broker is down""");
     }
 }

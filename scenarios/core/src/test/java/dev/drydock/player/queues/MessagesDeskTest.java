@@ -7,6 +7,8 @@ import dev.drydock.player.PlayerDesk;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.scenario.Protocols;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -101,6 +103,19 @@ class MessagesDeskTest {
         assertThat(orders.path("events").toString()).contains("\"server\":0,\"text\":\"down\"");
         assertThat(desk.messagesWay(0, 12)).contains("s1 finishes it");
         assertThat(desk.messagesWay(0, 38)).contains("s2 finishes it");
+    }
+
+    /** The last point is that of the only message; the trial runs for at least twice its duration. */
+    @Test
+    void anUnfinishedMessageIsAsHighAsItHasWaited() {
+        Recorded trial =
+                Recorded.of("1s", "kafka: {}\nbacklog: 1\npoison: { at: [0s] }\nconsumers: { count: 1, work: 100ms }");
+        ByteBuffer points = ByteBuffer.wrap(trial.desk().columns()).order(ByteOrder.LITTLE_ENDIAN);
+
+        assertThat(points.getFloat(points.limit() - 4)).isEqualTo(3f);
+        assertThat(points.getFloat(points.limit() - 8))
+                .isGreaterThanOrEqualTo(2_000f)
+                .isEqualTo(trial.record().simulatedNanos() / 1e6f);
     }
 
     /** Message 120,001 starts at 120 s. */

@@ -86,8 +86,10 @@ class WayTextTest {
                 """);
 
         assertThat(trial.way(1)).contains("""
+                5 Meanwhile, s1 crashes.
                 5 s1 stops after 5 ms without finishing it, because its process ended.
                 25 The broker takes it back from s1, because its consumer crashed.
+                105 Meanwhile, s1 starts again.
                 105 After 80 ms in the queue, the broker delivers it to s1. This is delivery 2.
                 """);
         assertThat(trial.way(2))

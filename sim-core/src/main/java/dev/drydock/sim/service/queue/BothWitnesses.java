@@ -12,6 +12,12 @@ record BothWitnesses(QueueWitness first, QueueWitness second) implements QueueWi
     }
 
     @Override
+    public void turned(long now, int server, Turn turn) {
+        first.turned(now, server, turn);
+        second.turned(now, server, turn);
+    }
+
+    @Override
     public void holds(long now, long waiting, long all) {
         first.holds(now, waiting, all);
         second.holds(now, waiting, all);

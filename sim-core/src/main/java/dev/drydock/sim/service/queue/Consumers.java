@@ -1,8 +1,10 @@
 package dev.drydock.sim.service.queue;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.engine.balance.QueueWitness.Turn;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.ServerObserver;
 import dev.drydock.sim.service.server.SimServer;
@@ -22,17 +24,26 @@ public final class Consumers implements ServerObserver {
     /** Crashes the container of a server; null if servers are not containers. */
     private IntConsumer containerCrash;
 
+    private final PoisonCrashes crashes = new PoisonCrashes();
+    /** Whether the handler that is ending has answered with success. One that succeeds without that has lost its answer. */
+    private boolean answered;
+
     /** The process of one server. */
     private final class Host {
         private final SimServer server;
         private final List<Consumer> consumers = new ArrayList<>();
         /** Set while poison keeps it down. */
-        private final Timer restart = parts.simulation().timer(this::update);
+        private final Timer restart = parts.simulation().timer(this::recover);
+
+        private final ProcessState state;
+        /** Whether a fault keeps it down. */
+        private boolean faulty;
         /** Is called once all its consumers have closed; null if nothing waits for that. */
         private Runnable onceClosed;
 
         Host(SimServer server) {
             this.server = server;
+            this.state = new ProcessState(parts.ledger(), server.number());
             OptionalLong downTime = parts.contents()
                     .poison()
                     .map(QueueSpec.Poison::crashForNanos)
@@ -46,13 +57,23 @@ public final class Consumers implements ServerObserver {
         }
 
         private void crash(long nanos) {
-            parts.remark("a poison message crashes " + ServerSpec.name(server.number()));
+            parts.remark("a poison message crashes " + name());
             if (containerCrash != null) {
                 containerCrash.accept(server.number());
             } else {
+                crashes.crashed(parts.simulation().now(), name());
                 restart.arm(nanos);
                 update();
             }
+        }
+
+        private void recover() {
+            crashes.over(parts.simulation().now(), name(), !faulty);
+            update();
+        }
+
+        private String name() {
+            return ServerSpec.name(server.number());
         }
 
         void reportIfClosed() {
@@ -66,6 +87,16 @@ public final class Consumers implements ServerObserver {
         void update() {
             Condition now = server.condition();
             boolean cutOff = now.stalled() && now.loses() >= 1;
+            if (faulty && !now.down() && restart.isArmed()) {
+                // The fault has reported a start that does not happen yet.
+                crashes.crashed(parts.simulation().now(), name());
+            }
+            faulty = now.down();
+            if (now.down() || restart.isArmed()) {
+                state.ended();
+            } else {
+                state.runs(server.rate() == 0, cutOff, now.refuses() || now.drained());
+            }
             for (Consumer consumer : consumers) {
                 if (now.down() || restart.isArmed()) {
                     consumer.ends(false, now.silent() || cutOff);
@@ -79,6 +110,21 @@ public final class Consumers implements ServerObserver {
     public Consumers(QueueParts parts, Broker broker) {
         this.parts = parts;
         this.broker = broker;
+        parts.ledger().learnOfLostAcknowledgements(this::losesAcknowledgement);
+    }
+
+    /** On a machine that is cut off, the acknowledgement is only delayed. */
+    private boolean losesAcknowledgement(int server) {
+        boolean lost = !answered && !host(server).state.isSilent();
+        answered = false;
+        return lost;
+    }
+
+    /** Returns the remarks of the queue, and then the crashes by poison, whose servers get this prefix. */
+    public List<TimelineEvent> timeline(String prefix) {
+        List<TimelineEvent> timeline = new ArrayList<>(parts.ledger().timeline());
+        timeline.addAll(crashes.timeline(prefix));
+        return timeline;
     }
 
     private Host host(int server) {
@@ -92,6 +138,9 @@ public final class Consumers implements ServerObserver {
         }
         if (host(server.number()) == null) {
             hosts.set(server.number(), new Host(server));
+            if (parts.simulation().now() > 0) {
+                parts.ledger().turned(server.number(), Turn.STARTS);
+            }
             changed(server);
         }
     }
@@ -117,6 +166,7 @@ public final class Consumers implements ServerObserver {
 
     /** Notes that the process of a server exits in good order. Consumers that were asked to stop give up their message and close. */
     public void exits(int server) {
+        host(server).state.exits();
         host(server).consumers.forEach(consumer -> consumer.ends(true, false));
     }
 
@@ -130,5 +180,7 @@ public final class Consumers implements ServerObserver {
     public void letGo(SimServer server) {}
 
     @Override
-    public void answers(SimServer server, Job job, Ended ended) {}
+    public void answers(SimServer server, Job job, Ended ended) {
+        answered = ended == Ended.OK && !job.poisoned;
+    }
 }

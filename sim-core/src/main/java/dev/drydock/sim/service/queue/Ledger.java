@@ -2,6 +2,7 @@ package dev.drydock.sim.service.queue;
 
 import dev.drydock.engine.balance.QueueWitness;
 import dev.drydock.engine.balance.QueueWitness.Step;
+import dev.drydock.engine.balance.QueueWitness.Turn;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.course.QueueStats;
@@ -18,6 +19,7 @@ import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -45,6 +47,8 @@ public final class Ledger {
     private LongConsumer deadLetters;
     /** Null if nobody watches. */
     private QueueWitness witness;
+    /** Is asked once for each handler that succeeds, if there is a witness: does its server lose the acknowledgement? */
+    private IntPredicate losesAcknowledgement = server -> false;
 
     /**
      * Creates the ledger of a service with a broker.
@@ -98,6 +102,10 @@ public final class Ledger {
     /** Sets what takes the key of each dead letter. */
     public void forwardDeadLetters(LongConsumer target) {
         deadLetters = target;
+    }
+
+    void learnOfLostAcknowledgements(IntPredicate byServer) {
+        losesAcknowledgement = byServer;
     }
 
     /** Reports every step to a witness as well. */
@@ -199,12 +207,13 @@ public final class Ledger {
      */
     void done(int row, int server, long started, int partition) {
         simulation.progressed();
+        String but = witness != null && losesAcknowledgement.test(server) ? "its acknowledgement is lost" : "";
         if (messages.mark(row, Messages.DONE, true)) {
-            step(row, Step.DONE, server, "");
+            step(row, Step.DONE, server, but);
             settle(row, Ended.OK, started - messages.published(row), partition);
         } else {
             stats.count(Event.DUPLICATE, simulation.now());
-            step(row, Step.DONE_AGAIN, server, "");
+            step(row, Step.DONE_AGAIN, server, but);
         }
     }
 
@@ -265,6 +274,12 @@ public final class Ledger {
     void step(int row, Step step, int server, String why) {
         if (witness != null) {
             witness.step(simulation.now(), row, step, server, why);
+        }
+    }
+
+    void turned(int server, Turn turn) {
+        if (witness != null) {
+            witness.turned(simulation.now(), server, turn);
         }
     }
 

@@ -50,16 +50,40 @@ public final class MessageTrace implements QueueWitness {
             case DELIVERED ->
                 add(What.SEND, broker, consumer, message, facts.isRedelivered(message) ? "redelivered" : "delivered");
             case STARTED -> add(What.DELIVER, consumer, broker, message, "started");
-            case DONE -> add(What.APPLY, consumer, broker, message, "done " + age(now, message));
-            case DONE_AGAIN -> add(What.DUPLICATE, consumer, broker, message, "done again " + age(now, message));
+            case DONE -> add(What.APPLY, consumer, broker, message, "done " + age(now, message) + but(why));
+            case DONE_AGAIN ->
+                add(What.DUPLICATE, consumer, broker, message, "done again " + age(now, message) + but(why));
             case FAILED -> add(What.REMARK, consumer, broker, message, "failed: " + why);
             case INTERRUPTED -> add(What.REMARK, consumer, broker, message, "interrupted: " + why);
             case RETURNED -> add(What.REPLY, broker, consumer, message, "returned: " + why);
-            case ACKNOWLEDGED -> add(What.REPLY, broker, NONE, message, "removed: " + why);
+            case ACKNOWLEDGED ->
+                add(
+                        What.REPLY,
+                        broker,
+                        NONE,
+                        message,
+                        (queue.partitions() > 0 ? "out of the lag: " : "removed: ") + why);
             case REFUSED -> add(What.DROP, broker, NONE, message, "refused: " + why);
             case DEAD_LETTERED -> add(What.DROP, broker, NONE, message, "dead letter: " + why);
             case LOST -> add(What.DROP, broker, NONE, message, "lost: " + why);
         }
+    }
+
+    private static String but(String clause) {
+        return clause.isEmpty() ? "" : ", but " + clause;
+    }
+
+    @Override
+    public void turned(long now, int server, Turn turn) {
+        What what = switch (turn) {
+            case STARTS, RESTARTS -> What.START;
+            case CRASHES -> What.CRASH;
+            case FREEZES -> What.PAUSE;
+            case RESUMES -> What.RESUME;
+            case EXITS -> What.HALT;
+            case CUT_OFF, REACHABLE, STOPS, CONTINUES -> What.REMARK;
+        };
+        tracing.tell(what, ServerSpec.name(server), queue.name(), "its process " + turn.words());
     }
 
     private String age(long now, int message) {
