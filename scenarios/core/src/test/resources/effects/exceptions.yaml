@@ -21,7 +21,7 @@
   in: [swarm, compose, placement]
   keys: [seed]
 - reason: A model describes an environment, of which a scenario may use any part.
-  in: [swarm, kubernetes, compose, placement]
+  in: [swarm, kubernetes, compose, placement, queue]
   keys: [model]
 - reason: Without clients there is no curve.
   in: [group, swarm, kubernetes, compose, placement]

@@ -28,6 +28,9 @@ public final class Disk extends Entity {
 
     private static final int SYNCED = 0;
 
+    /** After the end of every run, and far from an overflow. */
+    private static final long NEVER = 1L << 61;
+
     private final Simulation simulation;
     private final DiskSpec spec;
     private final RandomStream random;
@@ -261,8 +264,9 @@ public final class Disk extends Entity {
     }
 
     private void completeIn(long nanos) {
-        writtenAt = simulation.now() + nanos;
-        simulation.schedule(this, nanos, SYNCED, epoch);
+        long bounded = Math.min(nanos, NEVER);
+        writtenAt = simulation.now() + bounded;
+        simulation.schedule(this, bounded, SYNCED, epoch);
     }
 
     private long batchNanos() {

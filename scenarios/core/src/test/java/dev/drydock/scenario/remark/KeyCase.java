@@ -32,7 +32,7 @@ record KeyCase(Map<String, Object> values, List<String> needs, List<String> path
     private static final Map<String, String> SECTIONS = Map.of(
             "nodes.group", "nodes.group",
             "services", "services",
-            "queues", "queues",
+            "queues.jobs", "queues.jobs",
             "nodes.containers", "nodes.containers",
             "nodes.orchestrator", "nodes.containers");
 
