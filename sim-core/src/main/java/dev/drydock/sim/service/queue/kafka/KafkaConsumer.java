@@ -9,13 +9,14 @@ import dev.drydock.sim.service.queue.Consumer;
 import dev.drydock.sim.service.queue.IntQueue;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.KafkaSpec;
-import java.util.List;
 
 /**
  * The loop of a Kafka client: poll, handle each message, poll again. After a failure it seeks back to the message that failed, as Spring's
  * error handler does. A consumer that has been removed from its group does not know it, and finishes what it polled.
  */
 final class KafkaConsumer extends Consumer {
+    private static final long NONE = -1;
+
     private final Kafka kafka;
     private final KafkaSpec spec;
     private final Simulation simulation;
@@ -33,6 +34,10 @@ final class KafkaConsumer extends Consumer {
 
     private Partition current;
     private long nextCommit;
+    /** By when it must poll again; {@link #NONE} while it is inside a poll. */
+    private long pollDeadline = NONE;
+    /** Whether the timer for that deadline is set. */
+    private boolean watching;
     /** The time in which the messages of the last poll came from the broker. */
     private long travel;
     /** Whether the last poll found nothing, so that nothing has been fetched ahead. */
@@ -47,7 +52,7 @@ final class KafkaConsumer extends Consumer {
         this.simulation = parts.simulation();
         this.pause = simulation.timer(this::wake);
         this.autoCommit = simulation.timer(this::wake);
-        this.pollTimeout = simulation.timer(this::pollTimedOut);
+        this.pollTimeout = simulation.timer(this::watchDeadline);
     }
 
     @Override
@@ -97,7 +102,7 @@ final class KafkaConsumer extends Consumer {
     }
 
     private void poll() {
-        pollTimeout.cancel();
+        pollDeadline = NONE;
         if (kafka.isDown()) {
             kafka.group.awaitBroker(this);
             return;
@@ -122,7 +127,10 @@ final class KafkaConsumer extends Consumer {
             ledger.messages().hold(rows.at(at));
         }
         server().prefetched(rows.size());
-        pollTimeout.arm(spec.maxPollIntervalNanos());
+        pollDeadline = simulation.now() + spec.maxPollIntervalNanos();
+        if (!watching) {
+            watchDeadline();
+        }
         travel = parts.latency().oneWay();
         if (idle && travel > 0) {
             pause.arm(travel);
@@ -192,6 +200,16 @@ final class KafkaConsumer extends Consumer {
         }
     }
 
+    /** Sets the timer only when it has fired, which is much cheaper than setting it in each poll. */
+    private void watchDeadline() {
+        watching = pollDeadline > simulation.now();
+        if (watching) {
+            pollTimeout.arm(pollDeadline - simulation.now());
+        } else if (pollDeadline != NONE) {
+            pollTimedOut();
+        }
+    }
+
     private void pollTimedOut() {
         overdue = isFrozen();
         if (!overdue && isMember()) {
@@ -218,7 +236,9 @@ final class KafkaConsumer extends Consumer {
         }
         dropRest();
         overdue = false;
-        List.of(pause, autoCommit, pollTimeout).forEach(Timer::cancel);
+        pollDeadline = NONE;
+        pause.cancel();
+        autoCommit.cancel();
     }
 
     @Override

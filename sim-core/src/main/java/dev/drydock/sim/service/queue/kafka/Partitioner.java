@@ -15,7 +15,6 @@ public final class Partitioner {
     private final KafkaSpec spec;
     private final List<String> names;
     private final RandomStream random;
-    private final byte[] bytes = new byte[Long.BYTES];
     /** By rank of a key: its partition plus one; 0 if it is not known yet. */
     private int[] known = {};
     /** By topic: the partition that is being filled, and the bytes that it still gets. */
@@ -60,14 +59,22 @@ public final class Partitioner {
         int hash = SEED ^ data.length;
         int whole = data.length & ~3;
         for (int at = 0; at < whole; at += 4) {
-            int word = littleEndian(data, at, 4) * M;
-            hash = (hash * M) ^ ((word ^ (word >>> 24)) * M);
+            hash = add(hash, littleEndian(data, at, 4));
         }
         if (whole < data.length) {
             hash = (hash ^ littleEndian(data, whole, data.length - whole)) * M;
         }
-        hash = (hash ^ (hash >>> 13)) * M;
-        return hash ^ (hash >>> 15);
+        return finish(hash);
+    }
+
+    private static int add(int hash, int word) {
+        int mixed = word * M;
+        return (hash * M) ^ ((mixed ^ (mixed >>> 24)) * M);
+    }
+
+    private static int finish(int hash) {
+        int mixed = (hash ^ (hash >>> 13)) * M;
+        return mixed ^ (mixed >>> 15);
     }
 
     private static int littleEndian(byte[] data, int from, int count) {
@@ -102,10 +109,9 @@ public final class Partitioner {
     private int hashed(long key) {
         int rank = KeySource.rank(key);
         if (rank < 0) {
-            for (int i = 0; i < bytes.length; i++) {
-                bytes[i] = (byte) (key >>> (Byte.SIZE * i));
-            }
-            return of(bytes, spec.partitions());
+            // The key is its eight bytes.
+            int hash = finish(add(add(SEED ^ Long.BYTES, (int) key), (int) (key >>> Integer.SIZE)));
+            return (hash & Integer.MAX_VALUE) % spec.partitions();
         }
         if (rank >= MOST_CACHED) {
             return of(name(key), spec.partitions());
