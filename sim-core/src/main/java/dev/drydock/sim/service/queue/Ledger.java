@@ -36,7 +36,7 @@ public final class Ledger {
     private final QueueStats stats;
     private final QueueLaws laws;
     private final Publishers publishers;
-    private final Latency latency;
+    private final BrokerLatency latency;
     /** True if publishers wait for the confirmation, false if they wait until the message is done. */
     private final boolean confirms;
     /** Null if no message is poison. */
@@ -60,7 +60,7 @@ public final class Ledger {
             ServiceSpec spec,
             Window window,
             ServiceStats times,
-            Latency latency,
+            BrokerLatency latency,
             boolean awaited) {
         BrokerSpec broker = spec.broker().orElseThrow();
         int partitions = broker instanceof KafkaSpec kafka ? kafka.topics() * kafka.partitions() : 0;

@@ -18,7 +18,7 @@ public record QueueParts(
         ServiceSpec spec,
         SimServers servers,
         Ledger ledger,
-        Latency latency,
+        BrokerLatency latency,
         RandomStream random) {
 
     /**
@@ -35,7 +35,7 @@ public record QueueParts(
             ServiceStats times,
             boolean awaited) {
         String streams = "service/" + spec.streamName() + "/broker";
-        Latency latency = new Latency(spec.balancer().latency(), simulation.stream(streams + "/network"));
+        BrokerLatency latency = new BrokerLatency(spec.balancer().latency(), simulation.stream(streams + "/network"));
         Ledger ledger = new Ledger(simulation, spec, window, times, latency, awaited);
         return new QueueParts(simulation, spec, servers, ledger, latency, simulation.stream(streams));
     }

@@ -5,13 +5,13 @@ import dev.drydock.sim.random.RandomStream;
 import java.util.Optional;
 
 /** The delay between a broker and its clients. */
-public final class Latency {
+public final class BrokerLatency {
     /** Null for none. */
     private final Distribution oneWay;
 
     private final RandomStream random;
 
-    Latency(Optional<Distribution> oneWay, RandomStream random) {
+    BrokerLatency(Optional<Distribution> oneWay, RandomStream random) {
         this.oneWay = oneWay.orElse(null);
         this.random = random;
     }
