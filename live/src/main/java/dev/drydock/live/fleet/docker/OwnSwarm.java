@@ -15,7 +15,9 @@ import tools.jackson.databind.JsonNode;
  */
 public final class OwnSwarm {
     private static final String LISTEN = "127.0.0.1:2377";
-    private static final String POOL = "198.19.240.0/20";
+    /** The end of the range, from which no {@link RunNetwork} is taken. */
+    static final String POOL = "198.19.240.0/20";
+
     private static final int SUBNET_BITS = 24;
     /** The bridge that Swarm creates on every node, and does not remove. */
     private static final String GATEWAY = "docker_gwbridge";

@@ -18,28 +18,39 @@ import java.util.stream.IntStream;
  * The internal network of one run, with 254 addresses in 198.18.0.0/15, the range reserved for benchmarks (RFC 2544).
  *
  * @param name in the engine
- * @param block index of its /24 in the range: 0 to 511
+ * @param block index of its /24 in the range, from 0
  */
 public record RunNetwork(String name, int block) {
     /** Maximum number of processes. */
     static final int MOST = 240;
 
-    private static final int BLOCKS = 512;
+    /**
+     * Number of blocks before {@link OwnSwarm#POOL}. Swarm gives out that pool without looking at other networks, and
+     * no task starts on an overlay network that overlaps with one.
+     */
+    private static final int BLOCKS = 496;
+
     private static final int FIRST_HOST = 10;
     private static final int FIRST_SIXTEEN_BITS = (198 << 8) | 18;
 
     /** Creates the network of a run. */
     public static RunNetwork create(DockerEngine engine, String run, Map<String, String> labels) {
         Set<Integer> used = used(engine);
-        int start = Math.floorMod(run.hashCode(), BLOCKS);
-        for (int i = 0; i < BLOCKS; i++) {
-            RunNetwork network = new RunNetwork("drydock-" + run, (start + i) % BLOCKS);
+        for (RunNetwork network : candidates(run)) {
             if (!used.contains(network.block()) && network.isMade(engine, labels)) {
                 return network;
             }
         }
         throw new FleetException("no free /24 in 198.18.0.0/15 for the run's network; 'drydock live clean'"
                 + " removes the networks of runs that have ended");
+    }
+
+    /** Returns the networks to try, in an order that depends on the run, so that two runs rarely try the same. */
+    static List<RunNetwork> candidates(String run) {
+        int start = Math.floorMod(run.hashCode(), BLOCKS);
+        return IntStream.range(0, BLOCKS)
+                .mapToObj(i -> new RunNetwork("drydock-" + run, (start + i) % BLOCKS))
+                .toList();
     }
 
     /** Creates the network; returns false if its addresses are in use. */
@@ -117,7 +128,7 @@ public record RunNetwork(String name, int block) {
             int block = range * 256 + (address[2] & 0xff);
             int count = 1 << Math.clamp(24 - prefix, 0, 9);
             int first = block / count * count;
-            IntStream.range(first, Math.min(BLOCKS, first + count)).forEach(used::add);
+            IntStream.range(first, first + count).forEach(used::add);
         }
     }
 }

@@ -60,7 +60,14 @@ final class StopLag {
                 3 * AT_NANOS,
                 true);
         try (SwarmStack stack = new SwarmStack(engine.swarm(), List.of(workload))) {
-            return script.execute(stack).getLast();
+            ContainerTimeline timeline = script.execute(stack).getLast();
+            if (stops(timeline).isEmpty()) {
+                throw new FleetException("no task of a service stopped within a minute after its update"
+                        + stack.trouble()
+                                .map(said -> "; Swarm reports \"" + said + "\"")
+                                .orElse(""));
+            }
+            return timeline;
         }
     }
 
@@ -85,14 +92,14 @@ final class StopLag {
     }
 
     private static long signalled(ContainerTimeline timeline) {
-        List<Long> times = timeline.events().stream()
+        return StartCosts.median(stops(timeline));
+    }
+
+    private static List<Long> stops(ContainerTimeline timeline) {
+        return timeline.events().stream()
                 .filter(each -> each.what() == What.STOPPING)
                 .map(ContainerEvent::nanos)
                 .sorted()
                 .toList();
-        if (times.isEmpty()) {
-            throw new FleetException("no task of a service stopped within a minute after its update");
-        }
-        return StartCosts.median(times);
     }
 }
