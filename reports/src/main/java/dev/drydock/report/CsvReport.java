@@ -3,7 +3,6 @@ package dev.drydock.report;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -16,8 +15,8 @@ import java.util.stream.Collectors;
 
 /**
  * Measures of a run as comma-separated values (RFC 4180, with LF line endings) for spreadsheets, R and pandas. Times
- * are in nanoseconds. Every row begins with the number of its variant and one column for each swept setting. Text that
- * a spreadsheet would run as a formula is prefixed with an apostrophe.
+ * are in nanoseconds. Every row begins with the number of its variant and one column for each swept setting; in the
+ * table of measures it ends with the swept values that are numbers. Text that a spreadsheet would run as a formula is prefixed with an apostrophe.
  */
 public final class CsvReport {
     private static final List<String> MEASURE_COLUMNS = List.of(
@@ -47,12 +46,12 @@ public final class CsvReport {
      * ended before the measured time did, and count with the time until their end.
      */
     public static void measures(RunRecord run, Appendable out) throws IOException {
-        List<String> keys = VariantNames.keys(run);
-        row(out, concat("variant", keys, MEASURE_COLUMNS));
+        VariantColumns columns = new VariantColumns(run);
+        row(out, concat(columns.textHeadings(), MEASURE_COLUMNS, columns.numberHeadings()));
         for (int i = 0; i < run.variants().size(); i++) {
             VariantRecord variant = run.variants().get(i);
             for (MeasureSummary summary : variant.summary()) {
-                row(out, concat(Integer.toString(i + 1), settings(variant, keys), cells(variant, summary)));
+                row(out, concat(columns.texts(i), cells(variant, summary), columns.numbers(i)));
             }
         }
     }
@@ -62,8 +61,8 @@ public final class CsvReport {
      * if the value is a lower bound.
      */
     public static void samples(RunRecord run, Appendable out) throws IOException {
-        List<String> keys = VariantNames.keys(run);
-        row(out, concat("variant", keys, List.of("measure", "value", "censored")));
+        VariantColumns columns = new VariantColumns(run);
+        row(out, concat(columns.textHeadings(), List.of("measure", "value", "censored"), List.of()));
         for (int i = 0; i < run.variants().size(); i++) {
             VariantRecord variant = run.variants().get(i);
             for (MeasureSummary summary : variant.summary()) {
@@ -73,7 +72,7 @@ public final class CsvReport {
                             summary.measure().name(),
                             number(summary.samples().get(sample)),
                             censored.contains(sample) ? "1" : "0");
-                    row(out, concat(Integer.toString(i + 1), settings(variant, keys), cells));
+                    row(out, concat(columns.texts(i), cells, List.of()));
                 }
             }
         }
@@ -97,32 +96,29 @@ public final class CsvReport {
         return cells;
     }
 
-    private static List<String> settings(VariantRecord variant, List<String> keys) {
-        return keys.stream()
-                .map(key -> variant.settings().getOrDefault(key, ""))
-                .toList();
-    }
-
-    private static List<String> concat(String first, List<String> second, List<String> third) {
-        List<String> all = new ArrayList<>(List.of(first));
+    private static List<String> concat(List<String> first, List<String> second, List<String> third) {
+        List<String> all = new ArrayList<>(first);
         all.addAll(second);
         all.addAll(third);
         return all;
     }
 
-    private static void row(Appendable out, List<String> cells) throws IOException {
+    /** Writes one row, with its cells quoted where they need it. */
+    public static void row(Appendable out, List<String> cells) throws IOException {
         out.append(cells.stream().map(CsvReport::quoted).collect(Collectors.joining(",")))
                 .append('\n');
     }
 
-    private static String quoted(String cell) {
+    /** Returns a cell as it is written in a row. */
+    public static String quoted(String cell) {
         boolean runs = FORMULA.matcher(cell).matches() && !NUMBER.matcher(cell).matches();
         String safe = runs ? "'" + cell : cell;
         boolean plain = safe.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
         return plain ? safe : '"' + safe.replace("\"", "\"\"") + '"';
     }
 
-    private static String number(double value) {
+    /** Returns a finite number with all its digits and without an exponent; it needs no quotes. */
+    public static String number(double value) {
         boolean whole = value == Math.rint(value) && Math.abs(value) < 1L << 53;
         return whole ? Long.toString((long) value) : BigDecimal.valueOf(value).toPlainString();
     }

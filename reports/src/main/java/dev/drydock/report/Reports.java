@@ -69,6 +69,15 @@ public final class Reports {
     private static void writePage(RunRecord run, Optional<LiveResults> beside, RunFolder folder) {
         byte[] page = HtmlReport.render(run, beside).getBytes(StandardCharsets.UTF_8);
         folder.write(RunFolder.REPORT, out -> out.write(page));
+        writeMeasures(run, folder);
+    }
+
+    /**
+     * Writes only the measures as CSV.
+     *
+     * @throws dev.drydock.record.files.RecordFileException if the file cannot be written
+     */
+    public static void writeMeasures(RunRecord run, RunFolder folder) {
         folder.write(RunFolder.MEASURES, out -> {
             Writer writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
             CsvReport.measures(run, writer);
