@@ -8,6 +8,7 @@
     - measure.precision: '-> { errors: 1% }'
     - sweep: { duration: { from: 1s -> 2s, to: 2s -> 3s, step: 1s -> 500ms } }
     - sweep: { duration: { from: 1s, to: 2s, factor: 2 -> 1.5 } }
+    - sweep: { points: [{ duration: 1s -> 2s, seed: 2 }] }
 
 - under: network
   cases:

@@ -8,6 +8,9 @@ import java.util.stream.Collectors;
 
 /** Short names of a run's variants, for reports and messages. */
 public final class VariantNames {
+    /** The setting with the name of a variant's point, if the points of the sweep have names. */
+    public static final String POINT = "point";
+
     /** A value with options, written as a map within a map. */
     private static final Pattern CHOICE = Pattern.compile("\\{([\\w-]+): (\\{.*})}");
 
@@ -16,14 +19,37 @@ public final class VariantNames {
     /** Returns the variants' names, such as {@code heartbeat = 50ms, preVote = true}. */
     public static List<String> labels(RunRecord run) {
         List<VariantRecord> variants = run.variants();
+        List<String> implied = impliedByPoint(run);
         List<String> labels = new ArrayList<>();
         for (int i = 0; i < variants.size(); i++) {
             String label = variants.get(i).settings().entrySet().stream()
+                    .filter(setting -> !implied.contains(setting.getKey()))
                     .map(setting -> named(run, setting.getKey(), setting.getValue()))
                     .collect(Collectors.joining(", "));
             labels.add(label.isEmpty() ? variants.size() == 1 ? "as written" : "variant " + (i + 1) : label);
         }
         return labels;
+    }
+
+    /** Returns the keys whose values follow from the name of the point; none if there are no names. */
+    public static List<String> impliedByPoint(RunRecord run) {
+        List<String> keys = keys(run);
+        if (!keys.contains(POINT)) {
+            return List.of();
+        }
+        long points = combinations(run, POINT);
+        return keys.stream()
+                .filter(key -> !key.equals(POINT) && combinations(run, key) == points)
+                .toList();
+    }
+
+    private static long combinations(RunRecord run, String key) {
+        return run.variants().stream()
+                .map(variant -> List.of(
+                        variant.settings().getOrDefault(POINT, ""),
+                        variant.settings().getOrDefault(key, "")))
+                .distinct()
+                .count();
     }
 
     /**
@@ -57,14 +83,12 @@ public final class VariantNames {
 
     /** Returns the last part of a key if that is unambiguous, otherwise the whole key. */
     public static String shortKey(RunRecord run, String key) {
+        return shortKey(keys(run), key);
+    }
+
+    static String shortKey(List<String> keys, String key) {
         String last = lastPart(key);
-        return keys(run).stream()
-                                .map(VariantNames::lastPart)
-                                .filter(last::equals)
-                                .count()
-                        == 1
-                ? last
-                : key;
+        return keys.stream().map(VariantNames::lastPart).filter(last::equals).count() == 1 ? last : key;
     }
 
     private static String lastPart(String key) {

@@ -126,7 +126,7 @@ public record Contest(
                 continue;
             }
             SortedMap<String, String> rest = new TreeMap<>(run.variants().get(i).settings());
-            rest.remove(terms.key());
+            terms.keys().forEach(rest::remove);
             byRest.computeIfAbsent(rest, key -> new ArrayList<>()).add(i);
         }
         List<Contest> contests = new ArrayList<>();
@@ -142,7 +142,7 @@ public record Contest(
                 .collect(Collectors.joining(", "));
         List<VariantRecord> records = variants.stream().map(run.variants()::get).toList();
         List<String> names = records.stream()
-                .map(variant -> VariantNames.shown(variant.settings().getOrDefault(terms.key(), "as written")))
+                .map(variant -> VariantNames.shown(Comparing.contender(terms.keys(), variant.settings())))
                 .toList();
         return new Contest(
                 label,
@@ -199,7 +199,7 @@ public record Contest(
                 ? row
                 : new Row(
                         row.at(),
-                        terms.key().substring(terms.key().lastIndexOf('.') + 1) + " = " + row.name(),
+                        terms.keys().getFirst().replaceAll(".*\\.", "") + " = " + row.name(),
                         row.rank(),
                         row.mean(),
                         row.againstBest(),

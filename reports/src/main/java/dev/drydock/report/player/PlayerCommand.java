@@ -94,11 +94,22 @@ public record PlayerCommand(String start, List<Option> options) {
         options.forEach(
                 option -> text.append(' ').append(option.name()).append(' ').append(option.value()));
         VariantRecord chosen = run.variants().get(variant);
-        if (run.comparing() != null && run.comparing().key().endsWith(POLICY)) {
+        if (run.comparing() != null
+                && run.comparing().keys().size() == 1
+                && run.comparing().key().endsWith(POLICY)) {
             // The command to compare adds policies that the scenario does not name, so the number would mean another
             // one.
-            chosen.settings()
-                    .forEach((key, value) -> text.append(" --set ").append(CommandLineText.quoted(key + "=" + value)));
+            String key = run.comparing().key();
+            String policy = chosen.settings().get(key);
+            if (chosen.settings().size() == 1) {
+                text.append(" --set ").append(CommandLineText.quoted(key + "=" + policy));
+            } else {
+                long number = run.variants().subList(0, variant + 1).stream()
+                        .filter(each -> policy.equals(each.settings().get(key)))
+                        .count();
+                text.append(" --set ").append(CommandLineText.quoted("sweep." + key + "=[" + policy + "]"));
+                text.append(" --variant ").append(number);
+            }
         } else if (run.variants().size() > 1) {
             text.append(" --variant ").append(variant + 1);
         }

@@ -70,6 +70,30 @@ class PlayerCommandTest {
                         + " --trial 3 --at 21.3s");
     }
 
+    @Test
+    void aPolicyOfAComparisonKeepsTheOtherSweptValues() {
+        String policy = "services.api.balancer.policy";
+        List<VariantRecord> variants = new ArrayList<>();
+        for (String name : List.of("random", "jsq")) {
+            for (String point : List.of("small", "large")) {
+                variants.add(new VariantRecord(
+                        new TreeMap<>(Map.of(policy, name, "point", point)),
+                        "",
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        new TreeMap<>()));
+            }
+        }
+        RunRecord run = run("drydock compare my.yaml")
+                .withVariants(variants)
+                .comparing(new Comparing(policy, "sojourn.p99", "", "", "", List.of()));
+
+        assertThat(of(run, 3)).contains(" --set 'sweep." + policy + "=[jsq]' --variant 2 ");
+    }
+
     private static RunRecord of(String scenario) {
         return RunRecordBuilder.builder(run("drydock run my.yaml"))
                 .scenario(scenario)

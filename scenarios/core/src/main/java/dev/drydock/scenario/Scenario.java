@@ -37,8 +37,8 @@ import java.util.TreeMap;
  * @param nodes a consensus group, containers, or both; empty without nodes
  * @param services balanced services; empty without services
  * @param live resource limits of containers in live runs; the defaults when empty
- * @param sweep values to try, a list or a map from names to values, by the path of the key that they replace; every
- *     combination is a variant
+ * @param sweep values to try, a list or a map from names to values, by the path of the key that they replace, and
+ *     under {@code points} maps that set several keys together; every combination is a variant
  * @param answer names of the measures and checks that answer its question; empty for the usual ones
  * @param parts the options of further kinds of parts, by their keys
  * @param monitor what is written for Prometheus and Grafana; empty if the scenario does not say

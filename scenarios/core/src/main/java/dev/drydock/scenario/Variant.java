@@ -8,7 +8,8 @@ import java.util.TreeMap;
 /**
  * One combination of the values of a sweep.
  *
- * @param settings the value of each swept key as text, by path; empty without a sweep
+ * @param settings the value of each swept key as text, by path, and under {@code point} the name of its point, if
+ *     that has one; empty without a sweep
  */
 public record Variant(SortedMap<String, String> settings, Scenario scenario) {
     public Variant {

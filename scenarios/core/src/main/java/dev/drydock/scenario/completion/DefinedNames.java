@@ -1,5 +1,6 @@
 package dev.drydock.scenario.completion;
 
+import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.sim.network.NamedTopology;
 import dev.drydock.sim.network.Topology;
 import java.util.ArrayList;
@@ -45,11 +46,14 @@ final class DefinedNames {
 
     /** Returns the path that a value in a sweep replaces; one below a map is below a name too. */
     private static List<String> swept(List<String> path) {
+        boolean point = path.get(1).equals(SweepForm.POINTS);
         List<String> full = new ArrayList<>();
-        for (String key : path.get(1).split("\\.", -1)) {
+        for (String key : path.get(point ? path.size() - 1 : 1).split("\\.", -1)) {
             full.add(key.indexOf('[') < 0 ? key : key.substring(0, key.indexOf('[')));
         }
-        full.addAll(path.subList(Math.min(3, path.size()), path.size()));
+        if (!point) {
+            full.addAll(path.subList(Math.min(3, path.size()), path.size()));
+        }
         return full;
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.completion;
 
+import dev.drydock.scenario.keys.SweepForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,19 @@ final class KeySchema {
             return elements(outer);
         }
         if (SWEEP.equals(node.parent.under) && node.parent.parent != null && node.parent.parent.parent == null) {
-            return swept(node.under, outer);
+            return node.under.equals(SweepForm.POINTS) ? value(outer, node.under) : swept(node.under, outer);
+        }
+        if (isPoint(node.parent)) {
+            return at(node.under);
         }
         return value(maps(outer, node.parent, node.under), node.under);
+    }
+
+    /** Returns true for a point of a sweep, whose keys are paths. */
+    static boolean isPoint(LooseNode node) {
+        return node.parent != null
+                && node.parent.under != null
+                && node.parent.path().equals(List.of(SWEEP, SweepForm.POINTS));
     }
 
     /** Returns the forms of a value in a sweep, which is named by its path: a list of values, or a map with names. */

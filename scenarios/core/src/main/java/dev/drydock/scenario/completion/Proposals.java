@@ -46,7 +46,7 @@ final class Proposals {
     private void keys(LooseNode map, List<Map<String, Object>> forms, Insertion insertion) {
         List<Map<String, Object>> fitting = KeySchema.maps(forms, map, word.text);
         List<String> path = map.path();
-        if (path.equals(List.of("sweep"))) {
+        if (path.equals(List.of("sweep")) || KeySchema.isPoint(map)) {
             for (String swept : SweptPaths.after(typed, root, schema)) {
                 add(swept, insertion.of(withoutColon(swept + ": ")), "property", "", "");
             }

@@ -13,9 +13,9 @@ import dev.drydock.scenario.form.ScalarForm;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -79,7 +79,7 @@ public final class MonitorKeys {
     }
 
     /** Refuses a sweep over these keys: all variants are in the same files. */
-    static void checkNotSwept(Set<String> paths) {
+    static void checkNotSwept(Collection<String> paths) {
         for (String path : paths) {
             if ((path + ".").startsWith(KEY + ".")) {
                 throw new InputException("all variants must have the same " + KEY

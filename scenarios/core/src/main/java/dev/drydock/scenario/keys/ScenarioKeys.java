@@ -7,6 +7,7 @@ import static dev.drydock.scenario.form.Forms.count;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.MeasureCatalogue;
+import dev.drydock.record.VariantNames;
 import dev.drydock.scenario.ContainerLimits;
 import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.Expect;
@@ -244,11 +245,11 @@ public final class ScenarioKeys {
                         Scenario::monitor)
                 .key(
                         "sweep",
-                        new MapForm<>("paths of keys", new SweptForm()),
+                        new SweepForm(),
                         Map.of(),
                         "Values to try, by the path of the key that they replace: a list, a range such as { from: 10%,"
                                 + " to: 90%, step: 10% } (or factor: 2), or a map from the names that tables show to the"
-                                + " values. Every combination is a variant.",
+                                + " values. Under points, a list of maps sets several keys together. Every combination is a variant.",
                         Scenario::sweep);
         protocols
                 .parts()
@@ -260,7 +261,8 @@ public final class ScenarioKeys {
                         scenario -> Optional.ofNullable(scenario.parts().get(key))));
         RecordForm<Scenario> form = keys.build(map -> scenario(map, protocols));
         protocols.parts().keySet().forEach(key -> {
-            if (form.keys().stream().filter(each -> each.name().equals(key)).count() > 1) {
+            if (form.keys().stream().filter(each -> each.name().equals(key)).count() > 1
+                    || List.of(SweepForm.POINTS, VariantNames.POINT).contains(key)) {
                 throw new InputException("the key of a part must be new, but '" + key + "' is taken; choose another");
             }
         });

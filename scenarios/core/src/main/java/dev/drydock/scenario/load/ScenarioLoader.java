@@ -11,6 +11,7 @@ import dev.drydock.scenario.SeriesInterval;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.keys.ScenarioKeys;
+import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.remark.Remark;
 import dev.drydock.scenario.remark.Remarks;
 import dev.drydock.scenario.text.Document;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads scenario files, fills in every default and expands sweeps. */
 public final class ScenarioLoader {
@@ -107,13 +109,16 @@ public final class ScenarioLoader {
                 .under("sweep")
                 .map(sweep -> sweep.entries().keySet())
                 .orElse(Set.of());
+        List<String> together = SweepForm.keysOfPoints(document);
         return settings.stream()
-                .flatMap(setting -> swept.stream()
-                        .filter(key -> (setting.path() + ".").startsWith(key + "."))
+                .flatMap(setting -> Stream.concat(swept.stream(), together.stream())
+                        .filter(key -> SweptValue.isAtOrBelow(setting.path(), key))
                         .map(key -> Remark.withoutEffect(
                                 setting.path(),
                                 "the sweep replaces the value that was set",
-                                "set sweep." + key + " to a list instead")))
+                                together.contains(key)
+                                        ? "set sweep.points to other points instead"
+                                        : "set sweep." + key + " to a list instead")))
                 .toList();
     }
 
@@ -217,7 +222,7 @@ public final class ScenarioLoader {
         List<Mistake> mistakes = new ArrayList<>();
         for (List<SweptValue> combination : SweptValue.combinations(document)) {
             List<Setting> all = new ArrayList<>(settings);
-            combination.forEach(choice -> all.add(choice.setting()));
+            combination.forEach(choice -> all.addAll(choice.settings()));
             try {
                 Document composed = combination.isEmpty() ? document : composing.compose(text, all);
                 Scenario scenario = combination.isEmpty() ? whole : read(composed, text, all);

@@ -1,5 +1,7 @@
 package dev.drydock.scenario.load;
 
+import dev.drydock.record.VariantNames;
+import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Setting;
@@ -13,19 +15,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One value of a swept key.
+ * One value of a swept key, or one point.
  *
- * @param label its name in tables: the name given in the file, or the value itself
+ * @param labels what tables show, by key: the name given in the file, or the value itself
  */
-record SweptValue(String label, Setting setting) {
+record SweptValue(Map<String, String> labels, List<Setting> settings) {
     private static final int MOST_VARIANTS = 1_000;
     private static final String PROTOCOL = "nodes.group.protocol";
 
     /** Every combination of swept values; a single empty one when nothing is swept. Protocols vary slowest. */
     static List<List<SweptValue>> combinations(Document document) throws Mistakes {
         List<List<SweptValue>> combinations = List.of(List.of());
-        for (Map.Entry<String, YamlValue> swept : swept(document).entrySet()) {
-            List<SweptValue> choices = choices(swept.getKey(), swept.getValue());
+        Map<String, YamlValue> dimensions = swept(document);
+        List<String> together = SweepForm.keysOfPoints(document);
+        checkSweptOnce(dimensions, together);
+        for (Map.Entry<String, YamlValue> swept : dimensions.entrySet()) {
+            List<SweptValue> choices = swept.getKey().equals(SweepForm.POINTS)
+                    ? points(swept.getValue(), together)
+                    : choices(swept.getKey(), swept.getValue());
             document.complain();
             if (choices.isEmpty()) {
                 swept.getValue().mistake("must have at least one value");
@@ -50,7 +57,7 @@ record SweptValue(String label, Setting setting) {
     /** The labels of a combination by key. */
     static SortedMap<String, String> described(List<SweptValue> combination) {
         SortedMap<String, String> described = new TreeMap<>();
-        combination.forEach(choice -> described.put(choice.setting().path(), choice.label()));
+        combination.forEach(choice -> described.putAll(choice.labels()));
         return described;
     }
 
@@ -92,16 +99,63 @@ record SweptValue(String label, Setting setting) {
                 .filter(policy -> policy.elements().size() > 1);
     }
 
+    /** Notes an error if a key of the points is also swept by itself, or would replace or be replaced by a swept key. */
+    private static void checkSweptOnce(Map<String, YamlValue> dimensions, List<String> together) {
+        List<String> earlier = new ArrayList<>();
+        dimensions.forEach((dimension, values) -> {
+            for (String key : dimension.equals(SweepForm.POINTS) ? together : List.of(dimension)) {
+                for (String replaced : earlier) {
+                    if (isAtOrBelow(replaced, key) && (together.contains(key) || together.contains(replaced))) {
+                        values.mistake(
+                                key.equals(replaced)
+                                        ? "a key must be swept only once, but " + key
+                                                + " is set by the points and has a list of its own; remove one of the two"
+                                        : "the values of " + key + " would replace those of " + replaced + "; write "
+                                                + key + " first, or remove one of the two");
+                    }
+                }
+                earlier.add(key);
+            }
+        });
+    }
+
+    /** Returns true if a path is that of a key, or of something within its value. */
+    static boolean isAtOrBelow(String path, String key) {
+        return (path + ".").startsWith(key + ".") || path.startsWith(key + "[");
+    }
+
+    private static List<SweptValue> points(YamlValue all, List<String> keys) {
+        List<SweptValue> points = new ArrayList<>();
+        all.elements().forEach(point -> points.add(point(point, keys, Map.of())));
+        all.entries().forEach((name, point) -> points.add(point(point, keys, Map.of(VariantNames.POINT, name))));
+        return points;
+    }
+
+    private static SweptValue point(YamlValue point, List<String> keys, Map<String, String> name) {
+        Map<String, String> labels = new TreeMap<>(name);
+        List<Setting> settings = new ArrayList<>();
+        for (String key : keys) {
+            YamlValue value = point.under(key).orElseThrow();
+            labels.put(key, value.inline());
+            settings.add(value.settingOf(key));
+        }
+        return new SweptValue(labels, settings);
+    }
+
+    private static SweptValue of(String path, String label, YamlValue value) {
+        return new SweptValue(Map.of(path, label), List.of(value.settingOf(path)));
+    }
+
     private static List<SweptValue> choices(String path, YamlValue values) {
         Optional<List<YamlValue>> range = SweptRange.of(values);
         if (range.isPresent()) {
             return range.get().stream()
-                    .map(value -> new SweptValue(value.inline(), value.settingOf(path)))
+                    .map(value -> of(path, value.inline(), value))
                     .toList();
         }
         List<SweptValue> choices = new ArrayList<>();
-        values.elements().forEach(value -> choices.add(new SweptValue(value.inline(), value.settingOf(path))));
-        values.entries().forEach((name, value) -> choices.add(new SweptValue(name, value.settingOf(path))));
+        values.elements().forEach(value -> choices.add(of(path, value.inline(), value)));
+        values.entries().forEach((name, value) -> choices.add(of(path, name, value)));
         return choices;
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.form.Form;
+import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Mistakes;
 import java.util.ArrayList;
@@ -145,10 +146,13 @@ public final class Remarks {
         }
         document.root()
                 .under("sweep")
-                .ifPresent(sweep -> UnusedSweep.remarks(sweep.entries().keySet(), variants, protocols).stream()
-                        .filter(remark ->
-                                all.stream().noneMatch(other -> remark.key().endsWith(other.key())))
-                        .forEach(all::add));
+                .ifPresent(sweep ->
+                        UnusedSweep.remarks(
+                                        sweep.entries().keySet(), SweepForm.keysOfPoints(document), variants, protocols)
+                                .stream()
+                                .filter(remark -> all.stream()
+                                        .noneMatch(other -> remark.key().endsWith(other.key())))
+                                .forEach(all::add));
         unclear.values().forEach(all::addAll);
         return List.copyOf(all);
     }

@@ -1,8 +1,10 @@
 package dev.drydock.scenario.remark;
 
+import dev.drydock.record.VariantNames;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.sim.service.spec.TrafficSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,17 +18,30 @@ import java.util.TreeMap;
 final class UnusedSweep {
     private UnusedSweep() {}
 
-    static List<Remark> remarks(Set<String> swept, List<Variant> variants, Protocols protocols) {
+    /** @param together the keys of the points */
+    static List<Remark> remarks(Set<String> swept, List<String> together, List<Variant> variants, Protocols protocols) {
         List<Remark> remarks = new ArrayList<>();
-        for (String key : swept) {
-            if (isWithoutEffect(key, variants, protocols)) {
+        for (String entry : swept) {
+            boolean points = entry.equals(SweepForm.POINTS);
+            List<String> keys = points ? together : List.of(entry);
+            List<String> labels = new ArrayList<>(keys);
+            if (points) {
+                labels.add(VariantNames.POINT);
+            }
+            if (isWithoutEffect(labels, variants, protocols)) {
                 remarks.add(Remark.withoutEffect(
-                        "sweep." + key,
+                        "sweep." + entry,
                         "all its values produce the same run",
                         "sweep over a key that this scenario uses"));
-            } else if (variants.stream().allMatch(variant -> isScaledRate(key, variant))) {
-                remarks.add(Remark.withoutEffect(
-                        "sweep." + key, "traffic.load sets the rate", "remove load, or sweep over load instead"));
+                continue;
+            }
+            for (String key : keys) {
+                if (variants.stream().allMatch(variant -> isScaledRate(key, variant))) {
+                    remarks.add(Remark.withoutEffect(
+                            points ? key : "sweep." + key,
+                            "traffic.load sets the rate",
+                            "remove load, or sweep over load instead"));
+                }
             }
         }
         return remarks;
@@ -40,13 +55,13 @@ final class UnusedSweep {
                         && service.traffic().flatMap(TrafficSpec::load).isPresent());
     }
 
-    /** True if there are variants that differ only in this key, and they are all equal. */
-    private static boolean isWithoutEffect(String key, List<Variant> variants, Protocols protocols) {
+    /** True if there are variants that differ only in these keys, and they are all equal. */
+    private static boolean isWithoutEffect(List<String> keys, List<Variant> variants, Protocols protocols) {
         Map<SortedMap<String, String>, Object> firsts = new HashMap<>();
         boolean compared = false;
         for (Variant variant : variants) {
             SortedMap<String, String> others = new TreeMap<>(variant.settings());
-            others.remove(key);
+            keys.forEach(others::remove);
             Object what = run(variant.scenario(), protocols);
             Object first = firsts.putIfAbsent(others, what);
             if (first != null && !first.equals(what)) {

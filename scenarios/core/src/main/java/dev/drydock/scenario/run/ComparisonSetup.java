@@ -4,10 +4,12 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.VariantNames;
 import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.text.Nearest;
@@ -32,6 +34,10 @@ final class ComparisonSetup {
     private final List<String> references = new ArrayList<>();
     private Loaded loaded;
     private String key;
+
+    /** The settings of the points, beginning with their name if they have one; empty without points. */
+    private final List<String> ofPoints = new ArrayList<>();
+
     private final String measure;
     private final Comparing comparing;
 
@@ -41,6 +47,10 @@ final class ComparisonSetup {
         this.protocols = run.protocols();
         this.settings = new ArrayList<>(run.settings());
         this.loaded = run.loaded();
+        if (keys().contains(VariantNames.POINT)) {
+            ofPoints.add(VariantNames.POINT);
+        }
+        ofPoints.addAll(SweepForm.keysOfPoints(text.document(settings)));
         this.measure = choices.measure() == null
                 ? null
                 : new EntryMeasures(loaded.scenario().services(), protocols.measures())
@@ -88,13 +98,13 @@ final class ComparisonSetup {
         }
         Optional<String> other = entries.stream()
                 .skip(1)
-                .filter(name -> key.startsWith("services." + name + ".") || key.startsWith("queues." + name + "."))
+                .filter(name -> isComparedIn("services." + name + ".") || isComparedIn("queues." + name + "."))
                 .map(name -> name + "." + TAIL)
                 .findFirst()
                 .or(() -> Optional.of(ofGroup)
                         .filter(any -> scenario.workload().isPresent()
-                                && !key.startsWith("services.")
-                                && !key.startsWith("queues.")));
+                                && !isComparedIn("services.")
+                                && !isComparedIn("queues.")));
         return other.map(usual -> scenario.answer().stream()
                         .filter(name -> protocols
                                 .measures()
@@ -104,6 +114,15 @@ final class ComparisonSetup {
                         .findFirst()
                         .orElse(usual))
                 .orElse(TAIL);
+    }
+
+    private boolean isComparedIn(String section) {
+        return compared().stream().anyMatch(each -> each.startsWith(section));
+    }
+
+    /** The settings in which the contenders differ. A key of the points means the points. */
+    private List<String> compared() {
+        return ofPoints.contains(key) ? ofPoints : List.of(key);
     }
 
     private String checked(String wanted, Scenario scenario) {
@@ -147,7 +166,11 @@ final class ComparisonSetup {
             key = swept(by);
         } else if (service.isPresent() && (policies != null || hasPolicy(service.get()))) {
             key = "services." + service.get().name() + ".balancer.policy";
-            if (policies != null || !isInSweep()) {
+            if (policies != null && ofPoints.contains(key)) {
+                throw new InputException("--policies: the points of the sweep set the policy; leave the option out to"
+                        + " compare them, or remove " + key + " from the points");
+            }
+            if (policies != null || !(isInSweep() || ofPoints.contains(key))) {
                 policies(service.get().name(), policies, withReferences);
             }
         } else {
@@ -180,6 +203,9 @@ final class ComparisonSetup {
 
     private String swept(String by) {
         List<String> keys = keys();
+        if (!ofPoints.isEmpty() && List.of(SweepForm.POINTS, VariantNames.POINT).contains(by)) {
+            return ofPoints.getFirst();
+        }
         if (!keys.contains(by)) {
             throw new InputException("--by: this scenario does not have several values for '" + by + "'"
                     + (keys.isEmpty() ? "" : Nearest.hint(by, keys)));
@@ -188,17 +214,23 @@ final class ComparisonSetup {
     }
 
     private String onlyKey() {
-        List<String> keys = keys();
+        if (keys().contains(PROTOCOL)) {
+            return PROTOCOL;
+        }
+        List<String> keys = keys().stream()
+                .map(each -> ofPoints.contains(each) ? SweepForm.POINTS : each)
+                .distinct()
+                .toList();
         if (keys.isEmpty()) {
             throw new InputException("there is nothing to compare: the scenario must name several protocols,"
                     + " such as nodes.group.protocol: [raft, multi-paxos], or sweep a key"
                     + (balanced().isPresent() ? "; --policies random,two-choices compares policies" : ""));
         }
-        if (keys.size() > 1 && !keys.contains(PROTOCOL)) {
+        if (keys.size() > 1) {
             throw new InputException(
                     "several keys have more than one value; choose one with --by " + Nearest.oneOf(keys));
         }
-        return keys.contains(PROTOCOL) ? PROTOCOL : keys.get(0);
+        return swept(keys.get(0));
     }
 
     private List<String> keys() {
@@ -255,7 +287,7 @@ final class ComparisonSetup {
         return loaded.variants().stream()
                 .map(Variant::settings)
                 .filter(settings -> settings.containsKey(key))
-                .map(settings -> settings.get(key))
+                .map(settings -> Comparing.contender(compared(), settings))
                 .distinct()
                 .toList();
     }
@@ -266,7 +298,7 @@ final class ComparisonSetup {
         String against = baseline == null ? "" : contender(baseline, names);
         boolean gap = names.contains(WORST) && names.contains(BEST);
         return new Comparing(
-                key,
+                String.join(", ", compared()),
                 measure == null ? usualMeasure(loaded.scenario()) : measure,
                 against,
                 gap ? WORST : "",

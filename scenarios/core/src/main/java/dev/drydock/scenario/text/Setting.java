@@ -3,6 +3,8 @@ package dev.drydock.scenario.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -22,6 +24,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 public record Setting(String path, YamlValue value, String yaml) {
 
     private static final String SWEPT = "sweep.";
+    private static final Pattern POINT = Pattern.compile("sweep\\.points(?:(\\[\\d+])|\\.([^.]+))(?:\\.(.+))?");
 
     /** Parses a setting of the command line, {@code key=value}. The value is YAML. */
     public static Setting parse(String text) throws Mistakes {
@@ -72,8 +75,20 @@ public record Setting(String path, YamlValue value, String yaml) {
         return Optional.empty();
     }
 
-    /** The keys on the path; the rest after {@code sweep} is a single key, which is itself a path. */
+    /**
+     * The keys on the path; the rest after {@code sweep} is a single key, which is itself a path, and so is the rest after
+     * one of its points.
+     */
     private List<String> steps() {
+        Matcher point = POINT.matcher(path);
+        if (point.matches()) {
+            List<String> steps = new ArrayList<>(
+                    List.of("sweep", "points", point.group(1) == null ? point.group(2) : point.group(1)));
+            if (point.group(3) != null) {
+                steps.add(point.group(3));
+            }
+            return steps;
+        }
         if (path.startsWith(SWEPT)) {
             return List.of(SWEPT.substring(0, SWEPT.length() - 1), path.substring(SWEPT.length()));
         }

@@ -61,6 +61,9 @@ class ScenarioCompletionTest {
             services: { api: { servers: { count: 4, faults: [ { slow: ^    | s4
             services: { a: { calls: [ { service: ^ } ] }, b: {} }          | b
             sweep: { nodes.raft.^                                          | nodes.raft.preVote
+            sweep: { poi^                                                  | points
+            sweep: { points: [ { nodes.raft.^                              | nodes.raft.preVote
+            sweep: { points: { one: { nodes.group.protocol: ^              | raft
             sweep: { nodes.raft.preVote: [^                                | true
             sweep: { nodes.group.protocol: { one: ^                        | raft
             """)
