@@ -4,6 +4,7 @@ import dev.drydock.manifest.Definition;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,14 +22,19 @@ public final class ComposeFiles {
      * @param files at least one
      */
     public static Imported read(List<Path> files, ImportOptions options) {
+        return read(files, options, ScenarioFiles.AS_NAMED);
+    }
+
+    /** Like the other method, for the files of a scenario. */
+    public static Imported read(List<Path> files, ImportOptions options, ScenarioFiles disk) {
         Findings findings = new Findings(options.target());
-        Loader loader = new Loader(findings, options.variables());
+        Loader loader = new Loader(findings, options.variables(), disk);
         Loader.Source source = loader.source(files);
         Optional<Tree.Keys> project = loader.load(source);
         if (project.isEmpty()) {
             return refused(findings);
         }
-        Imported imported = new ProjectReader(findings, profiles(options, source)).read(project.get());
+        Imported imported = new ProjectReader(findings, profiles(options, source), disk).read(project.get());
         return new Imported(
                 imported.origin(), imported.workloads(), imported.machines(), imported.routes(), findings.sorted());
     }
@@ -39,7 +45,7 @@ public final class ComposeFiles {
      */
     public static List<Definition> definitions(List<Path> files, ImportOptions options) {
         Findings findings = new Findings(options.target());
-        Loader loader = new Loader(findings, options.variables());
+        Loader loader = new Loader(findings, options.variables(), ScenarioFiles.AS_NAMED);
         return loader.load(loader.source(files))
                 .map(project -> Definitions.of(project, new ServiceEnvironment(options.variables(), findings)))
                 .orElse(List.of());

@@ -1,8 +1,7 @@
 package dev.drydock.manifest.compose;
 
 import dev.drydock.scenario.text.Mistakes;
-import dev.drydock.scenario.text.ScenarioText;
-import dev.drydock.scenario.text.TextFile;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.UnreadableFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,12 +23,11 @@ final class EnvironmentFile {
      * Reads the variables of a file, in which each can refer to earlier ones and to the given ones, which take
      * precedence.
      */
-    static Map<String, String> read(Path file, Map<String, String> given, Findings findings) {
+    static Map<String, String> read(Path file, ScenarioFiles disk, Map<String, String> given, Findings findings) {
         Map<String, String> variables = new TreeMap<>();
         List<String> lines;
         try {
-            // Docker accepts any bytes, so other encodings than UTF-8 are read too.
-            lines = TextFile.readData(file, ScenarioText.LARGEST_BYTES).lines().toList();
+            lines = disk.variables(file).lines().toList();
         } catch (UnreadableFile e) {
             findings.add(Mistakes.ofFile(file.toString(), e.getMessage()));
             return variables;

@@ -2,6 +2,7 @@ package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.Target;
 import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -22,10 +23,12 @@ final class Loader {
 
     private final Findings findings;
     private final Map<String, String> given;
+    private final ScenarioFiles disk;
     private final Set<String> reported = new HashSet<>();
     private int filesRead;
 
-    Loader(Findings findings, Map<String, String> given) {
+    Loader(Findings findings, Map<String, String> given, ScenarioFiles disk) {
+        this.disk = disk;
         this.findings = findings;
         this.given = given;
     }
@@ -47,8 +50,8 @@ final class Loader {
     Substitution substitution(List<Path> environmentFiles, boolean required) {
         Map<String, String> variables = new TreeMap<>();
         for (Path file : environmentFiles) {
-            if (Files.isRegularFile(file)) {
-                variables.putAll(EnvironmentFile.read(file, given, findings));
+            if (Files.isRegularFile(disk.locate(file, ScenarioFiles.Kind.VARIABLES))) {
+                variables.putAll(EnvironmentFile.read(file, disk, given, findings));
             } else if (required) {
                 findings.warn(Spot.file(file.toString()), "", "no such file: its variables have no value");
             }
@@ -92,7 +95,7 @@ final class Loader {
         }
         List<Node> roots;
         try {
-            roots = ScenarioText.read(file).nodes(MOST_ALIASES);
+            roots = disk.manifest(file, ScenarioText.LARGEST_BYTES).nodes(MOST_ALIASES);
         } catch (Mistakes e) {
             findings.add(e);
             return List.of();
@@ -160,7 +163,7 @@ final class Loader {
 
     /** True if a file exists; otherwise reports an error. */
     boolean isThere(Path file, Tree.Text name, String path) {
-        if (Files.isRegularFile(file)) {
+        if (Files.isRegularFile(disk.locate(file, ScenarioFiles.Kind.MANIFEST))) {
             return true;
         }
         findings.error(name.spot(), path, "no such file: '" + file + "'");

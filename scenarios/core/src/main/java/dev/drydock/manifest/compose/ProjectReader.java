@@ -2,6 +2,7 @@ package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Imported.Route;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -24,9 +25,11 @@ final class ProjectReader {
 
     private final Findings findings;
     private final List<String> profiles;
+    private final ScenarioFiles disk;
     private int ports;
 
-    ProjectReader(Findings findings, List<String> profiles) {
+    ProjectReader(Findings findings, List<String> profiles, ScenarioFiles disk) {
+        this.disk = disk;
         this.findings = findings;
         this.profiles = profiles;
     }
@@ -145,7 +148,7 @@ final class ProjectReader {
     }
 
     /** Reports missing files with environment variables or labels. */
-    private static void environmentFiles(Part service) {
+    private void environmentFiles(Part service) {
         List<Part> files = new ArrayList<>(service.at("env_file").elements());
         files.addAll(service.at("label_file").elements());
         for (Part each : files) {
@@ -158,10 +161,10 @@ final class ProjectReader {
         }
     }
 
-    private static boolean isThere(Part file) {
+    private boolean isThere(Part file) {
         try {
             Path by = Path.of(file.spot().file());
-            return Files.exists(by.resolveSibling(file.word().orElse("")));
+            return Files.exists(disk.locate(by.resolveSibling(file.word().orElse("")), ScenarioFiles.Kind.UNREAD));
         } catch (InvalidPathException e) {
             return false;
         }

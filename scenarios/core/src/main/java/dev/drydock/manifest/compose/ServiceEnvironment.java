@@ -1,6 +1,7 @@
 package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.Target;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -50,7 +51,9 @@ record ServiceEnvironment(Map<String, String> given, Findings findings) {
     private Map<String, String> read(Tree.Text name) {
         try {
             Path file = Path.of(name.spot().file()).resolveSibling(name.text());
-            return Files.isRegularFile(file) ? EnvironmentFile.read(file, given, findings) : Map.of();
+            return Files.isRegularFile(file)
+                    ? EnvironmentFile.read(file, ScenarioFiles.AS_NAMED, given, findings)
+                    : Map.of();
         } catch (InvalidPathException e) {
             return Map.of();
         }

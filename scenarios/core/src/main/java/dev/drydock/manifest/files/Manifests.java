@@ -11,6 +11,7 @@ import dev.drydock.manifest.Target;
 import dev.drydock.manifest.compose.ComposeFiles;
 import dev.drydock.manifest.kube.KubernetesManifests;
 import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.YamlKind;
 import java.io.IOException;
@@ -35,7 +36,12 @@ public final class Manifests {
      * @param files at least one
      */
     public static Imported read(List<Path> files, ImportOptions options) {
-        Given given = new Given(files);
+        return read(files, options, ScenarioFiles.AS_NAMED);
+    }
+
+    /** Like the other method, for the files of a scenario. */
+    public static Imported read(List<Path> files, ImportOptions options, ScenarioFiles source) {
+        Given given = new Given(files, source);
         List<Finding> findings = given.errors();
         Origin origin = given.manifests.isEmpty() && !given.anyLarge ? Origin.COMPOSE : Origin.KUBERNETES;
         if (!given.manifests.isEmpty() && !given.compose.isEmpty()) {
@@ -54,7 +60,7 @@ public final class Manifests {
             return new Imported(origin, List.of(), List.of(), List.of(), findings);
         }
         return origin == Origin.COMPOSE
-                ? ComposeFiles.read(given.compose, options)
+                ? ComposeFiles.read(given.compose, options, source)
                 : given.complete(KubernetesManifests.read(
                         given.manifests, options.target().isPresent()));
     }
@@ -74,11 +80,15 @@ public final class Manifests {
         private boolean anyLarge;
 
         Given(List<Path> files) {
+            this(files, ScenarioFiles.AS_NAMED);
+        }
+
+        Given(List<Path> files, ScenarioFiles source) {
             for (Path file : files) {
                 try {
-                    add(file, ScenarioText.read(file, LARGEST_BYTES));
+                    add(file, source.manifest(file, LARGEST_BYTES));
                 } catch (Mistakes e) {
-                    anyLarge |= isLarge(file);
+                    anyLarge |= isLarge(source.locate(file, ScenarioFiles.Kind.MANIFEST));
                     e.all()
                             .forEach(each -> findings.add(new Finding(
                                     Finding.Kind.ERROR,

@@ -137,7 +137,8 @@ final class DeployedKeys {
     }
 
     private static DeployedFiles read(Origin origin, List<Named> named, ImportOptions options) {
-        Imported imported = Manifests.read(named.stream().map(Named::path).toList(), options);
+        Imported imported = Manifests.read(
+                DeployedFiles.names(named), options, named.getFirst().source());
         for (Finding finding : imported.findings()) {
             if (finding.kind() == Finding.Kind.ERROR) {
                 String where = finding.line() > 0 ? ", line " + finding.line() + ", column " + finding.column() : "";

@@ -3,6 +3,7 @@ package dev.drydock.scenario.keys;
 import dev.drydock.scenario.DeployedFiles.Named;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.SchemaDefinitions;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.YamlValue;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -25,9 +26,9 @@ record FileForm(String what) implements Form<Named> {
         }
         String name = value.text().get();
         try {
-            Path path = value.resolved(name);
+            Path path = value.files().locate(Path.of(name), ScenarioFiles.Kind.MANIFEST);
             return Files.isRegularFile(path)
-                    ? Optional.of(new Named(name, path))
+                    ? Optional.of(new Named(name, path, value.files()))
                     : value.mistake("there is no file '" + name + "'");
         } catch (InvalidPathException e) {
             return value.mistake("'" + name + "' cannot be the name of a file");

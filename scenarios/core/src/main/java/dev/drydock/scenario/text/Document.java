@@ -1,6 +1,5 @@
 package dev.drydock.scenario.text;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,7 +27,7 @@ public final class Document {
     private final List<String> lines;
     private final Map<String, List<String>> otherLines = new HashMap<>();
     private final Node root;
-    private final Path folder;
+    private final ScenarioFiles files;
     private final List<Reference> references = new ArrayList<>();
     private final Map<String, Set<Unclear>> unclear = new TreeMap<>();
     private final List<Mistake> mistakes = new ArrayList<>();
@@ -39,7 +38,7 @@ public final class Document {
      * @param lines of the file, for excerpts
      */
     Document(String name, List<String> lines, Node root) {
-        this(name, lines, root, Optional.empty());
+        this(name, lines, root, Optional.empty(), ScenarioFiles.beside(name));
     }
 
     /**
@@ -47,13 +46,12 @@ public final class Document {
      * @param lines of the file, for excerpts
      * @param other a text that contains some of the nodes of the tree
      */
-    Document(String name, List<String> lines, Node root, Optional<ScenarioText> other) {
+    Document(String name, List<String> lines, Node root, Optional<ScenarioText> other, ScenarioFiles files) {
         other.ifPresent(text -> otherLines.put(text.name(), text.text().lines().toList()));
         this.name = name;
         this.lines = List.copyOf(lines);
         this.root = root;
-        Path parent = isOption(name) ? null : Path.of(name).toAbsolutePath().getParent();
-        folder = parent == null ? Path.of("") : parent;
+        this.files = files;
         findDuplicates(root, "", 0);
     }
 
@@ -76,7 +74,7 @@ public final class Document {
 
     /** Returns a copy without the value at a path such as {@code faults[0].torn}. */
     public Document without(String path) {
-        return new Document(name, lines, without(root, "", path));
+        return new Document(name, lines, without(root, "", path), Optional.empty(), files);
     }
 
     private static Node without(Node node, String at, String path) {
@@ -149,9 +147,8 @@ public final class Document {
         return Collections.unmodifiableMap(unclear);
     }
 
-    /** Resolves the path of a file that the scenario names. */
-    Path resolved(String file) {
-        return folder.resolve(file);
+    ScenarioFiles files() {
+        return files;
     }
 
     /** Notes an error at this node. */

@@ -77,7 +77,7 @@ final class ModelFile {
     private ScenarioText read(Node name) throws Mistakes {
         if (name instanceof ScalarNode scalar && !scalar.getValue().isBlank()) {
             try {
-                Path file = Path.of(scenario.name()).resolveSibling(scalar.getValue());
+                Path file = scenario.files().locate(Path.of(scalar.getValue()), ScenarioFiles.Kind.MODEL);
                 if (Files.isRegularFile(file)) {
                     return ScenarioText.read(file);
                 }

@@ -20,14 +20,20 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
  *
  * @param name the file as the user named it
  * @param text its content
+ * @param files finds the files that it names
  */
-public record ScenarioText(String name, String text) {
+public record ScenarioText(String name, String text, ScenarioFiles files) {
     /** Maximum size of a file, in bytes. */
     public static final int LARGEST_BYTES = 4 << 20;
 
     static final int DEEPEST = 40;
     private static final String TITLE = "scenario";
     static final int MOST_ALIASES = 2_000;
+
+    /** Creates a text whose files are beside it. */
+    public ScenarioText(String name, String text) {
+        this(name, text, ScenarioFiles.beside(name));
+    }
 
     /** Reads a text file of at most {@link #LARGEST_BYTES}. */
     public static ScenarioText read(Path file) throws Mistakes {
@@ -104,7 +110,7 @@ public record ScenarioText(String name, String text) {
         if (!mistakes.isEmpty()) {
             throw new Mistakes(name, mistakes);
         }
-        return new Document(name, lines, root, model);
+        return new Document(name, lines, root, model, files);
     }
 
     private Optional<Node> composed(List<String> lines) throws Mistakes {

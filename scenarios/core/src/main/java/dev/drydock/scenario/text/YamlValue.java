@@ -180,9 +180,24 @@ public final class YamlValue {
         document.note(path, unclear);
     }
 
-    /** Resolves the path of a file that the scenario names, relative to the folder of the scenario. */
+    /** Resolves the path of a data file that the scenario names, relative to the folder of the scenario. */
     public Path resolved(String file) {
-        return document.resolved(file);
+        return files().data(Path.of(file), path);
+    }
+
+    /** Finds the files that the document names. */
+    public ScenarioFiles files() {
+        return document.files();
+    }
+
+    /** Where the value begins in its text, in code points. */
+    public int startIndex() {
+        return node.getStartMark().orElseThrow().getIndex();
+    }
+
+    /** Where the value ends in its text, in code points. */
+    public int endIndex() {
+        return node.getEndMark().orElseThrow().getIndex();
     }
 
     /** Another word at the same position. */
