@@ -140,13 +140,13 @@ public record Deployed(
                 implements What {}
     }
 
-    /** The deployed files, followed by those that describe later revisions. */
-    public Stream<DeployedFiles.Named> allFiles() {
+    /** The deployed files, followed by those of each later revision; {@link DeployedFiles#content} identifies them. */
+    public Stream<DeployedFiles> revisions() {
         Stream<DeployedFiles> later = changes.stream()
                 .map(Asked::what)
                 .filter(What.Update.class::isInstance)
                 .flatMap(what -> ((What.Update) what).to().stream());
-        return Stream.concat(files.stream(), later).flatMap(each -> each.files().stream());
+        return Stream.concat(files.stream(), later);
     }
 
     /**

@@ -1,19 +1,12 @@
 package dev.drydock.scenario.run;
 
-import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.DeployedFiles;
-import dev.drydock.scenario.Nodes;
-import dev.drydock.scenario.Scenario;
-import dev.drydock.scenario.Variant;
-import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -47,31 +40,9 @@ public record RunIdentity(String name, String fingerprint) {
         return parts;
     }
 
-    /** Returns the content of each manifest of a run. */
+    /** Returns what a run takes from its manifests, and from the files that they include. */
     static List<String> manifests(ScenarioRun run) {
-        Loaded loaded = run.loaded();
-        return Stream.concat(
-                        Stream.of(loaded.scenario()), loaded.variants().stream().map(Variant::scenario))
-                .flatMap(RunIdentity::files)
-                .distinct()
-                .sorted()
-                .map(RunIdentity::ofFile)
-                .toList();
-    }
-
-    /** Manifests that a scenario refers to; the resolved scenario contains all other files. */
-    private static Stream<Path> files(Scenario scenario) {
-        return scenario.nodes().flatMap(Nodes::deployed).stream()
-                .flatMap(Deployed::allFiles)
-                .map(DeployedFiles.Named::path);
-    }
-
-    private static String ofFile(Path file) {
-        try {
-            return HexFormat.of().formatHex(Files.readAllBytes(file));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return RunInputs.revisions(run).stream().map(DeployedFiles::content).toList();
     }
 
     /** Digest of a jar's contents, independent of when it was packed. */

@@ -93,9 +93,10 @@ public final class ScenarioRun {
      * @throws Mistakes with every error in the file and the settings
      */
     public static ScenarioRun of(ScenarioText text, List<Setting> settings, Protocols protocols) {
-        Loaded loaded = new ScenarioLoader(protocols).load(text, settings);
+        ScenarioText noting = NotedFiles.noting(text);
+        Loaded loaded = new ScenarioLoader(protocols).load(noting, settings);
         return new ScenarioRun(
-                text, settings, protocols, loaded, new Labels(text, new Ranking(null, null), null, true));
+                noting, settings, protocols, loaded, new Labels(text, new Ranking(null, null), null, true));
     }
 
     /** Returns the scenario without the model that it or a setting names, for the machine that the model describes. */

@@ -8,6 +8,7 @@ import dev.drydock.record.TrialResult;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.trial.TrialSpec;
@@ -19,6 +20,7 @@ import java.util.List;
 public final class TrialSimulator implements TrialSource {
     private final Protocols protocols;
     private final String code;
+    private final ScenarioFiles copies;
     private String lastRun = "";
     private List<Variant> lastVariants;
 
@@ -28,6 +30,12 @@ public final class TrialSimulator implements TrialSource {
      * @throws InputException if a jar cannot be read or has no provider
      */
     public TrialSimulator(List<Path> plugins) {
+        this(plugins, null);
+    }
+
+    /** @param copies of the files that scenarios name; null if they are beside each scenario */
+    TrialSimulator(List<Path> plugins, ScenarioFiles copies) {
+        this.copies = copies;
         this.protocols = Protocols.with(plugins);
         this.code = ProviderCode.digest(protocols);
     }
@@ -63,7 +71,8 @@ public final class TrialSimulator implements TrialSource {
             RunPrint wanted = RunPrint.parse(order.id().run());
             checkCode(wanted, order);
             ScenarioRun run = ScenarioRun.of(
-                    new ScenarioText(order.file(), order.text()),
+                    new ScenarioText(
+                            order.file(), order.text(), copies == null ? ScenarioFiles.beside(order.file()) : copies),
                     order.settings().stream().map(Setting::parse).toList(),
                     protocols);
             if (!RunPrint.of(run, code).equals(wanted)) {
