@@ -113,6 +113,13 @@ case ${1-} in
   *) drydock_kind='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
 esac
 
+# The heap may grow to half of the machine's memory, or of a container's limit. The young generation stays small, or a long run would
+# take all of that without needing it. Compressed references keep the archive valid on large machines, and the heap below 32 GiB.
+case ${DRYDOCK_OPTS-} in
+  *-Xmx* | *MaxHeapSize* | *MaxRAM*) drydock_heap= ;;
+  *) drydock_heap='-XX:MaxRAMPercentage=50 -XX:MaxNewSize=170m -XX:+UseCompressedOops' ;;
+esac
+
 # Programs that Drydock starts get the user's JAVA_HOME.
 drydock_java=$JAVA_HOME/bin/java
 JAVA_HOME=$drydock_user_jdk
@@ -120,7 +127,7 @@ JAVA_HOME=$drydock_user_jdk
 
 # Words of these are options.
 # shellcheck disable=SC2086
-exec "$drydock_java" ${drydock_sharing:+"$drydock_sharing"} -Xshare:auto -Xlog:disable -Xmx512m \
+exec "$drydock_java" ${drydock_sharing:+"$drydock_sharing"} -Xshare:auto -Xlog:disable $drydock_heap \
   $drydock_kind -Djava.awt.headless=true -Ddrydock.home="$drydock_home" -Ddrydock.app="$drydock_app" \
   -Ddrydock.user.java.home="$drydock_user_jdk" -Ddrydock.terminal="$drydock_terminal" -Ddrydock.columns="${drydock_columns:-100}" ${DRYDOCK_OPTS-} \
   -cp "$drydock_classpath" dev.drydock.cli.Drydock "$@"

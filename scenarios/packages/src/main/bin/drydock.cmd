@@ -20,7 +20,7 @@ if not defined drydock_java (
 rem The user's own Java, for benchmarks. A backslash at its end would escape the quote after it.
 set "drydock_user_jdk=%JAVA_HOME%"
 if defined JAVA_HOME for %%I in ("%JAVA_HOME%\.") do set "drydock_user_jdk=%%~fI"
-"%drydock_java%" -Xshare:auto -Xmx512m -Djava.awt.headless=true -Djdk.console=java.base -Ddrydock.terminal=auto "-Ddrydock.home=%drydock_home%" "-Ddrydock.app=%drydock_home%\lib" "-Ddrydock.user.java.home=%drydock_user_jdk%" %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" dev.drydock.cli.Drydock %*
+"%drydock_java%" -Xshare:auto -XX:MaxRAMPercentage=50 -XX:+UseCompressedOops -Djava.awt.headless=true -Djdk.console=java.base -Ddrydock.terminal=auto "-Ddrydock.home=%drydock_home%" "-Ddrydock.app=%drydock_home%\lib" "-Ddrydock.user.java.home=%drydock_user_jdk%" %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" dev.drydock.cli.Drydock %*
 exit /b %errorlevel%
 
 rem Asks a program for the folder of its Java: installers and version managers put programs on the PATH that are outside that folder.

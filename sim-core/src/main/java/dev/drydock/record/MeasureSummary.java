@@ -20,8 +20,8 @@ public record MeasureSummary(
         List<Double> samples,
         List<Integer> censored) {
     public MeasureSummary {
-        samples = List.copyOf(samples);
-        censored = List.copyOf(censored);
+        samples = LargeList.immutable(samples);
+        censored = LargeList.immutable(censored);
     }
 
     /** Creates a summary in which no sample is a lower bound. */

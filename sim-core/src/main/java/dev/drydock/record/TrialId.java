@@ -3,8 +3,9 @@ package dev.drydock.record;
 /**
  * The name of one simulated trial. Trials with equal names have equal results, wherever and whenever they run.
  *
- * @param run a fingerprint of the scenario with its settings and files, of Drydock's version, and of the plug-ins and every
- *     other jar or folder that has a provider; not of further libraries that those use
+ * @param run a fingerprint of the variant's scenario and files, of Drydock's version, and of the plug-ins and every
+ *     other jar or folder that has a provider; not of further libraries that those use, nor of the number of trials, the
+ *     other variants or the expectations
  * @param variant from 1
  * @param number from 1
  * @param pilot true for a trial that only helps to determine the warm-up

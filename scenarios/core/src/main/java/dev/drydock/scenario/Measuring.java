@@ -40,12 +40,16 @@ public record Measuring(
                 : new Measuring(OptionalLong.of(warmup), trials, intervalNanos, confidence, untilLeader, precision);
     }
 
-    /** Derives missing values from the duration of the scenario. */
-    public Measuring lasting(long durationNanos) {
+    /**
+     * Derives missing values from the duration of the scenario.
+     *
+     * @param swept true if the scenario has a sweep
+     */
+    public Measuring lasting(long durationNanos, boolean swept) {
+        long usual = swept ? SeriesInterval.inSweep(durationNanos) : SeriesInterval.usual(durationNanos);
         return intervalNanos != BY_DURATION
                 ? this
-                : new Measuring(
-                        warmupNanos, trials, SeriesInterval.usual(durationNanos), confidence, untilLeader, precision);
+                : new Measuring(warmupNanos, trials, usual, confidence, untilLeader, precision);
     }
 
     /** Fixes the warm-up, the interval of the series and the number of trials. */

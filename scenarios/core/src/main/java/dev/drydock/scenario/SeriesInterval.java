@@ -9,6 +9,9 @@ public final class SeriesInterval {
     /** Number of points if the scenario does not set the interval: those of one hour at the default interval. */
     public static final int USUAL_POINTS = 7_200;
 
+    /** The same in a sweep. */
+    public static final int SWEEP_POINTS = 600;
+
     /** Maximum number of points of a series. */
     public static final int MOST_POINTS = 1_000_000;
 
@@ -24,6 +27,11 @@ public final class SeriesInterval {
     /** The default interval of a run of this length: half a second, and more for runs above an hour. */
     public static long usual(long durationNanos) {
         return Math.max(USUAL_NANOS, withAtMost(USUAL_POINTS, durationNanos));
+    }
+
+    /** The default interval in a sweep, whose record has the series of many variants. */
+    public static long inSweep(long durationNanos) {
+        return withAtMost(SWEEP_POINTS, durationNanos);
     }
 
     /**

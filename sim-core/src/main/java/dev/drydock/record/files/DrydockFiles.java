@@ -27,6 +27,9 @@ final class DrydockFiles {
             RunFolder.COMPRESSED_TRACE,
             RunFolder.REPORT,
             RunFolder.MEASURES,
+            RunFolder.TRIALS,
+            RunFolder.STORED_TRIALS,
+            RunFolder.SAMPLES,
             LiveFiles.LIVE,
             LiveFiles.BLOCKS,
             LiveFiles.COMPARISON);
@@ -69,6 +72,10 @@ final class DrydockFiles {
         if (name.startsWith(MonitorFiles.MONITOR + "/")) {
             return isName(name) && isOwnForMonitoring(name.substring(name.indexOf('/') + 1));
         }
+        if (name.equals(RunFolder.TRIALS)) {
+            // Earlier versions did not write it, so people have made their own.
+            return begins(folder.resolve(name)).contains(",trial,seed,traceHash,checks,");
+        }
         return isName(name) && (isRun || looksOwn(name));
     }
 
@@ -106,6 +113,7 @@ final class DrydockFiles {
         return switch (name) {
             case RunFolder.REPORT -> begins(file).contains("– Drydock</title>");
             case RunFolder.TRACE, RunFolder.COMPRESSED_TRACE -> begins(file).startsWith("{\"timeNanos\":");
+            case RunFolder.STORED_TRIALS -> begins(file).startsWith("DDT1");
             case RunFolder.MEASURES -> looksOwn(RunFolder.REPORT);
             default -> name.startsWith(RunFolder.FIGURES + "/") && looksOwn(RunFolder.REPORT);
         };

@@ -100,18 +100,9 @@ public final class PendingFile implements AutoCloseable {
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
             committed = true;
-            forceFolder();
+            FileChannels.forceFolder(temporary.getParent());
         } catch (IOException problem) {
             throw RecordFileException.writing(target, problem);
-        }
-    }
-
-    /** Syncs the folder, which makes the new name durable. Systems that cannot open a folder do this themselves. */
-    private void forceFolder() {
-        try (FileChannel folder = FileChannel.open(temporary.getParent(), StandardOpenOption.READ)) {
-            folder.force(true);
-        } catch (IOException unsupported) {
-            return;
         }
     }
 

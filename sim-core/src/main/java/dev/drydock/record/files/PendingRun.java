@@ -30,14 +30,21 @@ public final class PendingRun implements AutoCloseable {
     private static final String WRITTEN = HIDDEN + "written";
     private static final String MOVING = HIDDEN + "moving";
 
-    /** Age at which the hidden folder of a killed process is deleted; younger ones may still be in use. */
+    /** Age at which a hidden folder is deleted although no {@link OwnerLock} shows that its process has ended. */
     private static final Duration ABANDONED = Duration.ofHours(1);
 
     private final Path target;
     private final Path temporary;
     private final MissingFolders missing;
+    private final OwnerLock owner;
 
-    private PendingRun(Path target, Path temporary, MissingFolders missing) {
+    private PendingRun(Path target, Path temporary, MissingFolders missing) throws IOException {
+        try {
+            this.owner = new OwnerLock(temporary);
+        } catch (IOException problem) {
+            FileTree.remove(temporary);
+            throw problem;
+        }
         this.target = target;
         this.temporary = temporary;
         this.missing = missing;
@@ -107,6 +114,7 @@ public final class PendingRun implements AutoCloseable {
             if ((there.isPresent() && !mayReplace.test(there.get())) || isObstructed(to)) {
                 return false;
             }
+            owner.close();
             // From this rename on, the new files replace the old ones, even after a crash.
             Path written = to.resolve(WRITTEN + (whole ? "" : "-page"));
             Files.move(temporary, written, StandardCopyOption.ATOMIC_MOVE);
@@ -209,7 +217,7 @@ public final class PendingRun implements AutoCloseable {
             for (Path each : all.toList()) {
                 String name = each.getFileName().toString();
                 boolean isPending = name.startsWith(HIDDEN) && !name.startsWith(WRITTEN) && !name.equals(MOVING);
-                if (isPending && changedBefore(before, each)) {
+                if (isPending && (OwnerLock.hasEnded(each) || changedBefore(before, each))) {
                     FileTree.remove(each);
                 }
             }
@@ -229,6 +237,7 @@ public final class PendingRun implements AutoCloseable {
     @Override
     public void close() {
         try {
+            owner.close();
             FileTree.remove(temporary);
             missing.removeIfEmpty();
         } catch (IOException problem) {

@@ -21,7 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
  * <tr><td>{@value #TRACE}</td><td>all events of one trial, one per line; a long trace is compressed, as {@value
  * #COMPRESSED_TRACE}</td></tr> <tr><td>{@value #REPORT}</td><td>the report</td></tr> <tr><td>{@value
  * #MEASURES}</td><td>all measures of all variants as a table</td></tr> <tr><td>{@value #FIGURES}</td><td>a folder of
- * figures for papers and slides</td></tr> </table>
+ * figures for papers and slides</td></tr> <tr><td>{@value #TRIALS}</td><td>every trial as a row of a table</td></tr>
+ * <tr><td>{@value #STORED_TRIALS}</td><td>the trials, for later runs to build on</td></tr> <tr><td>{@value
+ * #SAMPLES}</td><td>the samples of a run with very many trials</td></tr> </table>
  */
 public record RunFolder(Path path) {
     public static final String RUN = "run.json";
@@ -31,6 +33,9 @@ public record RunFolder(Path path) {
     public static final String COMPRESSED_TRACE = "trace.jsonl.gz";
     public static final String REPORT = "report.html";
     public static final String MEASURES = "measures.csv";
+    public static final String TRIALS = "trials.csv";
+    public static final String STORED_TRIALS = "trials.bin";
+    public static final String SAMPLES = "samples.bin";
     public static final String FIGURES = "figures";
 
     /** The version of the record format that is written and read. */
@@ -81,7 +86,7 @@ public record RunFolder(Path path) {
     /** Returns a file that Drydock did not write but that has the name of a run's file. */
     public Optional<Path> inTheWay() {
         DrydockFiles own = DrydockFiles.in(path);
-        return Stream.of(RUN, LATENCIES, HISTORY, REPORT, MEASURES)
+        return Stream.of(RUN, LATENCIES, HISTORY, REPORT, MEASURES, TRIALS, STORED_TRIALS)
                 .flatMap(name -> own.inTheWay(name).stream())
                 .findFirst();
     }
@@ -104,10 +109,14 @@ public record RunFolder(Path path) {
     public void write(RunRecord run, String fingerprint) {
         byte[] latencies = LatencyLog.encode(run);
         write(LATENCIES, out -> out.write(latencies));
+        boolean isLarge = SampleFile.isNeededBy(run);
+        if (isLarge) {
+            write(SAMPLES, out -> SampleFile.write(run, out));
+        }
         write(RUN, out -> {
             // Streamed into the file, because the text of a long run is larger than the run in memory.
             try {
-                RunJson.MAPPER
+                (isLarge ? RunJson.withoutSamples() : RunJson.MAPPER)
                         .writerWithDefaultPrettyPrinter()
                         .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
                         .withAttribute(RunHead.FINGERPRINT, fingerprint)
@@ -177,8 +186,10 @@ public record RunFolder(Path path) {
             }
             // All components are required, but latencies come from a separate file.
             tree.path("variants").forEach(variant -> ((ObjectNode) variant).putNull("latencies"));
+            boolean isLarge = SampleFile.fillIn(tree);
             LaterComponents.fill(tree);
-            return RunJson.MAPPER.treeToValue(tree, RunRecord.class);
+            RunRecord run = RunJson.MAPPER.treeToValue(tree, RunRecord.class);
+            return isLarge ? SampleFile.attach(run, file(SAMPLES)) : run;
         } catch (ClassCastException problem) {
             throw RecordFileException.damaged(file(RUN), "", problem);
         } catch (JacksonException problem) {

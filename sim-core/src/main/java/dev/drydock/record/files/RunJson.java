@@ -9,6 +9,7 @@ import dev.drydock.record.Block;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
@@ -56,6 +57,16 @@ final class RunJson {
             .build();
 
     private RunJson() {}
+
+    /** Returns a mapper for runs whose samples are in a {@link SampleFile}. */
+    static JsonMapper withoutSamples() {
+        return MAPPER.rebuild()
+                .addMixIn(MeasureSummary.class, WithoutSamples.class)
+                .build();
+    }
+
+    @JsonIgnoreProperties("samples")
+    private interface WithoutSamples {}
 
     @JsonIgnoreProperties(value = "latencies", allowSetters = true)
     private interface WithoutHistograms {}

@@ -1,5 +1,7 @@
 package dev.drydock.record.files;
 
+import dev.drydock.record.CheckedTrial;
+import dev.drydock.record.TrialId;
 import dev.drydock.record.TrialOrder;
 import dev.drydock.record.TrialResult;
 import java.io.ByteArrayInputStream;
@@ -10,6 +12,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.HdrHistogram.Histogram;
@@ -45,7 +48,47 @@ public final class TrialBytes {
 
     /** Returns the bytes of a result. */
     public static byte[] of(TrialResult result) {
-        return encode(result);
+        byte[] id = encode(result.id());
+        byte[] trial = of(result.trial());
+        return ByteBuffer.allocate(Integer.BYTES + id.length + trial.length)
+                .putInt(id.length)
+                .put(id)
+                .put(trial)
+                .array();
+    }
+
+    /** Returns the bytes of a trial without its id, which are the same in every run that has the trial. */
+    public static byte[] of(CheckedTrial trial) {
+        return encode(trial);
+    }
+
+    /**
+     * Returns the bytes of the trial in those of a result, without reading it.
+     *
+     * @throws RecordFileException if they are not those of the result with this id
+     */
+    public static byte[] trialIn(byte[] result, TrialId id) {
+        if (!id(result).equals(id)) {
+            throw new RecordFileException("the result must be that of " + id + ", not of " + id(result));
+        }
+        return Arrays.copyOfRange(result, endOfId(result), result.length);
+    }
+
+    private static TrialId id(byte[] result) {
+        try {
+            return MAPPER.treeToValue(tree(Arrays.copyOfRange(result, Integer.BYTES, endOfId(result))), TrialId.class);
+        } catch (IOException | JacksonException problem) {
+            throw damaged("result", problem);
+        }
+    }
+
+    private static int endOfId(byte[] result) {
+        int length =
+                result.length < Integer.BYTES ? -1 : ByteBuffer.wrap(result).getInt();
+        if (length < 0 || length > result.length - Integer.BYTES) {
+            throw damaged("result", null);
+        }
+        return Integer.BYTES + length;
     }
 
     /**
@@ -67,10 +110,19 @@ public final class TrialBytes {
      * @throws RecordFileException if the bytes are damaged or are not those of a result
      */
     public static TrialResult result(byte[] bytes) {
+        return new TrialResult(id(bytes), trial(Arrays.copyOfRange(bytes, endOfId(bytes), bytes.length)));
+    }
+
+    /**
+     * Reads a trial.
+     *
+     * @throws RecordFileException if the bytes are damaged or are not those of a trial
+     */
+    public static CheckedTrial trial(byte[] bytes) {
         try {
             JsonNode tree = tree(bytes);
-            LaterComponents.fillTrial(tree.path("trial").path("record"));
-            return MAPPER.treeToValue(tree, TrialResult.class);
+            LaterComponents.fillTrial(tree.path("record"));
+            return MAPPER.treeToValue(tree, CheckedTrial.class);
         } catch (IOException | JacksonException | ClassCastException problem) {
             throw damaged("result", problem);
         }
@@ -78,8 +130,8 @@ public final class TrialBytes {
 
     private static byte[] encode(Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(bytes)) {
-            out.write(MAPPER.writeValueAsBytes(value));
+        try (OutputStream out = new QuickGzip(bytes)) {
+            MAPPER.writeValue(out, value);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -95,6 +147,14 @@ public final class TrialBytes {
     private static RecordFileException damaged(String what, Exception problem) {
         return new RecordFileException(
                 "these bytes are damaged or are not the " + what + " of a trial: simulate the trial again", problem);
+    }
+
+    /** Compresses at the fastest level, because every trial of a run passes through it. */
+    private static final class QuickGzip extends GZIPOutputStream {
+        QuickGzip(OutputStream out) throws IOException {
+            super(out, 1 << 12);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
     }
 
     private static final class HistogramOut extends ValueSerializer<Histogram> {

@@ -159,4 +159,20 @@ class PendingRunTest {
                 .isEqualTo(Path.of("/a/runs/x/figures/y.png"));
         assertThat(PendingRun.shown(Path.of("runs/x/.drydock-123/run.json"))).isEqualTo(Path.of("runs/x/run.json"));
     }
+
+    @Test
+    void theHiddenFolderOfAProcessThatHasEndedIsRemovedAtOnce(@TempDir Path run) throws IOException {
+        Path ended = Files.createDirectories(run.resolve(".drydock-1/.drydock-owner"));
+        Files.write(ended.resolve("lock"), new byte[1]);
+        Path starting = Files.createDirectories(run.resolve(".drydock-2/.drydock-owner"));
+        Files.write(starting.resolve("lock"), new byte[0]);
+
+        try (PendingRun alive = PendingRun.in(new RunFolder(run))) {
+            PendingRun.in(new RunFolder(run)).close();
+
+            assertThat(alive.files().path()).exists();
+            assertThat(starting).exists();
+            assertThat(ended.getParent()).doesNotExist();
+        }
+    }
 }

@@ -17,7 +17,20 @@ public final class GivenOptions {
      * and which trial is repeated.
      */
     private static final Set<String> NOT_REPEATED = Set.of(
-            "--out", "--json", "--junit", "--quiet", "--no-report", "--monitor", "--jobs", "--trial", "--variant");
+            "--out",
+            "--json",
+            "--junit",
+            "--quiet",
+            "--no-report",
+            "--monitor",
+            "--jobs",
+            "--trial",
+            "--variant",
+            "--restart",
+            "--shard",
+            "--merge",
+            "--engine",
+            "--master");
 
     /** Options that change the scenario; {@link RunNames} describes their effect. */
     private static final Set<String> OF_SCENARIO = Set.of("--seed", "--set", "--plugin", "--model");

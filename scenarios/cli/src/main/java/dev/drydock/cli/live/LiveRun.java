@@ -149,6 +149,7 @@ record LiveRun(
                 comparison.ifPresent(live::write);
                 List<RecordFileException> missing =
                         new ArrayList<>(withReport ? Records.page(record, files.files(), results::warn) : List.of());
+                missing.addAll(Records.tables(record, runner, files.files()));
                 MonitorOutput monitor = new MonitorOutput(
                         record,
                         LiveResults.in(files.files()),

@@ -57,6 +57,9 @@ final class RunOptions {
     boolean monitor;
 
     @Mixin
+    StoreOptions store;
+
+    @Mixin
     ResultOptions results;
 
     @Mixin
@@ -77,6 +80,14 @@ final class RunOptions {
         }
         if (trial != null && monitor) {
             throw new InputException("--monitor only applies to whole runs: remove it, or remove --trial");
+        }
+        store.check();
+        if (trial != null && store.given().isPresent()) {
+            throw new InputException(store.given().get() + " only applies to whole runs: remove it, or remove --trial");
+        }
+        if (store.shard().isPresent() && (results.json() || results.junit().isGiven())) {
+            throw new InputException("a shard has no results of its own: give "
+                    + (results.json() ? "--json" : "--junit") + " to the command with --merge");
         }
         results.junit().check();
         if (trial == null && variant != 1) {

@@ -8,11 +8,14 @@ import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
 import dev.drydock.scenario.run.RunIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Chooses the folder for a run's record. Each run has its own folder in {@code runs}, which only a repetition of the
@@ -91,6 +94,25 @@ public final class RunPlace {
                 .findFirst()
                 .or(() -> names.stream().filter(this::isFree).findFirst())
                 .orElse(names.getLast()));
+    }
+
+    /**
+     * Returns the folders beside its own that may have trials of the run; none beside a folder named by the user.
+     *
+     * @param plain the name of the run without any changed setting
+     */
+    List<RunFolder> related(String plain) {
+        if (isNamed || !Files.isDirectory(runs)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(runs)) {
+            return all.filter(each -> (each.getFileName() + "-").startsWith(plain + "-"))
+                    .sorted()
+                    .map(RunFolder::new)
+                    .toList();
+        } catch (IOException unreadable) {
+            return List.of();
+        }
     }
 
     /** The record of an earlier, identical run; empty if there is none. */

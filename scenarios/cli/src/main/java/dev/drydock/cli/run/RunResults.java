@@ -7,6 +7,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.TextReport;
+import dev.drydock.scenario.run.Runner;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.Locale;
@@ -76,14 +77,20 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
     }
 
     /** Prints the speed to standard error, because it differs between runs. */
-    void speed(RunRecord record, long events, long simulatedNanos) {
+    void speed(RunRecord record, Runner runner, int reused) {
         double wall = Math.max(1, record.machine().wallMillis()) / 1e3;
+        if (reused > 0) {
+            note(String.format(
+                    Locale.ROOT, "%.1f s for %,d new and %,d stored trials", wall, runner.done() - reused, reused));
+            return;
+        }
+        long simulatedNanos = runner.simulatedNanos();
         note(String.format(
                 Locale.ROOT,
                 "%.1f s for %.0f simulated seconds (%.0f per second), %.1f million events",
                 wall,
                 simulatedNanos / 1e9,
                 simulatedNanos / 1e9 / wall,
-                events / 1e6));
+                runner.events() / 1e6));
     }
 }

@@ -9,7 +9,6 @@ import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
-import dev.drydock.cli.terminal.ProgressLine;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
@@ -18,14 +17,17 @@ import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.monitor.Monitoring;
+import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.RunIdentity;
-import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.run.Shard;
+import dev.drydock.scenario.run.TrialEngine;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +70,7 @@ final class SimulatedRun {
         ScenarioRun run = ranking.apply(given, given.toRun(options.scenario.parsed(options.settings()), protocols))
                 .repeatedBy(typed.repeatingCommand(given));
         Loaded loaded = run.loaded();
+        options.store.check(loaded.scenario());
         if (!options.results.quiet()) {
             Warnings.print(spec.commandLine().getErr(), loaded);
         }
@@ -88,8 +91,28 @@ final class SimulatedRun {
                 .monitor()
                 .or(() -> Optional.of(Monitoring.DEFAULTS).filter(usual -> options.monitor));
         monitoring.ifPresent(wanted -> MonitorOutput.checkFree(place.home()));
-        Runner runner = simulate(run, interruption);
-        return runner.done() == 0 ? nothing() : keep(run.record(runner), runner, place, monitoring);
+        boolean again = isRepetition(given);
+        List<RunFolder> others = new ArrayList<>(
+                place.related(RunNames.of(given.file(), loaded.scenario().seed(), List.of())));
+        given.run().map(GivenRun::folder).ifPresent(others::add);
+        Optional<TrialEngine> engine = Optional.empty();
+        try (RunStore store =
+                new RunStore(run, place.home(), again ? null : others, engine, options, results, interruption)) {
+            Runner runner = store.run(run);
+            Optional<Shard> shard = options.store.shard();
+            if (shard.isPresent()) {
+                return keep(shard.get(), runner, store, run.command(), place.home());
+            }
+            return runner.done() == 0 ? nothing() : keep(run.record(runner), runner, store, place, monitoring);
+        }
+    }
+
+    /** Returns true if a complete run is to be repeated as it was, which shows whether it comes out the same. */
+    private boolean isRepetition(GivenScenario given) {
+        return given.run().filter(run -> !run.record().interrupted()).isPresent()
+                && !options.scenario.changesScenario()
+                && options.settings().isEmpty()
+                && !options.store.isSharded();
     }
 
     /** Differences from a plain run of the scenario, as parts of a name. */
@@ -104,16 +127,18 @@ final class SimulatedRun {
         return parts;
     }
 
-    private Runner simulate(ScenarioRun run, Interruption interruption) {
-        int all = Math.multiplyExact(run.trials(), run.loaded().variants().size());
-        try (ProgressLine line = options.results.quiet()
-                ? null
-                : ProgressLine.of(spec.commandLine().getErr(), all)) {
-            Runner runner = run.runner(line == null ? RunProgress.SILENT : line);
-            interruption.stopping(Interruption.WRITING, runner::abandon);
-            runner.run(options.jobs());
-            return runner;
+    private int keep(Shard shard, Runner runner, RunStore store, String command, RunFolder home) {
+        if (runner.isInterrupted()) {
+            results.note("Shard " + shard + " is not complete; " + store.goesOn() + ".");
+            return Exit.FAILED;
         }
+        Path file = store.write(shard);
+        store.dropUnfinished();
+        String folder = CommandLineText.quoted(home.path().toString());
+        results.print("Shard " + shard + " is complete: " + Words.counted(runner.done(), "trial") + " in " + file
+                + "\nThe results and verdicts come when all shards are merged:\n  "
+                + command + " --merge " + folder + (options.out == null ? "" : " --out " + folder) + "\n");
+        return Exit.OK;
     }
 
     private int nothing() {
@@ -124,7 +149,7 @@ final class SimulatedRun {
         return Exit.FAILED;
     }
 
-    private int keep(RunRecord record, Runner runner, RunPlace place, Optional<Monitoring> monitoring) {
+    private int keep(RunRecord record, Runner runner, RunStore store, RunPlace place, Optional<Monitoring> monitoring) {
         Optional<MonitorOutput> monitor = monitoring.map(wanted -> new MonitorOutput(record, Optional.empty(), wanted));
         List<RecordFileException> missing = new ArrayList<>();
         RunFolder folder;
@@ -136,6 +161,10 @@ final class SimulatedRun {
                     files.files(),
                     options.results.withReport(),
                     results::warn));
+            missing.addAll(Records.tables(record, runner, files.files()));
+            if (!record.interrupted()) {
+                store.write(files.files());
+            }
             monitor.ifPresent(output -> missing.addAll(output.write(files.files())));
             RunFolder home = place.home();
             folder = place.keep(files, record.interrupted());
@@ -144,14 +173,20 @@ final class SimulatedRun {
             }
         } catch (RecordFileException e) {
             results.print(record, null);
-            throw new EnvironmentException(e.getMessage() + "; nothing of this run was saved", e);
+            throw new EnvironmentException(e.getMessage() + "; " + store.goesOn(), e);
+        }
+        if (!record.interrupted() && missing.isEmpty()) {
+            store.dropUnfinished();
         }
         results.print(record, folder);
         if (!missing.isEmpty()) {
             throw Records.incomplete(folder, missing);
         }
         options.results.junit().write(() -> RunTests.of(record));
-        results.speed(record, runner.events(), runner.simulatedNanos());
+        results.speed(record, runner, store.reused());
+        if (record.interrupted()) {
+            results.note("The same command goes on from here.");
+        }
         if (record.interrupted() && options.results.withReport()) {
             results.withoutFigures(folder);
         }

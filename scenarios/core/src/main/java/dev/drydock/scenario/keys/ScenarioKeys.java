@@ -91,9 +91,10 @@ public final class ScenarioKeys {
                 .optional(
                         "interval",
                         DURATION.as(ScenarioKeys::interval, value -> value),
-                        "Interval of the curves over time. Default: 500ms, and more for runs above an hour, so that a"
+                        "Interval of the curves over time. Default: 500ms, and more for long runs, so that a"
                                 + " curve has at most "
-                                + SeriesInterval.USUAL_POINTS + " points.",
+                                + SeriesInterval.USUAL_POINTS + " points, or " + SeriesInterval.SWEEP_POINTS
+                                + " with a sweep.",
                         "500ms",
                         measuring -> Optional.of(measuring.intervalNanos())
                                 .filter(interval -> interval != Measuring.BY_DURATION))
@@ -114,7 +115,7 @@ public final class ScenarioKeys {
                         new MapForm<>("names of measures", SHARE),
                         Map.of(),
                         "Runs more trials until half the confidence interval of each of these measures is at most this"
-                                + " share of its mean in every variant, such as { sojourn.p99: 2% }.",
+                                + " share of its mean, such as { sojourn.p99: 2% }. Each variant stops by itself, except in a ranking.",
                         measuring -> measuring.precision().bounds())
                 .key(
                         "maxTrials",
@@ -290,7 +291,8 @@ public final class ScenarioKeys {
                 map.maybe("workload"),
                 map.the("faults"),
                 map.the("operator"),
-                entry.plain(measure.lasting(duration)),
+                entry.plain(measure.lasting(
+                        duration, !map.<Map<String, Object>>the("sweep").isEmpty())),
                 map.<List<Expect>>the("expect").stream().map(entry::plain).toList(),
                 map.maybe("live"),
                 map.the("sweep"),

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 
-/** Identifies the code that simulates a trial: the plug-ins, and every jar or folder that has a provider, Drydock's own too. */
+/** Identifies the code that simulates a trial: the plug-ins, this module, and every jar or folder that has a provider, Drydock's own too. */
 final class ProviderCode {
     private ProviderCode() {}
 
@@ -41,7 +41,8 @@ final class ProviderCode {
                         protocols.placements().values(),
                         protocols.orchestrators().values(),
                         protocols.parts().values(),
-                        protocols.measureProviders())
+                        protocols.measureProviders(),
+                        List.of(protocols))
                 .flatMap(Collection::stream)
                 .flatMap(provider -> Stream.ofNullable(
                         provider.getClass().getProtectionDomain().getCodeSource()))

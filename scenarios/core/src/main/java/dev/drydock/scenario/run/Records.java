@@ -32,6 +32,26 @@ public final class Records {
         write(history, folder);
     }
 
+    /**
+     * Writes the tables of measures and of trials.
+     *
+     * @param record made from {@code run}
+     * @return errors for files that could not be written; empty if all were written
+     */
+    public static List<RecordFileException> tables(RunRecord record, Run run, RunFolder folder) {
+        try {
+            Reports.writeMeasures(record, folder);
+            folder.write(RunFolder.TRIALS, out -> {
+                Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+                run.writeTrials(record, writer);
+                writer.flush();
+            });
+            return List.of();
+        } catch (RecordFileException e) {
+            return List.of(e);
+        }
+    }
+
     private static void write(History history, RunFolder folder) {
         if (!history.operations().isEmpty()) {
             folder.write(RunFolder.HISTORY, out -> {

@@ -4,6 +4,7 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.History;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialCommand;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.VariantRecord;
@@ -12,10 +13,11 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.trial.TrialSpec;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -40,9 +42,10 @@ public abstract class Run {
     private final Measuring measure;
     private final Schedule schedule;
     private final Stopping stopping;
+    private final boolean isPilot;
     private final List<String> notes = new ArrayList<>();
 
-    private final SortedMap<Integer, CheckedTrial> waiting = new TreeMap<>();
+    private final SortedMap<Integer, Waiting> waiting = new TreeMap<>();
     private final Instant startedAt = Instant.now();
     private int next;
     private int merged;
@@ -50,16 +53,19 @@ public abstract class Run {
     private boolean finished;
     private long warmupNanos;
 
-    Run(List<Variant> variants, Protocols protocols, Schedule schedule) {
+    Run(List<Variant> variants, Protocols protocols, RunPlan plan) {
         this.variants = List.copyOf(variants);
         this.protocols = protocols;
-        this.schedule = schedule;
+        this.schedule = plan.schedule();
+        this.isPilot = plan.isPilot();
         this.measure = variants.get(0).scenario().measure();
-        this.stopping = new Stopping(measure.precision());
+        this.stopping = new Stopping(measure.precision(), plan.together());
         this.warmupNanos = measure.warmupNanos().orElse(0);
+        this.finished = schedule.size() == 0;
+        int kept = isPilot ? Pilot.TRIALS : KeptTrials.of(variants);
         for (Variant variant : variants) {
             specs.add(variant.scenario().trial(protocols));
-            tallies.add(new VariantTally(variant, protocols.measures()));
+            tallies.add(new VariantTally(variant, protocols.measures(), kept, plan.blocks()));
         }
     }
 
@@ -67,9 +73,29 @@ public abstract class Run {
      * A trial to run.
      *
      * @param variant from 0
-     * @param pilotWarmupNanos what the pilot found; 0 if there was none
      */
-    record Planned(int index, int variant, TrialSpec spec, long seed, int number, long pilotWarmupNanos) {}
+    record Planned(int index, int variant, TrialSpec spec, long seed, int number) {}
+
+    /** A finished trial that cannot be merged yet. */
+    private record Waiting(Planned planned, CheckedTrial trial) {}
+
+    /** True if its trials only determine the warm-up of another run. */
+    final boolean isPilot() {
+        return isPilot;
+    }
+
+    /** What the pilot found; 0 if there was none. */
+    final synchronized long pilotWarmupNanos() {
+        return measure.warmupNanos().isPresent() ? 0 : warmupNanos;
+    }
+
+    /** The trials that were planned last. */
+    final synchronized Round round() {
+        return schedule.round();
+    }
+
+    /** Called when a further round has been planned. */
+    void roundPlanned() {}
 
     final Protocols protocols() {
         return protocols;
@@ -91,7 +117,7 @@ public abstract class Run {
 
     /** @throws TooLittleMemory if the series would need too much memory */
     final void checkMemory() {
-        TooLittleMemory.checkSeries(variants, schedule.size() / variants.size());
+        TooLittleMemory.checkSeries(variants, trials());
     }
 
     /** The variants that a pilot runs first; empty if the scenario fixes the warm-up. */
@@ -124,21 +150,15 @@ public abstract class Run {
 
     /** Gives out the next trial. */
     final synchronized Planned next() {
-        int index = next++;
-        int variant = schedule.variant(index);
-        int number = schedule.number(index);
+        Round.Slot slot = schedule.next();
+        int variant = slot.variant();
         return new Planned(
-                index,
-                variant,
-                specs.get(variant),
-                TrialSeeds.of(variants.get(variant).scenario().seed(), number),
-                number,
-                measure.warmupNanos().isPresent() ? 0 : warmupNanos);
+                next++, variant, specs.get(variant), tallies.get(variant).seedOf(slot.number()), slot.number());
     }
 
     /** Checks a finished trial and drops what is not kept of it. */
     final CheckedTrial checked(Planned planned, TrialOutcome outcome) {
-        return TrialChecks.kept(outcome, planned.spec(), planned.number(), protocols);
+        return TrialChecks.kept(outcome, planned.spec(), planned.variant(), planned.number(), protocols);
     }
 
     /**
@@ -146,10 +166,11 @@ public abstract class Run {
      *
      * @param progress hears of each that is added
      */
-    final synchronized void merge(int index, CheckedTrial trial, RunProgress progress) {
-        waiting.put(index, trial);
+    final synchronized void merge(Planned planned, CheckedTrial trial, RunProgress progress) {
+        waiting.put(planned.index(), new Waiting(planned, trial));
         while (waiting.containsKey(merged)) {
-            tallies.get(schedule.variant(merged)).add(waiting.remove(merged));
+            Waiting first = waiting.remove(merged);
+            tallies.get(first.planned().variant()).add(first.trial());
             merged++;
             if (merged == schedule.size()) {
                 endRound();
@@ -158,20 +179,21 @@ public abstract class Run {
         }
     }
 
-    /** Ends a round, after which all variants have the same number of trials: plans another, or ends the run. */
+    /** Plans another round, or ends the run. */
     private void endRound() {
-        OptionalInt further = stopping.next(tallies, schedule.trials());
-        if (further.isPresent()) {
-            schedule.extend(further.getAsInt());
-        } else {
+        List<Integer> further = stopping.next(tallies, schedule.trials());
+        if (further.equals(schedule.trials())) {
             finished = true;
-            notes.addAll(stopping.notes(tallies, schedule.trials()));
+            notes.addAll(stopping.notes(tallies));
+        } else {
+            schedule.extend(further);
+            roundPlanned();
         }
     }
 
     /** Merges the trials that wait for earlier ones, which will never finish. */
     final synchronized void mergeWaiting() {
-        waiting.forEach(this::mergeAfterGap);
+        waiting.values().forEach(this::mergeAfterGap);
         waiting.clear();
     }
 
@@ -179,29 +201,29 @@ public abstract class Run {
      * Merges a trial although earlier ones are missing. With several variants, only if it is the next of its variant,
      * because their trials are compared in pairs by number.
      */
-    private void mergeAfterGap(int index, CheckedTrial trial) {
-        VariantTally tally = tallies.get(schedule.variant(index));
-        if (tallies.size() == 1 || schedule.number(index) == tally.trials() + 1) {
-            tally.add(trial);
+    private void mergeAfterGap(Waiting later) {
+        VariantTally tally = tallies.get(later.planned().variant());
+        if (tallies.size() == 1 || later.planned().number() == tally.trials() + 1) {
+            tally.add(later.trial());
         }
     }
 
     /** Names the trial in which something failed. */
-    final RuntimeException explained(int index, Throwable problem) {
+    final RuntimeException explained(Planned trial, Throwable problem) {
         if (problem instanceof EnvironmentException known) {
             return known;
         }
         if (problem instanceof InputException wrong) {
-            return new InputException(named(index) + ": " + wrong.getMessage(), wrong);
+            return new InputException(named(trial) + ": " + wrong.getMessage(), wrong);
         }
         if (problem instanceof OutOfMemoryError full) {
-            return TooLittleMemory.of(named(index), variants, measure.trials(), full);
+            return TooLittleMemory.of(named(trial), variants, measure.trials(), full);
         }
-        return new IllegalStateException(named(index) + " failed: " + problem, problem);
+        return new IllegalStateException(named(trial) + " failed: " + problem, problem);
     }
 
-    private synchronized String named(int index) {
-        return tallies.get(schedule.variant(index)).named(schedule.number(index));
+    private synchronized String named(Planned trial) {
+        return tallies.get(trial.variant()).named(trial.number());
     }
 
     /**
@@ -231,9 +253,9 @@ public abstract class Run {
         return !finished;
     }
 
-    /** Number of trials planned for each variant in the end. */
+    /** Number of trials planned for each variant in the end; the largest, if they differ. */
     public final synchronized int trials() {
-        return schedule.trials();
+        return Collections.max(schedule.trials());
     }
 
     /** Time left out of the measures at the start of each trial, in nanoseconds. */
@@ -257,6 +279,11 @@ public abstract class Run {
     /** The results so far of every variant, including those without a trial. */
     public final synchronized List<VariantRecord> allRecords() {
         return tallies.stream().map(VariantTally::record).toList();
+    }
+
+    /** Writes a row for each trial; {@code record} must have been made from this run. */
+    final synchronized void writeTrials(RunRecord record, Appendable out) throws IOException {
+        new TrialTable(record).write(tallies, out);
     }
 
     /** The operations of the clients in the very first trial. */

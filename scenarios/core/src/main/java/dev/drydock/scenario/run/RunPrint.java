@@ -1,18 +1,56 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.scenario.Deployed;
+import dev.drydock.scenario.Nodes;
+import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.form.RecordForm;
+import dev.drydock.scenario.keys.ScenarioKeys;
+import dev.drydock.scenario.text.YamlPrinter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /**
- * What names a run in the ids of its trials: everything that can change their results.
+ * What names a variant in the ids of its trials: everything that can change their results, and nothing else. So a trial
+ * keeps its id when the run gets more trials, more points or other expectations.
  *
  * @param code see {@link ProviderCode}
- * @param scenario digest of the scenario with its settings and files
+ * @param scenario digest of the variant's scenario and files
  */
 record RunPrint(String version, String code, String scenario) {
-    /** @param code of the run's providers */
-    static RunPrint of(ScenarioRun run, String code) {
-        Digest scenario = new Digest();
-        scenario.add(run.resolved());
-        RunIdentity.manifests(run).forEach(file -> scenario.add("\0" + file));
-        return new RunPrint(DrydockVersion.number(), code, scenario.brief());
+    /** Keys that no trial depends on. Every other key counts, also one that is added later. */
+    private static final List<String> OF_THE_RUN =
+            List.of("scenario", "about", "sweep", "expect", "answer", "live", "monitor");
+
+    private static final List<String> OF_THE_STATISTICS = List.of("trials", "precision", "maxTrials", "confidence");
+
+    /**
+     * Returns the print of each variant.
+     *
+     * @param code of the run's providers
+     */
+    static List<RunPrint> of(ScenarioRun run, String code) {
+        RecordForm<Scenario> form = ScenarioKeys.form(run.protocols());
+        return run.loaded().variants().stream()
+                .map(variant -> new RunPrint(DrydockVersion.number(), code, digest(variant.scenario(), form)))
+                .toList();
+    }
+
+    private static String digest(Scenario scenario, RecordForm<Scenario> form) {
+        Map<Object, Object> keys = without(form.print(scenario), OF_THE_RUN);
+        keys.put("measure", without(keys.get("measure"), OF_THE_STATISTICS));
+        Digest digest = new Digest();
+        digest.add(YamlPrinter.flow(keys));
+        scenario.nodes().flatMap(Nodes::deployed).stream()
+                .flatMap(Deployed::revisions)
+                .forEach(files -> digest.add("\0" + files.content()));
+        return digest.brief();
+    }
+
+    private static Map<Object, Object> without(Object map, List<String> keys) {
+        Map<Object, Object> rest = new LinkedHashMap<>((Map<?, ?>) map);
+        keys.forEach(rest::remove);
+        return rest;
     }
 
     /** Reads what {@link #toString} has written; parts that are missing are empty. */

@@ -1,6 +1,6 @@
 package dev.drydock.scenario.run;
 
-/** Receives the progress of a run. Called from several threads, but one at a time. */
+/** Receives the progress of a run. Called from several threads, but each method by one at a time. */
 public interface RunProgress {
 
     /** Ignores the progress. */
@@ -8,4 +8,7 @@ public interface RunProgress {
 
     /** Called after each trial. */
     void done(int done, int all);
+
+    /** Called when the number of planned trials that are neither stored nor finished has changed, if trials are stored. */
+    default void toSimulate(int left) {}
 }

@@ -14,7 +14,6 @@ import java.util.concurrent.CancellationException;
  */
 public final class Runner extends Run {
     private final Finishing finishing;
-    private final boolean isPilot;
     private final RunProgress progress;
     private int working;
     private volatile boolean abandoned;
@@ -24,6 +23,9 @@ public final class Runner extends Run {
     /** Gets finished trials, from several threads at once. */
     interface Finishing {
         CheckedTrial finish(Runner runner, Planned trial);
+
+        /** Hears of a round before its first trial starts. */
+        default void begin(Runner runner, Round round) {}
     }
 
     /**
@@ -33,31 +35,13 @@ public final class Runner extends Run {
      */
     public Runner(
             List<Variant> variants, Protocols protocols, int trials, TrialRunner trialRunner, RunProgress progress) {
-        this(variants, protocols, new Schedule(variants.size(), trials), checking(trialRunner), progress, false);
+        this(variants, protocols, new RunPlan(new Schedule(variants.size(), trials)), checking(trialRunner), progress);
     }
 
-    /**
-     * Runs one trial of every variant before the next trial of any.
-     *
-     * @param trials of each variant; the minimum if a precision is set
-     */
-    static Runner interleaved(
-            List<Variant> variants, Protocols protocols, int trials, Finishing finishing, RunProgress progress) {
-        return new Runner(
-                variants, protocols, Schedule.interleaved(variants.size(), trials), finishing, progress, false);
-    }
-
-    private Runner(
-            List<Variant> variants,
-            Protocols protocols,
-            Schedule schedule,
-            Finishing finishing,
-            RunProgress progress,
-            boolean isPilot) {
-        super(variants, protocols, schedule);
+    Runner(List<Variant> variants, Protocols protocols, RunPlan plan, Finishing finishing, RunProgress progress) {
+        super(variants, protocols, plan);
         this.finishing = finishing;
         this.progress = progress;
-        this.isPilot = isPilot;
     }
 
     /** Runs trials in this way, and checks them. */
@@ -70,9 +54,9 @@ public final class Runner extends Run {
         return checked(trial, Trials.run(trial.spec(), trial.seed(), trial.number(), null, () -> abandoned));
     }
 
-    /** True if its trials only determine the warm-up of another run. */
-    boolean isPilot() {
-        return isPilot;
+    @Override
+    void roundPlanned() {
+        finishing.begin(this, round());
     }
 
     /** Like the other method, with a thread for each processor. */
@@ -92,6 +76,9 @@ public final class Runner extends Run {
         }
         checkMemory();
         warmUp(jobs);
+        if (!isOver()) {
+            roundPlanned();
+        }
         int threads = mayGrow() ? jobs : Math.min(jobs, planned());
         synchronized (this) {
             working = threads;
@@ -127,13 +114,7 @@ public final class Runner extends Run {
             if (piloted.isEmpty() || isOver()) {
                 return;
             }
-            pilot = new Runner(
-                    piloted,
-                    protocols(),
-                    new Schedule(piloted.size(), Pilot.TRIALS),
-                    finishing,
-                    RunProgress.SILENT,
-                    true);
+            pilot = new Runner(piloted, protocols(), RunPlan.ofPilot(piloted.size()), finishing, RunProgress.SILENT);
         }
         pilot.run(jobs);
         if (!pilot.isInterrupted()) {
@@ -177,7 +158,7 @@ public final class Runner extends Run {
             } catch (CancellationException e) {
                 stop();
             } catch (RuntimeException | Error e) {
-                fail(explained(trial.index(), e));
+                fail(explained(trial, e));
             }
         }
         synchronized (this) {
@@ -200,12 +181,13 @@ public final class Runner extends Run {
 
     private synchronized void add(Planned planned, CheckedTrial trial) {
         if (!abandoned) {
-            merge(planned.index(), trial, progress);
+            merge(planned, trial, progress);
             notifyAll();
         }
     }
 
-    private synchronized void fail(RuntimeException problem) {
+    /** Ends the run, which throws this exception unless it has failed already. */
+    synchronized void fail(RuntimeException problem) {
         if (failure == null && !abandoned) {
             failure = problem;
         }

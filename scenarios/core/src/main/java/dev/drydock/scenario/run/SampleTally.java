@@ -1,13 +1,13 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.BlockStore;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.stats.Summaries;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,47 +29,62 @@ final class SampleTally {
     private final MeasureCatalogue catalogue;
     private final double confidence;
     private final long durationNanos;
+    private final BlockStore blocks;
     private final Map<String, Samples> samples = new LinkedHashMap<>();
     private int trials;
 
-    private static final class Samples {
+    private final class Samples {
         private final Measure measure;
-        private final List<Double> values = new ArrayList<>();
-        private final List<Integer> censored = new ArrayList<>();
+        private final LongColumn values = new LongColumn(blocks);
+
+        /** Positions in {@code values} of lower bounds. */
+        private final LongColumn censored = new LongColumn(blocks);
+
+        /** Positions among all trials of those without a value. */
+        private final LongColumn missing = new LongColumn(blocks);
 
         Samples(Measure measure) {
             this.measure = measure;
         }
 
-        /** Gives the trials so far that never sent such a message their 0. */
-        void fill(int trials) {
-            while (measure.is(Traits.Kind.MESSAGES) && values.size() < trials) {
-                values.add(0.0);
+        void add(double value) {
+            values.add(Double.doubleToLongBits(value));
+        }
+
+        /** Accounts for the trials so far that had no value. */
+        void fill() {
+            for (int trial = values.size() + missing.size(); trial < trials; trial++) {
+                if (measure.is(Traits.Kind.MESSAGES)) {
+                    add(0);
+                } else {
+                    missing.add(trial);
+                }
             }
         }
     }
 
     /** @param durationNanos of a trial */
-    SampleTally(MeasureCatalogue catalogue, double confidence, long durationNanos) {
+    SampleTally(MeasureCatalogue catalogue, double confidence, long durationNanos, BlockStore blocks) {
         this.catalogue = catalogue;
         this.confidence = confidence;
         this.durationNanos = durationNanos;
+        this.blocks = blocks;
     }
 
     /** Adds the measures of a trial, and its times that had not ended. */
     void add(Map<String, Double> measures, Map<String, Double> censored) {
         measures.forEach((name, value) -> {
             if (!censored.containsKey(name)) {
-                of(name).values.add(value);
+                of(name).add(value);
             }
         });
         censored.forEach((name, value) -> {
             Samples all = of(name);
             all.censored.add(all.values.size());
-            all.values.add(value);
+            all.add(value);
         });
         trials++;
-        samples.values().forEach(all -> all.fill(trials));
+        samples.values().forEach(Samples::fill);
     }
 
     private Samples of(String name) {
@@ -79,7 +94,7 @@ final class SampleTally {
                     .orElseThrow(
                             () -> new InputException("a part must declare each measure that it gives a value, but '"
                                     + name + "' is not declared; add it to measures()")));
-            all.fill(trials);
+            all.fill();
             return all;
         });
     }
@@ -87,7 +102,21 @@ final class SampleTally {
     /** Summarises a measure over the trials so far; empty if none has a value. */
     Optional<MeasureSummary> summary(String name) {
         return Optional.ofNullable(samples.get(name))
-                .map(all -> Summaries.summarise(all.measure, all.values, all.censored, most(all.measure), confidence));
+                .map(all -> Summaries.summarise(
+                        all.measure,
+                        all.values.as(Double::longBitsToDouble),
+                        positions(all.censored),
+                        most(all.measure),
+                        confidence));
+    }
+
+    /** Returns the positions, from 0 and ascending, of the trials that have no value of a measure that others have. */
+    List<Integer> missing(String name) {
+        return positions(samples.get(name).missing);
+    }
+
+    private static List<Integer> positions(LongColumn column) {
+        return column.as(position -> (int) position);
     }
 
     private double most(Measure measure) {

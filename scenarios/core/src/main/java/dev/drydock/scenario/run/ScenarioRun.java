@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.BlockStore;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Machine;
@@ -17,6 +18,7 @@ import dev.drydock.scenario.text.Setting;
 import dev.drydock.trial.Trials;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -40,6 +42,9 @@ public final class ScenarioRun {
     private final Loaded loaded;
     private final Labels labels;
 
+    /** Number of trials of each variant; empty if all have the scenario's. */
+    private final List<Integer> ownTrials;
+
     /** Printed when it is first needed, which takes as much memory as a short trial. */
     private volatile String resolved;
 
@@ -59,6 +64,17 @@ public final class ScenarioRun {
     private record Ranking(Comparing comparing, List<String> options) {}
 
     private ScenarioRun(ScenarioText text, List<Setting> settings, Protocols protocols, Loaded loaded, Labels labels) {
+        this(text, settings, protocols, loaded, labels, List.of());
+    }
+
+    private ScenarioRun(
+            ScenarioText text,
+            List<Setting> settings,
+            Protocols protocols,
+            Loaded loaded,
+            Labels labels,
+            List<Integer> ownTrials) {
+        this.ownTrials = List.copyOf(ownTrials);
         this.text = text;
         this.settings = List.copyOf(settings);
         this.protocols = protocols;
@@ -164,7 +180,20 @@ public final class ScenarioRun {
     }
 
     private ScenarioRun with(Labels others) {
-        return new ScenarioRun(text, settings, protocols, loaded, others);
+        return new ScenarioRun(text, settings, protocols, loaded, others, ownTrials);
+    }
+
+    /**
+     * Returns this run with its own number of trials for each variant.
+     *
+     * @throws IllegalArgumentException unless there is a number of at least 1 for each variant
+     */
+    public ScenarioRun withTrials(List<Integer> byVariant) {
+        if (byVariant.size() != loaded.variants().size() || Collections.min(byVariant) < 1) {
+            throw new IllegalArgumentException("each of the "
+                    + loaded.variants().size() + " variants must have at least 1 trial, not " + byVariant);
+        }
+        return new ScenarioRun(text, settings, protocols, loaded, labels, byVariant);
     }
 
     /** Simulates and checks all trials, with a thread for each processor. */
@@ -180,28 +209,44 @@ public final class ScenarioRun {
      * @param jobs max number of trials that are ordered at once
      */
     public RunRecord run(TrialSource source, int jobs) {
-        Runner runner = runner(trials(), new OrderedTrials(this, source), RunProgress.SILENT);
+        Runner runner = runner(Shard.WHOLE, BlockStore.inMemory(), new OrderedTrials(this, source), RunProgress.SILENT);
         runner.run(jobs);
         return record(runner);
     }
 
     /** Returns a runner that simulates all trials on several threads; it has not started. */
     public Runner runner(RunProgress progress) {
-        return runner(trials(), progress);
+        return runner(Shard.WHOLE, BlockStore.inMemory(), Runner::simulate, progress);
     }
 
     /** Like the other method, with this number of trials of each variant in place of the scenario's. */
     public Runner runner(int trials, RunProgress progress) {
-        return runner(trials, Runner::simulate, progress);
+        return withTrials(each(trials)).runner(progress);
     }
 
     /** Returns a runner whose trials take place in another way, such as live. */
     public Runner runnerOn(TrialRunner world, int trials) {
-        return Runner.interleaved(loaded.variants(), protocols, trials, Runner.checking(world), RunProgress.SILENT);
+        // Live trials are compared in turns, so all variants go on together.
+        RunPlan plan = new RunPlan(Schedule.interleaved(each(trials), Shard.WHOLE), true, BlockStore.inMemory(), false);
+        return new Runner(loaded.variants(), protocols, plan, Runner.checking(world), RunProgress.SILENT);
     }
 
-    private Runner runner(int trials, Runner.Finishing finishing, RunProgress progress) {
-        return repeatable(Runner.interleaved(loaded.variants(), protocols, trials, finishing, progress));
+    Runner runner(Shard shard, BlockStore blocks, Runner.Finishing finishing, RunProgress progress) {
+        return repeatable(new Runner(loaded.variants(), protocols, plan(shard, blocks), finishing, progress));
+    }
+
+    /** A ranking compares trials in pairs, so with a precision its variants go on together. */
+    private RunPlan plan(Shard shard, BlockStore blocks) {
+        return new RunPlan(
+                Schedule.interleaved(trialsByVariant(), shard), comparing().isPresent(), blocks, false);
+    }
+
+    List<Integer> trialsByVariant() {
+        return ownTrials.isEmpty() ? each(trials()) : ownTrials;
+    }
+
+    private List<Integer> each(int trials) {
+        return Collections.nCopies(loaded.variants().size(), trials);
     }
 
     /** Returns a runner that simulates only the trial with this number, from 1, of each variant. */
@@ -226,7 +271,7 @@ public final class ScenarioRun {
 
     /** Returns a runner for a host with one thread, such as a web page. */
     public SlicedRunner slicedRunner() {
-        return repeatable(new SlicedRunner(loaded.variants(), protocols, trials()));
+        return repeatable(new SlicedRunner(loaded.variants(), protocols, plan(Shard.WHOLE, BlockStore.inMemory())));
     }
 
     private <R extends Run> R repeatable(R run) {

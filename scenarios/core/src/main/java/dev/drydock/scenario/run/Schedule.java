@@ -1,77 +1,75 @@
 package dev.drydock.scenario.run;
 
-import java.util.ArrayList;
+import dev.drydock.protocol.InputException;
+import dev.drydock.report.wording.Quantities;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 
-/**
- * The order of trials. Trials run in rounds: in each round every variant gets the same number of further trials, either
- * one variant after the other, or all in turn.
- */
+/** The order of trials: a first {@link Round}, and further ones while a precision has not been reached. */
 final class Schedule {
-    private final int variants;
+    /** Max number of trials of all variants together. */
+    private static final int MOST = 100_000_000;
+
+    private final Shard shard;
     private final boolean inTurn;
-    private final List<Round> rounds = new ArrayList<>();
+    private List<Integer> trials;
+    private Round round;
+    private Iterator<Round.Slot> slots;
+    private int size;
 
-    /**
-     * One round.
-     *
-     * @param first index of its first trial among all
-     * @param done number of earlier trials of each variant
-     * @param more number of trials it adds to each variant
-     */
-    private record Round(int first, int done, int more) {}
-
-    private Schedule(int variants, int trials, boolean inTurn) {
-        this.variants = variants;
+    private Schedule(List<Integer> wanted, Shard shard, boolean inTurn) {
+        this.shard = shard;
         this.inTurn = inTurn;
-        rounds.add(new Round(0, 0, trials));
+        this.trials = Collections.nCopies(wanted.size(), 0);
+        extend(wanted);
     }
 
     /** One variant after the other. */
     Schedule(int variants, int trials) {
-        this(variants, trials, false);
+        this(Collections.nCopies(variants, trials), Shard.WHOLE, false);
     }
 
-    /** All variants in turn, so that changes over time affect them equally, and each gets its first trials early. */
-    static Schedule interleaved(int variants, int trials) {
-        return new Schedule(variants, trials, true);
+    /**
+     * All variants in turn, so that changes over time affect them equally, and each gets its first trials early.
+     *
+     * @param trials of each variant
+     */
+    static Schedule interleaved(List<Integer> trials, Shard shard) {
+        return new Schedule(trials, shard, true);
     }
 
-    /** Adds a round, after which every variant has had {@code trials} trials. */
-    void extend(int trials) {
-        rounds.add(new Round(size(), trials(), trials - trials()));
+    /** Adds a round, after which each variant has had this number of trials. All earlier ones must have been taken. */
+    void extend(List<Integer> wanted) {
+        long all = wanted.stream().mapToLong(Integer::longValue).sum();
+        if (all > MOST) {
+            throw new InputException(
+                    "a run must have at most " + Quantities.count(MOST) + " trials in all its variants, not "
+                            + Quantities.count(all) + ": ask for fewer trials, or sweep over fewer values");
+        }
+        round = new Round(trials, wanted, shard, inTurn);
+        slots = round.iterator();
+        trials = List.copyOf(wanted);
+        size += (int) round.size();
+    }
+
+    /** The last round. */
+    Round round() {
+        return round;
+    }
+
+    /** Takes the next trial. */
+    Round.Slot next() {
+        return slots.next();
     }
 
     /** Number of trials planned for each variant. */
-    int trials() {
-        return rounds.getLast().done() + rounds.getLast().more();
+    List<Integer> trials() {
+        return trials;
     }
 
     /** Number of trials planned for all variants. */
     int size() {
-        return rounds.getLast().first()
-                + Math.multiplyExact(variants, rounds.getLast().more());
-    }
-
-    /** The variant of a trial, from 0. */
-    int variant(int index) {
-        Round round = round(index);
-        int place = index - round.first();
-        return inTurn ? place % variants : place / round.more();
-    }
-
-    /** The number of a trial among those of its variant, from 1. */
-    int number(int index) {
-        Round round = round(index);
-        int place = index - round.first();
-        return round.done() + (inTurn ? place / variants : place % round.more()) + 1;
-    }
-
-    private Round round(int index) {
-        int last = rounds.size() - 1;
-        while (rounds.get(last).first() > index) {
-            last--;
-        }
-        return rounds.get(last);
+        return size;
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.Trials;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -27,11 +28,18 @@ public final class SlicedRunner extends Run {
      * @param trials of each variant; the minimum if a precision is set
      */
     public SlicedRunner(List<Variant> variants, Protocols protocols, int trials) {
-        super(variants, protocols, Schedule.interleaved(variants.size(), trials));
+        this(
+                variants,
+                protocols,
+                new RunPlan(Schedule.interleaved(Collections.nCopies(variants.size(), trials), Shard.WHOLE)));
+    }
+
+    SlicedRunner(List<Variant> variants, Protocols protocols, RunPlan plan) {
+        super(variants, protocols, plan);
         checkMemory();
         this.durationNanos = Math.max(1, variants.get(0).scenario().durationNanos());
         List<Variant> piloted = pilotVariants();
-        this.pilot = piloted.isEmpty() ? null : new SlicedRunner(piloted, protocols, Pilot.TRIALS);
+        this.pilot = piloted.isEmpty() ? null : new SlicedRunner(piloted, protocols, RunPlan.ofPilot(piloted.size()));
         this.pilotTrials = pilot == null ? 0 : pilot.planned();
     }
 
@@ -69,11 +77,11 @@ public final class SlicedRunner extends Run {
             Optional<TrialOutcome> outcome = trial.advance(EVENTS, planned.seed(), planned.number());
             if (outcome.isPresent()) {
                 trial = null;
-                merge(planned.index(), checked(planned, outcome.get()), RunProgress.SILENT);
+                merge(planned, checked(planned, outcome.get()), RunProgress.SILENT);
             }
         } catch (RuntimeException | Error e) {
             stop();
-            throw explained(planned.index(), e);
+            throw explained(planned, e);
         }
     }
 

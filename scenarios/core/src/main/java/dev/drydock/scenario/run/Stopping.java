@@ -5,44 +5,54 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.Precision;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * Decides when there are enough trials: sequential stopping by the relative half width of confidence intervals (Law,
- * "Simulation Modeling and Analysis", section 9.4.1). It decides only when all variants have the same number of trials,
- * so that the decision depends on the measurements alone.
+ * "Simulation Modeling and Analysis", section 9.4.1). It decides only at the end of a round, so that the decision depends
+ * on the measurements alone.
  */
 final class Stopping {
     /** Safety factor for the extrapolated number of trials, because the last intervals are uncertain themselves. */
     private static final double SLACK = 1.1;
 
     private final Precision precision;
+    private final boolean together;
 
-    Stopping(Precision precision) {
+    /** @param together true if all variants get as many trials as any of them needs; otherwise each stops by itself */
+    Stopping(Precision precision, boolean together) {
         this.precision = precision;
+        this.together = together;
     }
 
     /**
-     * Returns the number of trials after which to decide again; empty if no more are needed.
+     * Returns for each variant the number of trials after which to decide again; the same numbers if no more are needed.
      *
      * @param trials that each variant has had
      */
-    OptionalInt next(List<VariantTally> tallies, int trials) {
+    List<Integer> next(List<VariantTally> tallies, List<Integer> trials) {
+        if (!precision.isAsked()) {
+            return trials;
+        }
+        List<Integer> needed = tallies.stream().map(this::next).toList();
+        return together ? Collections.nCopies(needed.size(), Collections.max(needed)) : needed;
+    }
+
+    private int next(VariantTally tally) {
+        int trials = tally.trials();
         double worst = 0;
         for (String measure : precision.bounds().keySet()) {
-            for (VariantTally tally : tallies) {
-                worst = Math.max(worst, excess(tally, measure));
-            }
+            worst = Math.max(worst, excess(tally, measure));
         }
         if (worst <= 1 || trials >= precision.maxTrials()) {
-            return OptionalInt.empty();
+            return trials;
         }
         // The half width decreases with the square root of the number of trials; at most doubles the number, because an
         // estimate from a few trials is unreliable.
         double promised = Math.min(2.0 * trials, Math.ceil(SLACK * trials * worst * worst));
-        return OptionalInt.of((int) Math.min(precision.maxTrials(), Math.max(trials + 1, promised)));
+        return (int) Math.min(precision.maxTrials(), Math.max(trials + 1, promised));
     }
 
     /** The relative half width divided by its bound: above 1 if the interval is too wide. */
@@ -62,13 +72,13 @@ final class Stopping {
     }
 
     /** Describes the result in whole sentences; empty if no precision is set. */
-    List<String> notes(List<VariantTally> tallies, int trials) {
+    List<String> notes(List<VariantTally> tallies) {
         List<String> notes = new ArrayList<>();
-        precision.bounds().forEach((measure, bound) -> notes.add(note(tallies, trials, measure, bound)));
+        precision.bounds().forEach((measure, bound) -> notes.add(note(tallies, measure, bound)));
         return notes;
     }
 
-    private String note(List<VariantTally> tallies, int trials, String measure, double bound) {
+    private String note(List<VariantTally> tallies, String measure, double bound) {
         double widest = 0;
         for (VariantTally tally : tallies) {
             Optional<MeasureSummary> summary = tally.summary(measure);
@@ -76,8 +86,8 @@ final class Stopping {
                 return "No trial has " + measure + ", of which a precision was asked for.";
             }
             int values = summary.get().samples().size();
-            if (values < trials) {
-                return "Only " + values + " of " + trials + " trials have " + measure
+            if (values < tally.trials()) {
+                return "Only " + values + " of " + tally.trials() + " trials have " + measure
                         + ", of which a precision was asked for.";
             }
             widest = Math.max(widest, relative(summary.get().mean()));
@@ -85,8 +95,12 @@ final class Stopping {
         if (Double.isInfinite(widest)) {
             return "One trial does not tell how precisely " + measure + " is known.";
         }
-        String known = "After " + trials + " trials " + measure + " is known to " + Quantities.percent(rounded(widest))
-                + (tallies.size() > 1 ? " in every variant" : "");
+        List<Integer> counts = tallies.stream().map(VariantTally::trials).toList();
+        int fewest = Collections.min(counts);
+        int most = Collections.max(counts);
+        String known =
+                "After " + (fewest == most ? "" : fewest + " to ") + most + " trials " + measure + " is known to "
+                        + Quantities.percent(rounded(widest)) + (tallies.size() > 1 ? " in every variant" : "");
         return widest <= bound
                 ? known + "; " + Quantities.percent(bound) + " was asked for."
                 : known + " only: too few trials for the " + Quantities.percent(bound) + " that was asked for.";

@@ -17,8 +17,6 @@ public final class TooLittleMemory extends EnvironmentException {
     /** Memory needed for each stored point of a series. */
     private static final long POINT_BYTES = 100;
 
-    private static final String MORE = "give more with DRYDOCK_OPTS=-Xmx4g";
-
     private TooLittleMemory(String message) {
         super(message);
     }
@@ -38,7 +36,9 @@ public final class TooLittleMemory extends EnvironmentException {
      * @param advice alternatives to more memory
      */
     private TooLittleMemory(String what, String advice, OutOfMemoryError cause) {
-        super(what + " needs more memory than the " + mebibytes(heap()) + " available: " + MORE + ", " + advice, cause);
+        super(
+                what + " needs more memory than the " + mebibytes(heap()) + " available: " + more() + ", " + advice,
+                cause);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class TooLittleMemory extends EnvironmentException {
                     mebibytes(bytes),
                     mebibytes(heap()),
                     longerInterval(scenario),
-                    MORE));
+                    more()));
         }
     }
 
@@ -91,12 +91,11 @@ public final class TooLittleMemory extends EnvironmentException {
     }
 
     private static long seriesBytes(List<Variant> variants, int trials) {
-        long points = 0;
-        for (Variant variant : variants) {
-            Scenario scenario = variant.scenario();
-            points += scenario.durationNanos() / scenario.measure().intervalNanos();
-        }
-        return points * Math.min(trials, VariantTally.KEPT) * POINT_BYTES;
+        return KeptTrials.points(variants) * Math.min(trials, KeptTrials.of(variants)) * POINT_BYTES;
+    }
+
+    private static String more() {
+        return "give more with DRYDOCK_OPTS=-Xmx" + Math.max(4, 2 * (heap() >> 30)) + "g";
     }
 
     private static long heap() {

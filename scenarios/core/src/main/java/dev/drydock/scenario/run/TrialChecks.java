@@ -14,11 +14,20 @@ import java.util.List;
 final class TrialChecks {
     private TrialChecks() {}
 
-    /** Adds the measures of plug-ins, checks the history, and drops what a run does not keep of this trial. */
-    static CheckedTrial kept(TrialOutcome outcome, TrialSpec spec, int number, Protocols protocols) {
+    /**
+     * Adds the measures of plug-ins, checks the history, and drops what a run does not keep of this trial.
+     *
+     * @param variant from 0
+     */
+    static CheckedTrial kept(TrialOutcome outcome, TrialSpec spec, int variant, int number, Protocols protocols) {
         CheckedTrial trial = of(ProvidedMeasures.added(outcome, spec.measure(), protocols.measureProviders()));
-        CheckedTrial slim = number == 1 ? trial : trial.withoutHistory();
-        return number <= VariantTally.KEPT || trial.hasFailedCheck() ? slim : slim.withoutCourse();
+        CheckedTrial slim = hasHistory(variant, number) ? trial : trial.withoutHistory();
+        return number <= KeptTrials.MOST || trial.hasFailedCheck() ? slim : slim.withoutCourse();
+    }
+
+    /** Returns true for the one trial whose history a run keeps; variants count from 0. */
+    static boolean hasHistory(int variant, int number) {
+        return variant == 0 && number == 1;
     }
 
     /** Checks the history of a trial, if it has clients. */

@@ -21,7 +21,7 @@ public final class TrialSimulator implements TrialSource {
     private final Protocols protocols;
     private final String code;
     private final ScenarioFiles copies;
-    private String lastRun = "";
+    private List<RunPrint> lastPrints = List.of();
     private List<Variant> lastVariants;
 
     /**
@@ -48,42 +48,38 @@ public final class TrialSimulator implements TrialSource {
     @Override
     public TrialResult resultOf(TrialOrder order) {
         TrialId id = order.id();
-        Scenario scenario = scenario(id, variants(order));
+        Scenario scenario = scenario(id, variant(order));
         TrialSpec spec = scenario.trial(protocols);
         TrialOutcome outcome = Trials.run(spec, TrialSeeds.of(scenario.seed(), id.number()), id.number());
-        return new TrialResult(id, TrialChecks.kept(outcome, spec, id.number(), protocols));
+        return new TrialResult(id, TrialChecks.kept(outcome, spec, id.variant() - 1, id.number(), protocols));
     }
 
-    private static Scenario scenario(TrialId id, List<Variant> variants) {
-        if (id.variant() > variants.size()) {
-            throw new InputException(
-                    "the variant of a trial must be at most " + variants.size() + ", not " + id.variant());
-        }
-        Scenario written = variants.get(id.variant() - 1).scenario();
+    private static Scenario scenario(TrialId id, Variant variant) {
+        Scenario written = variant.scenario();
         return id.pilot()
                 ? Pilot.piloted(written)
                 : written.measured(written.measure().warmedUp(id.warmupNanos()));
     }
 
     /** Keeps the last scenario, because reading a large sweep takes longer than a trial. */
-    private synchronized List<Variant> variants(TrialOrder order) {
-        if (!order.id().run().equals(lastRun)) {
-            RunPrint wanted = RunPrint.parse(order.id().run());
+    private synchronized Variant variant(TrialOrder order) {
+        RunPrint wanted = RunPrint.parse(order.id().run());
+        if (!lastPrints.contains(wanted)) {
             checkCode(wanted, order);
             ScenarioRun run = ScenarioRun.of(
                     new ScenarioText(
                             order.file(), order.text(), copies == null ? ScenarioFiles.beside(order.file()) : copies),
                     order.settings().stream().map(Setting::parse).toList(),
                     protocols);
-            if (!RunPrint.of(run, code).equals(wanted)) {
-                throw refusal(
-                        order,
-                        "the files that " + order.file() + " names must be the same as where the run was started");
-            }
-            lastRun = order.id().run();
+            lastPrints = RunPrint.of(run, code);
             lastVariants = run.loaded().variants();
         }
-        return lastVariants;
+        int index = lastPrints.indexOf(wanted);
+        if (index < 0) {
+            throw refusal(
+                    order, "the files that " + order.file() + " names must be the same as where the run was started");
+        }
+        return lastVariants.get(index);
     }
 
     private void checkCode(RunPrint wanted, TrialOrder order) {

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.BlockStore;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.History;
@@ -12,6 +13,7 @@ import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.theory.Theory;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +25,12 @@ import org.HdrHistogram.Histogram;
 
 /** Accumulates the trials of one variant, in their order. */
 final class VariantTally {
-    /** Number of first trials that are kept with their course, and maximum number of further ones with violations. */
-    static final int KEPT = 20;
-
     private final Variant variant;
+
+    /** Number of first trials that are kept with their course, and maximum number of further ones with violations. */
+    private final int keeps;
+
+    private final TrialRows rows;
     private final SampleTally samples;
 
     /** The measures that have bounds, with the requests that were never answered. */
@@ -43,15 +47,20 @@ final class VariantTally {
     private long events;
     private long simulatedNanos;
 
-    VariantTally(Variant variant, MeasureCatalogue measures) {
+    VariantTally(Variant variant, MeasureCatalogue measures, int keeps, BlockStore blocks) {
         this.variant = variant;
+        this.keeps = keeps;
+        this.rows = new TrialRows(blocks);
         this.expects = variant.expectations();
         double confidence = variant.scenario().measure().confidence();
-        this.samples = new SampleTally(measures, confidence, variant.scenario().durationNanos());
-        this.withUnanswered =
-                new SampleTally(measures, confidence, variant.scenario().durationNanos());
-        long root = variant.scenario().seed();
-        named(number -> "trial " + number + " (seed " + TrialSeeds.of(root, number) + ")");
+        long durationNanos = variant.scenario().durationNanos();
+        this.samples = new SampleTally(measures, confidence, durationNanos, blocks);
+        this.withUnanswered = new SampleTally(measures, confidence, durationNanos, blocks);
+        named(number -> "trial " + number + " (seed " + seedOf(number) + ")");
+    }
+
+    long seedOf(int number) {
+        return TrialSeeds.of(variant.scenario().seed(), number);
     }
 
     /**
@@ -72,6 +81,7 @@ final class VariantTally {
         events += record.events();
         simulatedNanos += record.simulatedNanos();
         hashes.add(record.traceHash());
+        rows.add(record);
         samples.add(record.measures(), record.censored());
         withUnanswered.add(bounded(trial), Map.of());
         trial.latencies().forEach((kind, histogram) -> latencies.merge(kind, histogram, VariantTally::sum));
@@ -79,9 +89,9 @@ final class VariantTally {
         if (trials == 1) {
             firstHistory = trial.history();
         }
-        if (trials <= KEPT) {
+        if (trials <= keeps) {
             kept.add(withFirstConflict(record));
-        } else if (trial.hasFailedCheck() && brokenKept < KEPT) {
+        } else if (trial.hasFailedCheck() && brokenKept < keeps) {
             brokenKept++;
             kept.add(withFirstConflict(record));
         }
@@ -121,6 +131,15 @@ final class VariantTally {
     /** Summarises a measure over the trials so far; empty if none has a value. */
     Optional<MeasureSummary> summary(String measure) {
         return samples.summary(measure);
+    }
+
+    Iterator<TrialRows.Row> rows() {
+        return rows.iterator();
+    }
+
+    /** See {@link SampleTally#missing}. */
+    List<Integer> missing(String measure) {
+        return samples.missing(measure);
     }
 
     long events() {

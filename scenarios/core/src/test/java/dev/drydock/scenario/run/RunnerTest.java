@@ -231,7 +231,8 @@ class RunnerTest {
     @Test
     void simulatedTrialsOfAnAbandonedRunEndSoon() {
         List<Variant> years = variants(SCENARIO.replace("duration: 3s", "duration: 100000s"));
-        Runner runner = Runner.interleaved(years, PROTOCOLS, 1, Runner::simulate, RunProgress.SILENT);
+        Runner runner = new Runner(
+                years, PROTOCOLS, new RunPlan(new Schedule(years.size(), 1)), Runner::simulate, RunProgress.SILENT);
         Set<Thread> others = trialThreads();
         Thread running = Thread.ofVirtual().start(() -> runner.run(2));
         Set<Thread> trials = Set.of();
@@ -283,18 +284,18 @@ class RunnerTest {
         assertThatThrownBy(() -> runner.run(2))
                 .isInstanceOf(TooLittleMemory.class)
                 .hasMessageContaining("trial 3 (seed " + TrialSeeds.of(1, 3) + ") needs more memory")
-                .hasMessageContaining("DRYDOCK_OPTS=-Xmx4g");
+                .hasMessageContaining("DRYDOCK_OPTS=-Xmx");
     }
 
     @Test
     void seriesThatTakeTooMuchMemoryAreRefusedBeforeTheRun() {
         long heap = Runtime.getRuntime().maxMemory();
-        // Ten kept trials with 100 bytes per point, and enough variants to need the whole memory.
-        int variants = (int) (heap / 1_000 / 100_000) + 1;
+        // One kept trial with 100 bytes per point, and enough variants to need the whole memory.
+        int variants = (int) (heap / 100 / 1_000_000) + 1;
         String sweep =
                 IntStream.rangeClosed(1, variants).mapToObj(Integer::toString).collect(Collectors.joining(", "));
         String text =
-                "scenario: x\nnodes: { group: { protocol: raft } }\nduration: 100000s\nmeasure: { interval: 1s }\n"
+                "scenario: x\nnodes: { group: { protocol: raft } }\nduration: 100000s\nmeasure: { interval: 100ms }\n"
                         + "sweep: { seed: [" + sweep + "] }";
         Runner runner = runner(text, 10, (spec, seed, number) -> {
             throw new AssertionError("it began");
@@ -303,7 +304,7 @@ class RunnerTest {
         assertThatThrownBy(() -> runner.run(2))
                 .isInstanceOf(TooLittleMemory.class)
                 .hasMessageContaining(String.format(Locale.ROOT, "%,d points", variants * 1_000_000L))
-                .hasMessageContaining("set measure.interval to 15s, not 1s");
+                .hasMessageContaining("set measure.interval to 15s, not 100ms");
     }
 
     private static TrialOutcome failing(TrialSpec spec, long seed, int number) {

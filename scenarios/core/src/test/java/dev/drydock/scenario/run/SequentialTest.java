@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.History;
 import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
@@ -39,19 +40,30 @@ class SequentialTest {
             """;
 
     @Test
-    void trialsGoOnUntilEveryVariantIsKnownWellEnough() {
+    void eachVariantGoesOnUntilItIsKnownWellEnough() {
         Runner runner = run(QUEUES, 1);
 
         List<VariantRecord> records = runner.records();
         assertThat(runner.isInterrupted()).isFalse();
         assertThat(runner.trials()).isBetween(20, 399);
-        assertThat(records).hasSize(2).allMatch(record -> record.trialsDone() == runner.trials());
+        assertThat(records.getLast().trialsDone()).isEqualTo(runner.trials());
+        assertThat(records.getFirst().trialsDone()).isLessThan(runner.trials());
         assertThat(records).allMatch(record -> relativeHalfWidth(record) <= 0.02);
         assertThat(runner.notes())
                 .singleElement()
                 .asString()
                 .contains("sojourn.mean is known to")
                 .contains("2 %");
+    }
+
+    @Test
+    void variantsThatAreRankedGoOnTogether() {
+        RunRecord record = ScenarioRun.of(new ScenarioText("x.yaml", QUEUES.replace("2%", "8%")))
+                .compared(new ComparisonChoices("services.api.traffic.load", null, null, null, false, 5))
+                .run();
+
+        assertThat(record.trialsPlanned()).isGreaterThan(5);
+        assertThat(record.variants()).allMatch(variant -> variant.trialsDone() == record.trialsPlanned());
     }
 
     @Test
@@ -85,11 +97,10 @@ class SequentialTest {
     @Test
     void withinARoundVariantsComeOneAfterTheOther() {
         Schedule schedule = new Schedule(2, 3);
-        schedule.extend(5);
         List<String> order = new ArrayList<>();
-        for (int i = 0; i < schedule.size(); i++) {
-            order.add(schedule.variant(i) + "/" + schedule.number(i));
-        }
+        schedule.round().forEach(slot -> order.add(slot.variant() + "/" + slot.number()));
+        schedule.extend(List.of(5, 5));
+        schedule.round().forEach(slot -> order.add(slot.variant() + "/" + slot.number()));
         assertThat(order).containsExactly("0/1", "0/2", "0/3", "1/1", "1/2", "1/3", "0/4", "0/5", "1/4", "1/5");
     }
 

@@ -7,6 +7,7 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.trial.Trials;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ class SlicedRunnerTest {
             measure: { precision: { write.p50: 5% }, trials: 3 }
             """})
     void theResultsAreThoseOfTheRunnerWithThreads(String text) {
-        Runner runner = Runner.interleaved(variants(text), PROTOCOLS, 3, Runner::simulate, RunProgress.SILENT);
+        Runner runner = new Runner(variants(text), PROTOCOLS, 3, Trials::run, RunProgress.SILENT);
         runner.run(2);
 
         SlicedRunner sliced = new SlicedRunner(variants(text), PROTOCOLS, 3);
