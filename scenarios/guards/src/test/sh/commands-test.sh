@@ -83,6 +83,41 @@ holds '(.answer | startswith("my-choice has the lowest")) and all(.variants[]; .
 ends 0 drydock run mine/scenario.yaml --plugin target/mine.jar --trials 1 --out plugged --no-report --json
 holds 'all(.variants[]; .measures.throughput.min > 40)'
 
+ends 0 drydock run group.yaml --out group --no-report --trials 3
+complains '^2 of 3 trials are already stored'
+[ "$(cut -d, -f2 group/trials.csv | xargs)" = 'trial 1 2 3' ] || fail "trials.csv must have each trial"
+
+# The manual's files for batch schedulers, with a sbatch that runs each job at once.
+mkdir bin
+cat >bin/sbatch <<'SH'
+#!/usr/bin/env bash
+set -eu
+tasks=('')
+while [[ $1 == --* ]]; do
+  case $1 in
+    --array=1-*) mapfile -t tasks < <(seq "${1#*=1-}") ;;
+    --output=*) log=${1#*=} ;;
+  esac
+  shift
+done
+for task in "${tasks[@]}"; do
+  SLURM_CPUS_PER_TASK=1 SLURM_ARRAY_TASK_ID=$task "$@" >"${log/\%a/$task}" 2>&1
+done
+echo '7;cluster'
+SH
+chmod +x bin/sbatch
+PATH=$PWD/bin:$PATH ends 0 "$package/docs/batch/slurm.sh" 2 'my study' group.yaml --trials 3 --no-report
+cmp group/trials.csv 'my study/trials.csv' || fail "merged shards must equal one run"
+# job_words FILE: the arguments of its container, as the pod with index 0 gets them.
+job_words() {
+  sed -n 's/^ *args: \[\(.*\)\]/\1/p' "$package/docs/batch/$1" | sed 's/,//g; s/[$](INDEX)/0/; s/my.yaml/group.yaml/'
+}
+read -ra words < <(job_words shards.yaml)
+ends 0 drydock "${words[@]}"
+read -ra words < <(job_words merge.yaml)
+ends 2 drydock "${words[@]}"
+complains 'shards 1-7 of 8 are missing'
+
 cat >monitored.yaml <<'YAML'
 scenario: Containers, a service and two queues
 duration: 2m

@@ -158,10 +158,18 @@ public final class TrialBytes {
     }
 
     private static final class HistogramOut extends ValueSerializer<Histogram> {
+        /** The library demands space for every bucket, which is hundreds of times what it writes. */
+        private static final ThreadLocal<ByteBuffer> BUFFER = ThreadLocal.withInitial(() -> ByteBuffer.allocate(0));
+
         @Override
         public void serialize(Histogram histogram, JsonGenerator out, SerializationContext context) {
-            ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
-            out.writeBinary(Arrays.copyOf(buffer.array(), histogram.encodeIntoByteBuffer(buffer)));
+            if (BUFFER.get().capacity() < histogram.getNeededByteBufferCapacity()) {
+                BUFFER.set(ByteBuffer.allocate(histogram.getNeededByteBufferCapacity()));
+            }
+            ByteBuffer buffer = BUFFER.get().clear();
+            byte[] bytes = new byte[histogram.encodeIntoByteBuffer(buffer)];
+            buffer.get(0, bytes);
+            out.writeBinary(bytes);
         }
     }
 

@@ -12,6 +12,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.scenario.run.TooLittleMemory;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -143,7 +144,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             throw new EnvironmentException(
                     (file.equals("-") ? "standard input" : file) + ": this history needs more memory than the "
                             + mebibytes
-                            + " MiB available: set DRYDOCK_OPTS=-Xmx4g for more, or check a part of it",
+                            + " MiB available: set " + TooLittleMemory.setting() + " for more, or check a part of it",
                     e);
         }
     }

@@ -13,6 +13,7 @@ import dev.drydock.record.ClientOperation;
 import dev.drydock.record.edn.EdnHistory;
 import dev.drydock.record.edn.HistorySource;
 import dev.drydock.record.edn.RecordedCalls;
+import dev.drydock.scenario.run.TooLittleMemory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -146,7 +147,8 @@ final class CheckedCalls<S> implements Checked {
             return undecided("the check was stopped");
         } catch (ExecutionException e) {
             return switch (e.getCause()) {
-                case OutOfMemoryError full -> undecided("the memory ran out; DRYDOCK_OPTS=-Xmx4g gives more");
+                case OutOfMemoryError full ->
+                    undecided("the memory ran out; " + TooLittleMemory.setting() + " gives more");
                 case CallException wrong ->
                     throw new InputException(
                             file + ": line " + source().origin(wrong.call()).invokedLine() + ": " + wrong.getMessage(),

@@ -21,7 +21,8 @@ final class StoreOptions {
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description = "Simulate and store only part I of N, counted from 1, as one job of a batch scheduler.")
+            description =
+                    "Simulate and store only part I of N, as one job of a batch scheduler; 0/N is the same as N/N.")
     private String shard;
 
     @Option(
@@ -39,12 +40,12 @@ final class StoreOptions {
         Matcher parts = SHARD.matcher(shard);
         int number = parts.matches() ? Integer.parseInt(parts.group(1)) : 0;
         int count = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
-        if (number < 1 || number > count || count > Shard.MOST) {
+        if (count < 1 || number > count || count > Shard.MOST) {
             throw new InputException(
                     "--shard must be the number of a shard, counted from 1, and the number of shards, at most "
                             + Shard.MOST + ", such as 3/8, not '" + shard + "'");
         }
-        return Optional.of(new Shard(number, count));
+        return Optional.of(new Shard(number == 0 ? count : number, count));
     }
 
     /** Returns the first of these options that is given. */

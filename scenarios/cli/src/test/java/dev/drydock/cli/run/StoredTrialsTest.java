@@ -89,7 +89,7 @@ class StoredTrialsTest {
 
     @Test
     void mergedShardsEqualOneRun() throws IOException {
-        shards(3, 3, 1, 2);
+        shards(3, 0, 1, 2);
         assertThat(folder.resolve("study/run.json")).doesNotExist();
 
         Done merged = merge();
@@ -148,7 +148,7 @@ class StoredTrialsTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "--shard 0/4; counted from 1",
+                "--shard 0/0; such as 3/8",
                 "--shard 5/4; not '5/4'",
                 "--shard 1/10001; at most 10000",
                 "--shard 1/2 --json; a shard has no results",

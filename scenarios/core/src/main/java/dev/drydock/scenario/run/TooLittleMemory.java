@@ -94,8 +94,13 @@ public final class TooLittleMemory extends EnvironmentException {
         return KeptTrials.points(variants) * Math.min(trials, KeptTrials.of(variants)) * POINT_BYTES;
     }
 
+    /** Returns the setting that gives Drydock more memory than it has now. */
+    public static String setting() {
+        return "DRYDOCK_OPTS=-Xmx" + Math.max(4, 2 * (heap() >> 30)) + "g";
+    }
+
     private static String more() {
-        return "give more with DRYDOCK_OPTS=-Xmx" + Math.max(4, 2 * (heap() >> 30)) + "g";
+        return "give more with " + setting();
     }
 
     private static long heap() {
