@@ -111,16 +111,20 @@ final class RunStore implements AutoCloseable {
     /** Runs a scenario until it is complete or the user stops it, and returns its runner. */
     Runner run(ScenarioRun run) {
         boolean grows = run.loaded().scenario().measure().precision().isAsked();
+        return run(run, Interruption.WRITING, (stored, planned, files) -> found(stored, planned, files, grows));
+    }
+
+    /**
+     * Like the other method, for a caller that says itself what is stored.
+     *
+     * @param stopping the sentence that answers Ctrl-C
+     */
+    Runner run(ScenarioRun run, String stopping, StoredRun.Listener listener) {
+        boolean grows = run.loaded().scenario().measure().precision().isAsked();
         try (ProgressLine line = ProgressLine.of(results.spec().commandLine().getErr(), results.quiet(), grows)) {
-            last = new StoredRun(
-                    run,
-                    store,
-                    options.store.shard().orElse(Shard.WHOLE),
-                    engine,
-                    line,
-                    (stored, planned, files) -> found(stored, planned, files, grows));
+            last = new StoredRun(run, store, options.store.shard().orElse(Shard.WHOLE), engine, line, listener);
             Runner runner = last.runner();
-            interruption.stopping(Interruption.WRITING, runner::abandon);
+            interruption.stopping(stopping, runner::abandon);
             runner.run(options.jobs());
             return runner;
         } catch (RecordFileException e) {

@@ -96,6 +96,22 @@ final class Pilot {
         String what = warmupNanos == 0
                 ? "MSER-5 finds no transient to leave out"
                 : "MSER-5 leaves out the first " + Quantities.time((double) warmupNanos) + " of each trial";
+        return note(what);
+    }
+
+    /** Like the other method, if each variant has the warm-up that its own trials need. */
+    String noteOfEach(long[] warmupsNanos) {
+        long longest = 0;
+        for (long each : warmupsNanos) {
+            longest = Math.max(longest, each);
+        }
+        return longest == 0
+                ? note()
+                : note("Each variant has its own warm-up of up to " + Quantities.time((double) longest)
+                        + " from MSER-5");
+    }
+
+    private String note(String what) {
         String found = what + ", by a pilot of " + TRIALS + " trials of each variant.";
         return unsettled == 0
                 ? found

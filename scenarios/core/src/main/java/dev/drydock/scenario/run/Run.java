@@ -4,6 +4,7 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.History;
+import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialCommand;
 import dev.drydock.record.TrialOutcome;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -43,6 +45,11 @@ public abstract class Run {
     private final Schedule schedule;
     private final Stopping stopping;
     private final boolean isPilot;
+    private final boolean ownWarmups;
+
+    /** What the pilot found for each variant; 0 if there was none. */
+    private final long[] pilotWarmups;
+
     private final List<String> notes = new ArrayList<>();
 
     private final SortedMap<Integer, Waiting> waiting = new TreeMap<>();
@@ -58,6 +65,8 @@ public abstract class Run {
         this.protocols = protocols;
         this.schedule = plan.schedule();
         this.isPilot = plan.isPilot();
+        this.ownWarmups = plan.ownWarmups() && variants.size() > 1;
+        this.pilotWarmups = new long[variants.size()];
         this.measure = variants.get(0).scenario().measure();
         this.stopping = new Stopping(measure.precision(), plan.together());
         this.warmupNanos = measure.warmupNanos().orElse(0);
@@ -84,9 +93,9 @@ public abstract class Run {
         return isPilot;
     }
 
-    /** What the pilot found; 0 if there was none. */
-    final synchronized long pilotWarmupNanos() {
-        return measure.warmupNanos().isPresent() ? 0 : warmupNanos;
+    /** What the pilot found for a variant, from 0; 0 if there was none. */
+    final synchronized long pilotWarmupNanos(int variant) {
+        return pilotWarmups[variant];
     }
 
     /** The trials that were planned last. */
@@ -127,15 +136,19 @@ public abstract class Run {
 
     /** Takes the warm-up from a finished pilot. */
     final synchronized void warmUpLike(Run pilot) {
-        Pilot result = Pilot.of(pilot.records(), variants.get(0).scenario().durationNanos());
-        warmupNanos = result.warmupNanos();
-        notes.add(result.note());
+        List<VariantRecord> records = pilot.records();
+        Pilot common = Pilot.of(records, variants.get(0).scenario().durationNanos());
         for (int i = 0; i < specs.size(); i++) {
             Scenario scenario = variants.get(i).scenario();
+            pilotWarmups[i] =
+                    (ownWarmups ? Pilot.of(records.subList(i, i + 1), scenario.durationNanos()) : common).warmupNanos();
             specs.set(
                     i,
-                    scenario.measured(scenario.measure().warmedUp(warmupNanos)).trial(protocols));
+                    scenario.measured(scenario.measure().warmedUp(pilotWarmups[i]))
+                            .trial(protocols));
         }
+        warmupNanos = ownWarmups ? 0 : common.warmupNanos();
+        notes.add(ownWarmups ? common.noteOfEach(pilotWarmups) : common.note());
     }
 
     /** True if no further trial starts. */
@@ -284,6 +297,11 @@ public abstract class Run {
     /** Writes a row for each trial; {@code record} must have been made from this run. */
     final synchronized void writeTrials(RunRecord record, Appendable out) throws IOException {
         new TrialTable(record).write(tallies, out);
+    }
+
+    /** Summarises a measure that the last variant bounds, with the requests that were never answered. */
+    final synchronized Optional<MeasureSummary> withUnanswered(String measure) {
+        return tallies.getLast().withUnanswered(measure);
     }
 
     /** The operations of the clients in the very first trial. */

@@ -45,6 +45,9 @@ public final class ScenarioRun {
     /** Number of trials of each variant; empty if all have the scenario's. */
     private final List<Integer> ownTrials;
 
+    /** True if a pilot gives each variant its own warm-up, and not all the longest. */
+    private final boolean ownWarmups;
+
     /** Printed when it is first needed, which takes as much memory as a short trial. */
     private volatile String resolved;
 
@@ -64,7 +67,7 @@ public final class ScenarioRun {
     private record Ranking(Comparing comparing, List<String> options) {}
 
     private ScenarioRun(ScenarioText text, List<Setting> settings, Protocols protocols, Loaded loaded, Labels labels) {
-        this(text, settings, protocols, loaded, labels, List.of());
+        this(text, settings, protocols, loaded, labels, List.of(), false);
     }
 
     private ScenarioRun(
@@ -73,7 +76,9 @@ public final class ScenarioRun {
             Protocols protocols,
             Loaded loaded,
             Labels labels,
-            List<Integer> ownTrials) {
+            List<Integer> ownTrials,
+            boolean ownWarmups) {
+        this.ownWarmups = ownWarmups;
         this.ownTrials = List.copyOf(ownTrials);
         this.text = text;
         this.settings = List.copyOf(settings);
@@ -180,7 +185,12 @@ public final class ScenarioRun {
     }
 
     private ScenarioRun with(Labels others) {
-        return new ScenarioRun(text, settings, protocols, loaded, others, ownTrials);
+        return new ScenarioRun(text, settings, protocols, loaded, others, ownTrials, ownWarmups);
+    }
+
+    /** See {@link PointRuns#of}. */
+    ScenarioRun ofPoints(List<Setting> all, Loaded points) {
+        return new ScenarioRun(text, all, protocols, points, labels, List.of(), true).ranking(null);
     }
 
     /**
@@ -193,7 +203,7 @@ public final class ScenarioRun {
             throw new IllegalArgumentException("each of the "
                     + loaded.variants().size() + " variants must have at least 1 trial, not " + byVariant);
         }
-        return new ScenarioRun(text, settings, protocols, loaded, labels, byVariant);
+        return new ScenarioRun(text, settings, protocols, loaded, labels, byVariant, ownWarmups);
     }
 
     /** Simulates and checks all trials, with a thread for each processor. */
@@ -227,7 +237,8 @@ public final class ScenarioRun {
     /** Returns a runner whose trials take place in another way, such as live. */
     public Runner runnerOn(TrialRunner world, int trials) {
         // Live trials are compared in turns, so all variants go on together.
-        RunPlan plan = new RunPlan(Schedule.interleaved(each(trials), Shard.WHOLE), true, BlockStore.inMemory(), false);
+        RunPlan plan =
+                new RunPlan(Schedule.interleaved(each(trials), Shard.WHOLE), true, BlockStore.inMemory(), false, false);
         return new Runner(loaded.variants(), protocols, plan, Runner.checking(world), RunProgress.SILENT);
     }
 
@@ -238,7 +249,7 @@ public final class ScenarioRun {
     /** A ranking compares trials in pairs, so with a precision its variants go on together. */
     private RunPlan plan(Shard shard, BlockStore blocks) {
         return new RunPlan(
-                Schedule.interleaved(trialsByVariant(), shard), comparing().isPresent(), blocks, false);
+                Schedule.interleaved(trialsByVariant(), shard), comparing().isPresent(), blocks, false, ownWarmups);
     }
 
     List<Integer> trialsByVariant() {

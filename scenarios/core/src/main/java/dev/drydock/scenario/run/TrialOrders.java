@@ -24,7 +24,11 @@ final class TrialOrders {
      */
     TrialId id(Run runner, int variant, int number) {
         return new TrialId(
-                prints.get(variant).toString(), variant + 1, number, runner.isPilot(), runner.pilotWarmupNanos());
+                prints.get(variant).toString(),
+                variant + 1,
+                number,
+                runner.isPilot(),
+                runner.pilotWarmupNanos(variant));
     }
 
     TrialOrder order(TrialId id) {

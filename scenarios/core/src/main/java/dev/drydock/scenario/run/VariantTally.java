@@ -142,6 +142,11 @@ final class VariantTally {
         return samples.missing(measure);
     }
 
+    /** Like {@link #summary}, for a measure with a bound, and with the requests that were never answered. */
+    Optional<MeasureSummary> withUnanswered(String measure) {
+        return withUnanswered.summary(measure);
+    }
+
     long events() {
         return events;
     }
