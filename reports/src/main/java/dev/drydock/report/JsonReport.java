@@ -83,6 +83,7 @@ public record JsonReport(
         @Json("Rankings, one for each combination of the other swept settings.")
         Optional<List<ComparisonJson>> comparisons,
 
+        @Json("Present for a run with --find.") Optional<SearchJson> search,
         List<VariantJson> variants,
 
         @Json(
@@ -168,6 +169,7 @@ public record JsonReport(
                 record.variants().stream().allMatch(each -> each.expectations().isEmpty()),
                 Optional.ofNullable(folder).map(Path::toString),
                 Optional.ofNullable(record.comparing()).map(any -> ComparisonJson.of(record)),
+                Optional.ofNullable(record.search()).map(SearchJson::of),
                 record.variants().stream()
                         .map(each -> VariantJson.of(each, record.comparing() != null))
                         .toList(),

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /** The sections that terminal, page and JSON render from blocks. */
 final class Sections {
     /** Drydock's own. They are not stored, so that stored runs get the sections of the version that reads them. */
-    private static final List<SectionProvider> OWN =
-            List.of(new WorkloadsSection(), new MachinesSection(), new LoadSection(), new TheorySection());
+    private static final List<SectionProvider> OWN = List.of(
+            new SearchSection(), new WorkloadsSection(), new MachinesSection(), new LoadSection(), new TheorySection());
 
     private Sections() {}
 
@@ -29,5 +29,10 @@ final class Sections {
                 .filter(section -> !section.blocks().isEmpty())
                 .sorted(Comparator.comparingInt(Section::rank))
                 .toList();
+    }
+
+    /** Returns those that a terminal shows: of a search only its own, because the others list every point. */
+    static List<Section> ofTerminal(RunRecord run) {
+        return run.search() == null ? of(run) : List.of(Section.of(new SearchSection(), run));
     }
 }

@@ -93,7 +93,7 @@ public final class TextReport {
                 .forEach(note -> line(style.faint(style.shown(TextStyle.wrap(note, style.width(), "")))));
         line("");
         text.append(failure.map(FailureText::render).orElse(""));
-        if (!Variants.measures(run).isEmpty()) {
+        if (run.search() == null && !Variants.measures(run).isEmpty()) {
             Optional<Matrix> matrix = Matrix.of(run);
             text.append(ComparisonText.render(run, style));
             if (run.variants().size() == 1) {
@@ -104,7 +104,7 @@ public final class TextReport {
                 comparison();
             }
         }
-        Sections.of(run).forEach(section -> text.append(BlockText.of(section, style)));
+        Sections.ofTerminal(run).forEach(section -> text.append(BlockText.of(section, style)));
         verdicts();
         Interrupted.gaps(whole).forEach(gap -> line(TextStyle.wrap(style.shown(gap), style.width() - 2, "  ")));
         String word = RunOutcome.word(whole);
@@ -229,7 +229,7 @@ public final class TextReport {
     /** Lists verdicts; of many variants, only those with a verdict other than success. */
     private void verdicts() {
         List<String> labels = VariantNames.labels(run);
-        int maxListed = run.comparing() == null ? MAX_LISTED : 1;
+        int maxListed = run.comparing() == null && run.search() == null ? MAX_LISTED : 1;
         int passed = 0;
         for (int i = 0; i < labels.size(); i++) {
             if (labels.size() > maxListed && RunOutcome.isAllWell(run.variants().get(i))) {
@@ -240,7 +240,9 @@ public final class TextReport {
         }
         if (passed > 0) {
             String who = passed == labels.size() ? "all " + passed : passed + " of " + labels.size();
-            verdict(Verdict.Status.HELD, who + " variants: every expectation met, every check held");
+            verdict(
+                    Verdict.Status.HELD,
+                    who + " variants: " + (run.search() == null ? "every expectation met, " : "") + "every check held");
             line("");
         }
     }

@@ -26,6 +26,7 @@ import java.util.List;
  * @param answer names of the measures and checks that answer the scenario's question; empty if it names none
  * @param warnings those of the notes that say what the run ignores of the scenario, and so belong beside the answer
  * @param sections what plug-ins have added to the report
+ * @param search the search for a boundary whose points are the variants; null for other runs
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -50,13 +51,62 @@ public record RunRecord(
         Comparing comparing,
         List<String> answer,
         List<String> warnings,
-        List<Section> sections) {
+        List<Section> sections,
+        SearchRecord search) {
     public RunRecord {
         sections = List.copyOf(sections);
         answer = List.copyOf(answer);
         warnings = List.copyOf(warnings);
         variants = List.copyOf(variants);
         notes = List.copyOf(notes);
+    }
+
+    /** Creates the record of a run that is no search. */
+    public RunRecord(
+            int format,
+            String version,
+            String file,
+            String title,
+            String about,
+            String scenario,
+            String source,
+            String digest,
+            long seed,
+            String command,
+            long durationNanos,
+            long warmupNanos,
+            int trialsPlanned,
+            boolean interrupted,
+            Machine machine,
+            List<VariantRecord> variants,
+            List<String> notes,
+            Comparing comparing,
+            List<String> answer,
+            List<String> warnings,
+            List<Section> sections) {
+        this(
+                format,
+                version,
+                file,
+                title,
+                about,
+                scenario,
+                source,
+                digest,
+                seed,
+                command,
+                durationNanos,
+                warmupNanos,
+                trialsPlanned,
+                interrupted,
+                machine,
+                variants,
+                notes,
+                comparing,
+                answer,
+                warnings,
+                sections,
+                null);
     }
 
     /** Creates the record of a run without a chosen answer, warnings or sections. */

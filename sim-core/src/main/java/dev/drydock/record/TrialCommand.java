@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 public final class TrialCommand {
     private static final Pattern SIMULATES = Pattern.compile("\\S*drydock (run|compare) ");
 
+    /** An option of a search with its value, which may be quoted. */
+    private static final Pattern SEARCHES = Pattern.compile(" --(?:find|over) (?:'[^']*'|\\S)+");
+
     private TrialCommand() {}
 
     /**
@@ -15,6 +18,15 @@ public final class TrialCommand {
      * @param trial from 1
      */
     public static String of(RunRecord run, int variant, int trial) {
+        if (run.search() != null) {
+            // A search has no numbered variants before it has run, so the command names the point's values.
+            return of(
+                    SEARCHES.matcher(run.command()).replaceAll("")
+                            + run.search().options(variant),
+                    1,
+                    0,
+                    trial);
+        }
         return of(run.command(), run.variants().size(), variant, trial);
     }
 
@@ -26,7 +38,8 @@ public final class TrialCommand {
 
     /** True if this command of a run can repeat one of its trials. */
     public static boolean repeatsTrials(String command) {
-        return SIMULATES.matcher(command).lookingAt();
+        return SIMULATES.matcher(command).lookingAt()
+                && !SEARCHES.matcher(command).find();
     }
 
     private static String of(String command, int variants, int variant, int trial) {

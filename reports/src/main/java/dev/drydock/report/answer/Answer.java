@@ -45,6 +45,9 @@ public final class Answer {
         if (Variants.trialsDone(run) == 0) {
             return Optional.empty();
         }
+        if (run.search() != null) {
+            return Optional.of(SearchAnswer.of(run));
+        }
         List<Failure> failures = Failure.of(run);
         if (!failures.isEmpty()) {
             String failed = withLosses(run, run.variants(), FailureAnswer.of(run, failures));

@@ -94,7 +94,9 @@ public record PlayerCommand(String start, List<Option> options) {
         options.forEach(
                 option -> text.append(' ').append(option.name()).append(' ').append(option.value()));
         VariantRecord chosen = run.variants().get(variant);
-        if (run.comparing() != null
+        if (run.search() != null) {
+            text.append(run.search().options(variant));
+        } else if (run.comparing() != null
                 && run.comparing().keys().size() == 1
                 && run.comparing().key().endsWith(POLICY)) {
             // The command to compare adds policies that the scenario does not name, so the number would mean another

@@ -3,6 +3,7 @@ package dev.drydock.report.player;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** What the page's script needs to open a trial of the run in the player. The page itself has the scenario. */
@@ -16,7 +17,8 @@ public final class PlayerData {
     public static String of(RunRecord run, PlayerCommand command) {
         return JsonText.inScript(JsonMap.of(
                 "name", run.file(),
-                "settings", command.settings(),
+                // The stored scenario of a search lists its points, which the user's settings could replace.
+                "settings", run.search() == null ? command.settings() : List.of(),
                 "plugin", command.needsPlugin(),
                 "commands",
                         IntStream.range(0, run.variants().size())

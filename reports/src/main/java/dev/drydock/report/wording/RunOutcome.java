@@ -22,12 +22,20 @@ public final class RunOutcome {
         }
         Verdict.Status judged = worst(
                 Stream.concat(expectations(run).stream(), checks(run).stream()).toList());
-        return run.interrupted() && judged == Verdict.Status.HELD ? Verdict.Status.UNDECIDED : judged;
+        return (run.interrupted() || lacksBoundary(run)) && judged == Verdict.Status.HELD
+                ? Verdict.Status.UNDECIDED
+                : judged;
     }
 
-    /** Returns true if every expectation was met and no check failed; false for an interrupted run. */
+    /** Returns true if every expectation was met and no check failed; false for an interrupted run, and for a search without a boundary. */
     public static boolean isAsExpected(RunRecord run) {
-        return !run.interrupted() && run.variants().stream().allMatch(RunOutcome::isFine);
+        return !run.interrupted()
+                && !lacksBoundary(run)
+                && run.variants().stream().allMatch(RunOutcome::isFine);
+    }
+
+    private static boolean lacksBoundary(RunRecord run) {
+        return run.search() != null && !run.search().foundAll();
     }
 
     /** An undecided expectation counts as failed; other checks may be undecided. */
@@ -71,6 +79,9 @@ public final class RunOutcome {
         if (run.interrupted()) {
             return "Interrupted";
         }
+        if (run.search() != null && status(run) != Verdict.Status.BROKEN) {
+            return !lacksBoundary(run) ? "Found." : run.search().series().size() == 1 ? "Not found." : "Not all found.";
+        }
         return isOpen(run) ? "No expectations." : word(status(run));
     }
 
@@ -91,7 +102,7 @@ public final class RunOutcome {
         List<Verdict.Status> expectations = expectations(run);
         List<Verdict.Status> checks = checks(run);
         List<String> parts = new ArrayList<>();
-        if (!expectations.isEmpty()) {
+        if (!expectations.isEmpty() && run.search() == null) {
             parts.add(part(expectations, "expectation", "met"));
         }
         if (!checks.isEmpty()) {
@@ -102,7 +113,7 @@ public final class RunOutcome {
 
     /** Returns true if nothing failed and nothing was expected. */
     public static boolean isOpen(RunRecord run) {
-        return status(run) == Verdict.Status.HELD && expectations(run).isEmpty();
+        return status(run) == Verdict.Status.HELD && expectations(run).isEmpty() && run.search() == null;
     }
 
     private static String word(Verdict.Status status) {

@@ -10,7 +10,7 @@ final class LaterComponents {
 
     /** @throws ClassCastException if the tree is not that of a run */
     static void fill(JsonNode run) {
-        nulls(run, "comparing");
+        nulls(run, "search", "comparing");
         lists(run, "notes", "answer", "warnings", "sections");
         for (JsonNode variant : run.path("variants")) {
             lists(variant, "known");

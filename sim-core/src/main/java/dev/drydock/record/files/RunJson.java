@@ -12,6 +12,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.SearchRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialRecord;
@@ -80,6 +81,9 @@ final class RunJson {
     interface RunWithMore {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<Section> sections();
+
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        SearchRecord search();
     }
 
     @JsonAppend(props = @JsonAppend.Prop(value = SeedText.class, name = SeedText.KEY))

@@ -1,6 +1,7 @@
 package dev.drydock.cli.run;
 
 import dev.drydock.cli.given.GivenRun;
+import dev.drydock.cli.terminal.Exit;
 import dev.drydock.record.RunRecord;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -17,6 +18,11 @@ import picocli.CommandLine.Spec;
             "Runs every trial with its own seed, checks the client history of each, and writes a folder with the"
                     + " record and report.html."
         },
+        exitCodeList = {
+            "0:success; every expectation held, or --find found each boundary",
+            "1:an expectation, an invariant or a check failed, or --find found no boundary",
+            Exit.STOPPED
+        },
         footer = {
             "  # a ready-made scenario, by name",
             "  drydock run leader-crash-five-regions",
@@ -24,6 +30,8 @@ import picocli.CommandLine.Spec;
             "  drydock run my.yaml --trials 100 --seed 7",
             "  # with some keys changed",
             "  drydock run my.yaml --set nodes.raft.preVote=false --set faults=[]",
+            "  # the highest load that meets a bound, with an interval",
+            "  drydock run my.yaml --find 'p99(write) < 1s' --over workload.arrivals.poisson",
             "  # in a script",
             "  drydock run my.yaml --quiet && echo as expected",
             "  drydock run my.yaml --json | jq '.variants[0].measures.\"write.p99\".mean'"
@@ -32,12 +40,15 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private RunOptions options;
 
+    @Mixin
+    private SearchOptions search;
+
     @Spec
     private CommandSpec spec;
 
     @Override
     public Integer call() {
-        return new SimulatedRun(spec, options)
+        return new SimulatedRun(spec, options, search)
                 .run((given, run) -> run.ranking(given.run()
                         .map(GivenRun::record)
                         .map(RunRecord::comparing)

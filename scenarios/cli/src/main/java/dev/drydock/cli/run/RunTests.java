@@ -5,6 +5,7 @@ import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.record.BusyNote;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.SearchRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -12,6 +13,7 @@ import dev.drydock.report.answer.FailureAnswer;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.SearchWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,11 +60,23 @@ public final class RunTests {
                 run.interrupted()
                         ? TestCase.error(finished, stopped, stopped + again(run.command()))
                         : TestCase.passed(finished));
+        if (run.search() != null) {
+            run.search().series().forEach(series -> tests.add(boundary(series)));
+        }
         List<String> labels = VariantNames.labels(run);
         for (int i = 0; i < labels.size(); i++) {
             add(i, labels.size() == 1 ? "" : labels.get(i) + ": ");
         }
         return tests;
+    }
+
+    private TestCase boundary(SearchRecord.Series series) {
+        String label = new SearchWords(run).label(series);
+        String name = (label.isEmpty() ? "" : label + ": ") + "a boundary was found";
+        String sentence = "There is no single boundary: " + SearchWords.sides(series) + ".";
+        return series.result() == SearchRecord.Result.BOUNDARY
+                ? TestCase.passed(name)
+                : TestCase.failed(name, sentence, sentence + again(run.command()));
     }
 
     private void add(int number, String place) {

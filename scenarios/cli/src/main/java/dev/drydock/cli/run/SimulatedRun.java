@@ -27,6 +27,7 @@ import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.Shard;
 import dev.drydock.scenario.run.TrialEngine;
+import dev.drydock.scenario.search.BoundarySearch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +39,16 @@ import picocli.CommandLine.Model.CommandSpec;
 final class SimulatedRun {
     private final CommandSpec spec;
     private final RunOptions options;
+    private final SearchOptions searching;
     private final RunResults results;
 
     SimulatedRun(CommandSpec spec, RunOptions options) {
+        this(spec, options, null);
+    }
+
+    /** @param searching null for a command that does not search */
+    SimulatedRun(CommandSpec spec, RunOptions options, SearchOptions searching) {
+        this.searching = searching;
         this.spec = spec;
         this.options = options;
         this.results = new RunResults(spec, options.results.json(), options.results.quiet());
@@ -59,7 +67,9 @@ final class SimulatedRun {
     private int run(BiFunction<GivenScenario, ScenarioRun, ScenarioRun> ranking, Interruption interruption) {
         options.check();
         Protocols protocols = options.scenario.protocols();
-        GivenScenario given = GivenScenario.named(options.file);
+        GivenScenario named = GivenScenario.named(options.file);
+        Optional<SearchRun> search = Optional.ofNullable(searching).flatMap(asked -> asked.search(named, options));
+        GivenScenario given = search.map(SearchRun::given).orElse(named);
         given.trialWith(options.seed, new ScenarioLoader(protocols)).ifPresent(number -> {
             throw new InputException("--seed needs the seed of a run, and " + options.seed + " is that of its trial "
                     + number + ": drydock " + spec.name() + " " + CommandLineText.quoted(options.file) + " --trial "
@@ -67,16 +77,23 @@ final class SimulatedRun {
                     + " runs that trial again");
         });
         GivenOptions typed = new GivenOptions(spec);
+        String command = typed.repeatingCommand(given);
         ScenarioRun run = ranking.apply(given, given.toRun(options.scenario.parsed(options.settings()), protocols))
-                .repeatedBy(typed.repeatingCommand(given));
-        Loaded loaded = run.loaded();
+                .repeatedBy(search.map(each -> each.command(command)).orElse(command));
+        Optional<BoundarySearch> boundary = search.map(each -> new BoundarySearch(run, each.goal()));
+        Loaded loaded = boundary.map(BoundarySearch::loaded).orElse(run.loaded());
         options.store.check(loaded.scenario());
         if (!options.results.quiet()) {
             Warnings.print(spec.commandLine().getErr(), loaded);
         }
-        RunIdentity identity = RunIdentity.of(
-                RunNames.of(given.file(), loaded.scenario().seed(), differences(typed, given, protocols)),
-                RunIdentity.parts(run));
+        List<String> differences = differences(typed, given, protocols);
+        List<String> parts = RunIdentity.parts(run);
+        search.ifPresent(each -> {
+            differences.addFirst(each.name());
+            parts.addAll(each.options());
+        });
+        RunIdentity identity =
+                RunIdentity.of(RunNames.of(given.file(), loaded.scenario().seed(), differences), parts);
         RunPlace place = RunPlace.of(identity, options.out, given.run().map(GivenRun::folder));
         if (options.trial != null) {
             TrialReplay replay = new TrialReplay(
@@ -98,12 +115,19 @@ final class SimulatedRun {
         Optional<TrialEngine> engine = Optional.empty();
         try (RunStore store =
                 new RunStore(run, place.home(), again ? null : others, engine, options, results, interruption)) {
+            if (boundary.isPresent()) {
+                return SearchRun.run(boundary.get(), store, results)
+                        .map(done -> keep(done.record(), done.runner(), done.reused(), store, place, monitoring))
+                        .orElse(Exit.FAILED);
+            }
             Runner runner = store.run(run);
             Optional<Shard> shard = options.store.shard();
             if (shard.isPresent()) {
                 return keep(shard.get(), runner, store, run.command(), place.home());
             }
-            return runner.done() == 0 ? nothing() : keep(run.record(runner), runner, store, place, monitoring);
+            return runner.done() == 0
+                    ? nothing()
+                    : keep(run.record(runner), runner, store.reused(), store, place, monitoring);
         }
     }
 
@@ -121,7 +145,7 @@ final class SimulatedRun {
         if (!spec.name().equals("run")) {
             words.add("--" + spec.name());
         }
-        words.addAll(typed.exceptScenario("--trials"));
+        words.addAll(typed.exceptScenario("--trials", "--find", "--over"));
         List<String> parts = RunNames.ofOptions(words);
         parts.addAll(options.scenario.differences(given, protocols, options.settings()));
         return parts;
@@ -149,7 +173,13 @@ final class SimulatedRun {
         return Exit.FAILED;
     }
 
-    private int keep(RunRecord record, Runner runner, RunStore store, RunPlace place, Optional<Monitoring> monitoring) {
+    private int keep(
+            RunRecord record,
+            Runner runner,
+            int reused,
+            RunStore store,
+            RunPlace place,
+            Optional<Monitoring> monitoring) {
         Optional<MonitorOutput> monitor = monitoring.map(wanted -> new MonitorOutput(record, Optional.empty(), wanted));
         List<RecordFileException> missing = new ArrayList<>();
         RunFolder folder;
@@ -183,7 +213,7 @@ final class SimulatedRun {
             throw Records.incomplete(folder, missing);
         }
         options.results.junit().write(() -> RunTests.of(record));
-        results.speed(record, runner, store.reused());
+        results.speed(record, runner, reused);
         if (record.interrupted()) {
             results.note("The same command goes on from here.");
         }

@@ -1,0 +1,137 @@
+package dev.drydock.report;
+
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
+import dev.drydock.record.Measure;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.SearchRecord;
+import dev.drydock.record.SearchRecord.Boundary;
+import dev.drydock.record.SearchRecord.Point;
+import dev.drydock.record.SearchRecord.Series;
+import dev.drydock.record.SectionProvider;
+import dev.drydock.record.VariantNames;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.Means;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.SearchWords;
+import dev.drydock.report.wording.Variants;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The boundaries that a search found, and the points that it tried. */
+final class SearchSection implements SectionProvider {
+    @Override
+    public String name() {
+        return "search";
+    }
+
+    @Override
+    public String title() {
+        return "Search";
+    }
+
+    @Override
+    public int rank() {
+        return 90;
+    }
+
+    @Override
+    public List<Block> blocks(RunRecord run) {
+        if (run.search() == null) {
+            return List.of();
+        }
+        SearchWords words = new SearchWords(run);
+        List<Series> all = run.search().series();
+        List<Block> blocks = new ArrayList<>();
+        if (all.size() == 1) {
+            blocks.add(points(words, all.getFirst()));
+            blocks.addAll(notes(words));
+            return blocks;
+        }
+        blocks.add(boundaries(words));
+        List<Block> details = new ArrayList<>();
+        all.forEach(series -> {
+            details.add(new Block.Heading("With " + words.label(series)));
+            details.add(points(words, series));
+        });
+        details.addAll(notes(words));
+        blocks.add(new Block.More(details));
+        return blocks;
+    }
+
+    private static Block boundaries(SearchWords words) {
+        List<List<Cell>> rows = new ArrayList<>();
+        for (Series series : words.run().search().series()) {
+            Cell label = Cell.of(words.label(series));
+            if (series.result() == SearchRecord.Result.BOUNDARY) {
+                Boundary boundary = series.boundaries().getFirst();
+                String estimate = boundary.estimate().text();
+                rows.add(List.of(
+                        label,
+                        Cell.of(boundary.limitsFromAbove() ? "up to " + estimate : "from " + estimate + " on")
+                                .withMark(),
+                        Cell.of("met at " + boundary.meets().text() + ", broken at "
+                                + boundary.breaks().text())));
+            } else {
+                rows.add(List.of(label, Cell.of(instead(series)), Cell.of(SearchWords.sides(series))));
+            }
+        }
+        return new Block.Table(List.of(Column.text(""), Column.text("holds"), Column.text("evidence")), rows);
+    }
+
+    private static String instead(Series series) {
+        return switch (series.result()) {
+            case SEVERAL_BOUNDARIES -> "not monotonic";
+            case MET_EVERYWHERE -> "wherever tried";
+            case MET_NOWHERE -> "nowhere tried";
+            case NOT_CHECKED -> "not checked";
+            case BOUNDARY, UNDECIDED -> "undecided";
+        };
+    }
+
+    private static Block points(SearchWords words, Series series) {
+        List<Measure> measures = words.measures();
+        List<Column> columns = new ArrayList<>(List.of(Column.numberOf(
+                VariantNames.shortKey(words.run(), words.run().search().key()))));
+        measures.forEach(measure -> columns.add(Column.numberOf(measure.name())));
+        columns.addAll(List.of(Column.number("trials"), Column.text("condition")));
+        List<List<Cell>> rows = new ArrayList<>();
+        for (Point point : series.points()) {
+            VariantRecord variant = words.variant(point);
+            List<Cell> cells = new ArrayList<>(List.of(Cell.of(point.value().text())));
+            measures.forEach(measure -> cells.add(Variants.summary(variant, measure.name())
+                    .map(summary ->
+                            Cell.of(summary.mean().value(), measure.unit()).shownAs(Means.plusMinus(variant, summary)))
+                    .orElse(Cell.of("–"))));
+            cells.add(Cell.of(variant.trialsDone(), Measure.Unit.COUNT));
+            Cell side =
+                    Cell.of(SearchWords.word(point.side()) + (point.reason().isEmpty() ? "" : ": " + point.reason()));
+            boolean isEnd = series.boundaries().stream()
+                    .anyMatch(each -> List.of(each.meets(), each.breaks()).contains(point.value()));
+            cells.add(isEnd ? side.withMark() : side);
+            rows.add(cells);
+        }
+        return new Block.Table(columns, rows);
+    }
+
+    private static List<Block> notes(SearchWords words) {
+        RunRecord run = words.run();
+        List<String> notes = new ArrayList<>();
+        if (!words.measures().isEmpty()) {
+            notes.add("Means with " + Quantities.percent(run.search().confidence())
+                    + " confidence intervals. Met and broken are decided by wider ones, which allow for the repeated looks,"
+                    + " after at most " + Quantities.count((long) run.search().maxTrials()) + " trials.");
+        }
+        if (words.hasChecks()) {
+            notes.add("A check is met if it held in all trials of a point; more trials may find rarer failures.");
+        }
+        notes.addAll(Means.notes(
+                run,
+                run.variants().stream()
+                        .flatMap(variant -> words.measures().stream()
+                                .flatMap(measure -> Variants.summary(variant, measure.name()).stream()))
+                        .toList()));
+        return notes.stream().<Block>map(Block.Note::new).toList();
+    }
+}

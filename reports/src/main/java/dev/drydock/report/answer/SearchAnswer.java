@@ -1,0 +1,185 @@
+package dev.drydock.report.answer;
+
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.SearchRecord;
+import dev.drydock.record.SearchRecord.Boundary;
+import dev.drydock.record.SearchRecord.Point;
+import dev.drydock.record.SearchRecord.Result;
+import dev.drydock.record.SearchRecord.Series;
+import dev.drydock.record.SearchRecord.Side;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.Failure;
+import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.Overload;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.SearchWords;
+import dev.drydock.report.wording.SettingWords;
+import dev.drydock.report.wording.Words;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The answer of a search for a boundary. A check that failed comes before it. */
+final class SearchAnswer {
+    /** Of more series, only the extremes are named. */
+    private static final int MOST_NAMED = 3;
+
+    private final RunRecord run;
+    private final SearchRecord search;
+    private final SearchWords words;
+
+    private SearchAnswer(RunRecord run) {
+        this.run = run;
+        this.search = run.search();
+        this.words = new SearchWords(run);
+    }
+
+    static String of(RunRecord run) {
+        List<Failure> failures = Failure.of(run);
+        SearchAnswer answer = new SearchAnswer(run);
+        return (failures.isEmpty() ? "" : FailureAnswer.of(run, failures) + " ")
+                + answer.results() + "."
+                + answer.caveats()
+                        .map(clause -> " " + RunOutcome.capital(clause) + ".")
+                        .collect(Collectors.joining());
+    }
+
+    private String results() {
+        List<Series> all = search.series();
+        String conditions = String.join(" and ", search.conditions());
+        String subject = search.conditions().size() == 1 ? conditions : "The condition " + conditions;
+        if (all.size() == 1) {
+            return subject + " " + clause(all.getFirst(), search.key() + " = ");
+        }
+        List<Series> found = all.stream()
+                .filter(each -> each.result() == Result.BOUNDARY)
+                .sorted(Comparator.comparingDouble(
+                        each -> each.boundaries().getFirst().estimate().number()))
+                .toList();
+        List<Series> named = all.size() <= MOST_NAMED
+                ? all
+                : found.isEmpty()
+                        ? List.of(all.getFirst())
+                        : Stream.of(found.getLast(), found.getFirst())
+                                .distinct()
+                                .toList();
+        StringBuilder text = new StringBuilder();
+        for (Series series : named) {
+            text.append(
+                    text.isEmpty()
+                            ? "With " + words.label(series) + ", "
+                                    + (search.conditions().size() == 1 ? "" : "the condition ") + conditions + " "
+                                    + clause(series, search.key() + " = ")
+                            : ". With " + words.label(series) + ", it " + clause(series, ""));
+        }
+        if (found.size() > 2 && all.size() > MOST_NAMED) {
+            text.append(". These are the highest and the lowest of ")
+                    .append(found.size())
+                    .append(" estimates");
+        }
+        if (found.size() < all.size() && all.size() > MOST_NAMED) {
+            text.append(". No single boundary was found in ")
+                    .append(all.size() - found.size())
+                    .append(" of ")
+                    .append(all.size())
+                    .append(" searches");
+        }
+        return text.toString();
+    }
+
+    /** @param key stands before the first value */
+    private String clause(Series series, String key) {
+        List<Point> points = series.points();
+        String tried = points.size() == 1
+                ? "the only value tried, " + key + SearchWords.span(points)
+                : "the " + points.size() + " values tried, " + key + SearchWords.span(points);
+        return switch (series.result()) {
+            case BOUNDARY -> "holds " + boundary(series.boundaries().getFirst(), key);
+            case SEVERAL_BOUNDARIES ->
+                "is not monotonic, so there is no single boundary: it holds "
+                        + Words.listed(
+                                IntStream.range(0, series.boundaries().size())
+                                        .mapToObj(i ->
+                                                boundary(series.boundaries().get(i), i == 0 ? key : ""))
+                                        .toList(),
+                                "and");
+            case MET_EVERYWHERE ->
+                "holds at " + (points.size() == 1 ? "" : "each of ") + tried + ", so no boundary was found";
+            case MET_NOWHERE ->
+                "is broken at " + (points.size() == 1 ? "" : "each of ") + tried + ", so no boundary was found";
+            case NOT_CHECKED ->
+                "could not be checked at " + (points.size() == 1 ? "" : "any of ") + tried + ": "
+                        + points.getFirst().reason();
+            case UNDECIDED -> "has no boundary that could be shown among " + tried + ": " + SearchWords.sides(series);
+        };
+    }
+
+    private String boundary(Boundary boundary, String key) {
+        String value = key + boundary.estimate().text();
+        String side = boundary.limitsFromAbove() ? "up to " + value : "from " + value + " on";
+        if (SearchWords.isExact(boundary)) {
+            return side + " (" + boundary.breaks().text() + " breaks it)";
+        }
+        // A check that held in all trials may still fail in another, so its end of the interval has no confidence
+        // level.
+        return side
+                + (words.hasChecks()
+                        ? " (met in all trials at " + boundary.meets().text() + ", broken at "
+                                + boundary.breaks().text()
+                        : " (" + Quantities.percent(search.confidence()) + " interval "
+                                + SearchWords.interval(boundary))
+                + ")";
+    }
+
+    /** Names what is wrong at points that meet the conditions, and a key that changed nothing. */
+    private Stream<String> caveats() {
+        List<VariantRecord> met = search.series().stream()
+                .flatMap(series -> series.points().stream())
+                .filter(point -> point.side() == Side.MEETS)
+                .map(words::variant)
+                .toList();
+        Optional<String> losses = met.stream()
+                .filter(variant -> lost(variant).isPresent())
+                .max(Comparator.comparingDouble(
+                        variant -> lost(variant).orElseThrow().share()))
+                .map(variant -> where(variant) + lost(variant).orElseThrow().clause());
+        Optional<String> overload = met.stream()
+                .filter(Overload::of)
+                .findFirst()
+                .map(variant -> where(variant) + "the backlog kept growing");
+        Optional<String> idle = Optional.of("the key has no effect: all its values gave the same trials")
+                .filter(any -> search.series().stream().allMatch(this::isUnmoved));
+        return Stream.of(losses, overload, idle, Caveats.warmup(run, false)).flatMap(Optional::stream);
+    }
+
+    /** Returns what a bounded measure leaves out, or else many lost requests. */
+    private Optional<LeftOut> lost(VariantRecord variant) {
+        return words.measures().stream()
+                .flatMap(measure -> LeftOut.of(measure, variant).stream())
+                .findFirst()
+                .or(() -> LeftOut.lost(variant).filter(lost -> lost.share() > Caveats.MANY_LOST));
+    }
+
+    private String where(VariantRecord variant) {
+        return "although it holds with " + new SettingWords(run).of(List.of(variant)) + ", ";
+    }
+
+    private boolean isUnmoved(Series series) {
+        return series.points().size() > 1
+                && series.points().stream()
+                                .map(words::variant)
+                                .map(variant -> List.of(
+                                        variant.traceHash(),
+                                        variant.summary().stream()
+                                                .map(MeasureSummary::mean)
+                                                .toList()))
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+}
