@@ -223,20 +223,25 @@ public abstract class Run {
 
     /** Names the trial in which something failed. */
     final RuntimeException explained(Planned trial, Throwable problem) {
+        return explained(trial.variant(), trial.number(), problem);
+    }
+
+    /** Like the other method, for a variant counted from 0 and the number of its trial. */
+    final RuntimeException explained(int variant, int number, Throwable problem) {
         if (problem instanceof EnvironmentException known) {
             return known;
         }
         if (problem instanceof InputException wrong) {
-            return new InputException(named(trial) + ": " + wrong.getMessage(), wrong);
+            return new InputException(named(variant, number) + ": " + wrong.getMessage(), wrong);
         }
         if (problem instanceof OutOfMemoryError full) {
-            return TooLittleMemory.of(named(trial), variants, measure.trials(), full);
+            return TooLittleMemory.of(named(variant, number), variants, measure.trials(), full);
         }
-        return new IllegalStateException(named(trial) + " failed: " + problem, problem);
+        return new IllegalStateException(named(variant, number) + " failed: " + problem, problem);
     }
 
-    private synchronized String named(Planned trial) {
-        return tallies.get(trial.variant()).named(trial.number());
+    private synchronized String named(int variant, int number) {
+        return tallies.get(variant).named(number);
     }
 
     /**

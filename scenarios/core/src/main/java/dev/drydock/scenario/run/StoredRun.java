@@ -169,6 +169,9 @@ public final class StoredRun {
             }
         } catch (CancellationException closed) {
             current.stop();
+        } catch (TrialFailedException failed) {
+            current.fail(current.explained(
+                    failed.trial().variant() - 1, failed.trial().number(), failed.getCause()));
         } catch (RuntimeException problem) {
             current.fail(problem);
         } catch (Error problem) {

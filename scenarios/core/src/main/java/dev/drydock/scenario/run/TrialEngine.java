@@ -17,6 +17,7 @@ public interface TrialEngine extends AutoCloseable {
      * @param count number of orders, at least 1
      * @param receiver takes each result as {@link dev.drydock.record.files.TrialBytes} writes it, from any thread. If it
      *     throws an exception, this method ends with it
+     * @throws TrialFailedException if a trial throws an exception
      * @throws java.util.concurrent.CancellationException if the engine was closed meanwhile
      */
     void simulate(Iterator<TrialOrder> orders, int count, BiConsumer<TrialId, byte[]> receiver);

@@ -191,6 +191,16 @@ class StoredRunTest {
     }
 
     @Test
+    void aTrialThatFailsInAnEngineIsNamed() {
+        assertThatThrownBy(() -> reused(read(SERVICE), engine(orders -> {
+                    throw new TrialFailedException(orders.getLast().id(), new InputException("as it said"));
+                })))
+                .isInstanceOf(InputException.class)
+                .hasMessageContainingAll("--variant 2", "--trial 3")
+                .hasMessageEndingWith(": as it said");
+    }
+
+    @Test
     void shardsHaveEveryTrialOnceAndTheirShareOfEachVariant() {
         List<Integer> trials = List.of(7, 1, 12);
         for (int count = 1; count <= 23; count++) {
