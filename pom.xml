@@ -45,6 +45,7 @@
     <module>scenarios/cli</module>
     <module>scenarios</module>
     <module>scenarios/junit</module>
+    <module>scenarios/spark</module>
     <module>scenarios/brokers</module>
     <module>scenarios/lab/editor</module>
     <module>scenarios/lab</module>
@@ -94,6 +95,8 @@
     <xz.version>1.10</xz.version>
     <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
+    <!-- Only for scenarios/spark; the packages do not contain it. -->
+    <spark.version>4.2.0</spark.version>
 
     <jasperreports-fonts.version>7.1.1</jasperreports-fonts.version>
 

@@ -82,6 +82,18 @@
         </dependency>
         <dependency>
           <groupId>dev.drydock</groupId>
+          <artifactId>drydock-spark</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.drydock</groupId>
           <artifactId>drydock-build</artifactId>
           <version>${project.version}</version>
           <scope>test</scope>

@@ -31,6 +31,12 @@
       <artifactId>drydock-build</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- For lib/spark. Spark itself does not come with it. -->
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-spark</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- For the Maven repository in the packages. -->
     <dependency>
       <groupId>dev.drydock</groupId>

@@ -38,6 +38,7 @@ cat >"$tree/mvnw" <<STUB
 echo built >>"$work/builds"
 [ ! -f "$work/slow" ] || sleep 3
 [ ! -f "$work/broken" ] || { echo "[ERROR] no such symbol"; exit 1; }
+case "\$*" in *scenarios/spark*) mkdir -p scenarios/spark/target/quick && : >scenarios/spark/target/quick/drydock-spark.jar ;; esac
 mkdir -p scenarios/target/quick/application
 cp "$home"/scenarios/target/app/*.jar scenarios/target/quick/application/
 [ ! -f "$work/no-archive" ] || : >"scenarios/target/quick/application/\$(cat "$work/no-archive")"
@@ -97,6 +98,13 @@ wait "$one" || fail "the first of two at once"
 cmp -s "$work/one" "$work/two" || fail "two at once say the same"
 [ "$(builds)" = 4 ] || fail "two at once build once"
 rm "$work/slow"
+
+[ ! -e "$tree/scenarios/spark" ] || fail "no build so far has needed Spark"
+for _ in 1 2; do
+  "$tree/drydock" run --engine spark --help >/dev/null 2>&1 || fail "a command for Spark"
+done
+[ -f "$tree/scenarios/target/app/spark/drydock-spark.jar" ] || fail "a command for Spark builds its module"
+[ "$(builds)" = 5 ] || fail "two commands for Spark build once"
 
 rm -rf "$tree/scenarios/target" "$work/no-archive"
 "$tree/drydock" validate elections-lan --quiet >/dev/null 2>"$work/err" || :

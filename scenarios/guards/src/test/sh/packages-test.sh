@@ -73,8 +73,9 @@ has_all() {
   for jar in "$folder"/lib/*.jar; do
     name=${jar##*/}
     [[ $name == drydock-* ]] || grep -qE ":${name%%-[0-9]*} [0-9]" "$list" || fail "$list names $name"
-    [[ $name != @(bcprov|drydock-build)-* ]] || fail "$name is left out"
+    [[ $name != @(bcprov|drydock-build|spark|scala)-* ]] || fail "$name is left out"
   done
+  [ "$(ls "$folder/lib/spark")" = drydock-spark.jar ] || fail "$folder has the jar for Spark, but not Spark"
   for name in 'Changed by Drydock' 'The Netty Project' 'Apache ECharts' teavm-classlib codemirror "$@"; do
     grep -q "$name" "$list" || fail "$list has '$name'"
   done

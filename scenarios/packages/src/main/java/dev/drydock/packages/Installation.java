@@ -31,6 +31,9 @@ record Installation(Path folder, String version, Instant date) {
             "zsh", "zsh/site-functions/_drydock",
             "fish", "fish/vendor_completions.d/drydock.fish");
 
+    /** In a folder of its own, so that it is not on the class path. */
+    private static final String SPARK_JAR = "drydock-spark.jar";
+
     /** Folder of the jars, and of what {@code bin/drydock} needs to start them. */
     Path library() {
         return folder.resolve("lib");
@@ -79,6 +82,7 @@ record Installation(Path folder, String version, Instant date) {
                 copy(prepared, library().resolve(jar.getFileName()));
             }
         }
+        copy(ClassPath.jar(SPARK_JAR).orElseThrow(), library().resolve("spark").resolve(SPARK_JAR));
         write("lib/built", build() + "\n");
         write(Commit.FILE, Commit.of(checkout) + "\n");
         copyTree(forProjects, folder);

@@ -18,6 +18,8 @@ final class PackagedJava {
             "jdk.jfr",
             "jdk.management",
             "jdk.net",
+            // Spark asks for the user's name.
+            "jdk.security.auth",
             "jdk.unsupported",
             "jdk.zipfs");
 
