@@ -113,6 +113,13 @@ case ${1-} in
   *) drydock_kind='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
 esac
 
+# Spark loads native libraries and uses sun.misc.Unsafe, of which Java 24 and newer would warn.
+case " $* " in
+  *' --engine spark '* | *' --engine=spark '*)
+    drydock_kind="$drydock_kind --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow"
+    ;;
+esac
+
 # The heap may grow to half of the machine's memory, or of a container's limit. The young generation stays small, or a long run would
 # take all of that without needing it. Compressed references keep the archive valid on large machines, and the heap below 32 GiB.
 case ${DRYDOCK_OPTS-} in

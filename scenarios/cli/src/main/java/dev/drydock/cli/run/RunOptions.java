@@ -6,6 +6,7 @@ import dev.drydock.protocol.InputException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,6 +61,9 @@ final class RunOptions {
     StoreOptions store;
 
     @Mixin
+    EngineOptions engine;
+
+    @Mixin
     ResultOptions results;
 
     @Mixin
@@ -82,6 +86,7 @@ final class RunOptions {
             throw new InputException("--monitor only applies to whole runs: remove it, or remove --trial");
         }
         store.check();
+        engine.check(Optional.ofNullable(trial != null ? "--trial" : store.merge.isEmpty() ? null : "--merge"));
         if (trial != null && store.given().isPresent()) {
             throw new InputException(store.given().get() + " only applies to whole runs: remove it, or remove --trial");
         }

@@ -112,15 +112,25 @@ final class SimulatedRun {
         List<RunFolder> others = new ArrayList<>(
                 place.related(RunNames.of(given.file(), loaded.scenario().seed(), List.of())));
         given.run().map(GivenRun::folder).ifPresent(others::add);
-        Optional<TrialEngine> engine = Optional.empty();
+        Optional<TrialEngine> engine = options.engine.open(run, results::note);
         try (RunStore store =
                 new RunStore(run, place.home(), again ? null : others, engine, options, results, interruption)) {
+<<<<<<< HEAD
             if (boundary.isPresent()) {
                 return SearchRun.run(boundary.get(), store, results)
                         .map(done -> keep(done.record(), done.runner(), done.reused(), store, place, monitoring))
                         .orElse(Exit.FAILED);
             }
             Runner runner = store.run(run);
+=======
+            Runner runner;
+            try {
+                runner = store.run(run);
+            } finally {
+                // A cluster is free while the results are written.
+                engine.ifPresent(TrialEngine::close);
+            }
+>>>>>>> 36cb12a5 (Offer --engine and --master in run and compare)
             Optional<Shard> shard = options.store.shard();
             if (shard.isPresent()) {
                 return keep(shard.get(), runner, store, run.command(), place.home());
