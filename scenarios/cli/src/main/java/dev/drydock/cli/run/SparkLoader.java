@@ -9,12 +9,12 @@ import java.lang.reflect.InvocationTargetException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -66,11 +66,23 @@ final class SparkLoader {
             if (e instanceof InvocationTargetException && e.getCause() instanceof RuntimeException own) {
                 throw own;
             }
-            throw new EnvironmentException(
-                    "cannot load Spark: " + Objects.requireNonNullElse(e.getCause(), e) + ". " + REMEDY, e);
+            throw unusable(e);
         } finally {
             thread.setContextClassLoader(usual);
         }
+    }
+
+    private static EnvironmentException unusable(Throwable thrown) {
+        Throwable cause = thrown;
+        while (cause.getCause() != null && !(cause instanceof UnknownHostException)) {
+            cause = cause.getCause();
+        }
+        return new EnvironmentException(
+                cause instanceof UnknownHostException
+                        ? "Spark cannot find this machine's address (" + cause.getMessage()
+                                + "): set SPARK_LOCAL_IP to the address at which the workers reach it"
+                        : "cannot load Spark: " + cause + ". " + REMEDY,
+                thrown);
     }
 
     private List<Path> sparkJars() {
