@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs a scenario in the simulator, saves its record and prints the results. */
@@ -115,22 +116,12 @@ final class SimulatedRun {
         Optional<TrialEngine> engine = options.engine.open(run, results::note);
         try (RunStore store =
                 new RunStore(run, place.home(), again ? null : others, engine, options, results, interruption)) {
-<<<<<<< HEAD
             if (boundary.isPresent()) {
-                return SearchRun.run(boundary.get(), store, results)
+                return closing(engine, () -> SearchRun.run(boundary.get(), store, results))
                         .map(done -> keep(done.record(), done.runner(), done.reused(), store, place, monitoring))
                         .orElse(Exit.FAILED);
             }
-            Runner runner = store.run(run);
-=======
-            Runner runner;
-            try {
-                runner = store.run(run);
-            } finally {
-                // A cluster is free while the results are written.
-                engine.ifPresent(TrialEngine::close);
-            }
->>>>>>> 36cb12a5 (Offer --engine and --master in run and compare)
+            Runner runner = closing(engine, () -> store.run(run));
             Optional<Shard> shard = options.store.shard();
             if (shard.isPresent()) {
                 return keep(shard.get(), runner, store, run.command(), place.home());
@@ -138,6 +129,15 @@ final class SimulatedRun {
             return runner.done() == 0
                     ? nothing()
                     : keep(run.record(runner), runner, store.reused(), store, place, monitoring);
+        }
+    }
+
+    /** Closes the engine after the trials, so that a cluster is free while the results are written. */
+    private static <T> T closing(Optional<TrialEngine> engine, Supplier<T> trials) {
+        try {
+            return trials.get();
+        } finally {
+            engine.ifPresent(TrialEngine::close);
         }
     }
 
