@@ -30,6 +30,9 @@
     - fanOut: { count: 2 -> 3, need: -> 1, spread: -> by-policy }
     - fanOut: { count: 2, need: 1, cancel: -> true }
     - fanOut: { count: 2, cancel: -> true }
+    - fanOut: { count: 2, workPer: -> request }
+    - fanOut: { count: 1, workPer: -> request }
+    - { fanOut: { count: 2 }, workPer: -> request }
     - { balancer.count: 2, balancer.policy: round-robin, balancer.assign: -> round-robin }
     - { balancer.assign: -> round-robin }
     - { balancer.policy: least-outstanding, balancer.count: -> 3 }

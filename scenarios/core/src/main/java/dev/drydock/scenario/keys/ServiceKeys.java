@@ -92,7 +92,7 @@ final class ServiceKeys {
                         "workPer",
                         Forms.constant("a value", WorkPer.class),
                         "attempt: the work of each retry and hedge is drawn separately; request: all attempts of a"
-                                + " request have the same work. Default: attempt, or request if a trace contains the"
+                                + " request have the same work. Without a caller, it applies to the servers of a fanOut. Default: attempt, or request if a trace contains the"
                                 + " work.",
                         "attempt",
                         service -> service.workPer() == ServiceSpec.usualWorkPer(service.traffic())

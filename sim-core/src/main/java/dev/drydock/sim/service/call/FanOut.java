@@ -23,6 +23,7 @@ public final class FanOut implements RequestTarget, RequestOrigin {
     private final Simulation simulation;
     private final FanOutSpec spec;
     private final Distribution work;
+    private final boolean sameWork;
     private final ServiceStats stats;
     private final Balancers balancers;
     private final RandomStream works = new RandomStream(0);
@@ -56,6 +57,7 @@ public final class FanOut implements RequestTarget, RequestOrigin {
         this.simulation = simulation;
         this.spec = service.fanOut().orElseThrow();
         this.work = service.work();
+        this.sameWork = service.legsShareWork();
         this.stats = stats;
         this.balancers = balancers;
         this.wholes = new Rows<>(row -> new Whole(row, spec.cancel() ? spec.count() : 0));
@@ -80,7 +82,7 @@ public final class FanOut implements RequestTarget, RequestOrigin {
         int priority = demand.priority;
         for (int part = 0; part < spec.count(); part++) {
             leg.seed = RequestDraw.part(seed, part);
-            works.reset(leg.seed);
+            works.reset(sameWork ? RequestDraw.part(seed, 0) : leg.seed);
             leg.work = work.sample(works);
             leg.key = RequestDraw.keyOfPart(key, part);
             leg.priority = priority;

@@ -6,10 +6,11 @@ import dev.drydock.protocol.Range;
 import java.util.Optional;
 
 /**
- * Each request to a service asks several of its servers, each of which does the work of its own draw, and is answered
+ * Each request to a service asks several of its servers, and is answered
  * with the last of the answers that it needs (J. Dean, L. A. Barroso: "The tail at scale", CACM 56(2), 2013).
  *
  * @param need all when empty
+ * @param workPer see {@link ServiceSpec#legsShareWork} when empty
  */
 public record FanOutSpec(
         @About(value = "Number of servers that a request asks.", example = "100") @Range(min = 1, max = 100_000)
@@ -22,7 +23,13 @@ public record FanOutSpec(
         Spread spread,
 
         @About(value = "Whether servers whose answers are no longer needed are cancelled.", byDefault = "false")
-        boolean cancel) {
+        boolean cancel,
+
+        @About(
+                value = "attempt: the work of each server is drawn separately; request: all get the same work. Default:"
+                        + " the service's workPer, or attempt if it has a caller.",
+                example = "request")
+        Optional<WorkPer> workPer) {
 
     /** How the servers of a request are chosen. */
     public enum Spread {
@@ -33,8 +40,13 @@ public record FanOutSpec(
     }
 
     public FanOutSpec {
-        Bounds.check(FanOutSpec.class, count, need, spread, cancel);
+        Bounds.check(FanOutSpec.class, count, need, spread, cancel, workPer);
         need = CallSpec.checked(need, count);
+    }
+
+    /** Creates a fan-out that leaves the work to its service. */
+    public FanOutSpec(int count, Optional<Integer> need, Spread spread, boolean cancel) {
+        this(count, need, spread, cancel, Optional.empty());
     }
 
     /** Servers keep working when their answers are no longer needed. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param fanOut for requests that ask several servers; one when empty
  * @param calls of a request to other services
  * @param caller timeouts, retries and the like; each request is sent once, and waited for, when empty
- * @param workPer whether retries and hedges repeat the work of the first attempt
+ * @param workPer whether retries and hedges repeat the work of the first attempt; see also {@link #legsShareWork}
  * @param streams identifies its random streams, so that a new name changes no draw; empty to use the name
  * @param queue present if it is a queue, whose policy is a broker and whose servers are consumers
  */
@@ -184,6 +184,15 @@ public record ServiceSpec(
     /** Returns true if retries and hedges have their own work. */
     public boolean drawsAttempts() {
         return caller.isPresent() && workPer == WorkPer.ATTEMPT;
+    }
+
+    /**
+     * Returns true if all servers that a request asks get the same work. With a caller, the service's {@code workPer} is
+     * about the attempts for each of them, so that only the fan-out itself can ask for this.
+     */
+    public boolean legsShareWork() {
+        WorkPer usual = caller.isEmpty() ? workPer : WorkPer.ATTEMPT;
+        return fanOut.filter(each -> each.workPer().orElse(usual) == WorkPer.REQUEST).isPresent();
     }
 
     /** Returns true if a request has parts: it asks several servers, or other services. */

@@ -1,7 +1,7 @@
 package dev.drydock.sim.service.spec;
 
 /**
- * Whether the attempts of a request share their work, if it is retried or hedged. Both models are described in Gardner,
+ * Whether the attempts of a request share their work, if it is retried, hedged or sent to several servers. Both models are described in Gardner,
  * Harchol-Balter, Scheller-Wolf and Van Houdt, "A better model for job redundancy: decoupling server slowdown and job
  * size", IEEE/ACM Transactions on Networking 25(6), 2017.
  */
