@@ -21,7 +21,8 @@ public final class CommandText {
     }
 
     /** Leaves out the dots with which workloads fill their values, such as {@code 17:3.....}, up to a size. */
-    private static String value(String text) {
+    private static String value(String value) {
+        String text = LargeValue.token(value);
         int end = text.length();
         while (end > 0 && text.charAt(end - 1) == '.') {
             end--;
@@ -31,7 +32,7 @@ public final class CommandText {
             char letter = text.charAt(i);
             ofWorkload &= letter == ':' || (letter >= '0' && letter <= '9');
         }
-        return ofWorkload ? text.substring(0, end) : text;
+        return ofWorkload ? text.substring(0, end) : value;
     }
 
     private static String of(Administration operator) {

@@ -1,6 +1,6 @@
 package dev.drydock.protocol;
 
-/** A command for {@link KeyValueStore}. */
+/** A command for {@link KeyValueStore}. Its size is {@link #bytes}, since a value may be a {@link LargeValue}. */
 public sealed interface KeyValueCommand extends Command {
 
     /** Returns the key that it reads or writes. */
@@ -28,7 +28,7 @@ public sealed interface KeyValueCommand extends Command {
     record Put(String key, String value) implements KeyValueCommand {
         @Override
         public int bytes() {
-            return key.length() + value.length();
+            return key.length() + LargeValue.size(value);
         }
     }
 
@@ -36,7 +36,7 @@ public sealed interface KeyValueCommand extends Command {
     record Cas(String key, String expected, String value) implements KeyValueCommand {
         @Override
         public int bytes() {
-            return key.length() + expected.length() + value.length();
+            return key.length() + LargeValue.size(expected) + LargeValue.size(value);
         }
     }
 }

@@ -9,7 +9,7 @@ public sealed interface KeyValueResult extends Result {
     record Found(Optional<String> value) implements KeyValueResult {
         @Override
         public int bytes() {
-            return value.map(String::length).orElse(0);
+            return value.isPresent() ? LargeValue.size(value.get()) : 0;
         }
     }
 

@@ -9,6 +9,9 @@ import java.util.TreeMap;
 public final class KeyValueStore implements StateMachine {
     private static final Result STORED = new KeyValueResult.Stored();
 
+    /** Leaves room for keys and sessions within the 2 GiB that {@link Bytes} can have. */
+    private static final long LARGEST_SNAPSHOT = 3L << 29;
+
     private final Map<String, String> values = new HashMap<>();
 
     /** {@inheritDoc} The command must be a {@link KeyValueCommand}. */
@@ -30,11 +33,21 @@ public final class KeyValueStore implements StateMachine {
         return new KeyValueResult.Found(Optional.ofNullable(values.get(((KeyValueCommand) command).key())));
     }
 
+    /** {@inheritDoc} It is as large as with every {@link LargeValue} in full: zeros at its end make up the difference. */
     @Override
     public Bytes snapshot() {
         Packer packer = new Packer().number(values.size());
-        new TreeMap<>(values).forEach((key, value) -> packer.text(key).text(value));
-        return packer.packed();
+        long omitted = 0;
+        for (Map.Entry<String, String> entry : new TreeMap<>(values).entrySet()) {
+            String value = entry.getValue();
+            packer.text(entry.getKey()).text(value);
+            omitted += Packer.sizeOfText(LargeValue.size(value)) - Packer.sizeOfText(value.length());
+        }
+        if (omitted > LARGEST_SNAPSHOT) {
+            throw new InputException("the values in a snapshot must add up to at most 1.5 GiB, but " + values.size()
+                    + " keys hold more; lower workload.valueSize or the number of workload.keys");
+        }
+        return packer.packed().plusZeros((int) omitted);
     }
 
     @Override

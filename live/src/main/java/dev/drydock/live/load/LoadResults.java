@@ -146,8 +146,8 @@ public record LoadResults(
 
         private Action action(ResultLine.Ran ran) {
             String key = StartedOperation.name(ran.key());
-            String seen = ran.seen() == null ? ran.text() : Padding.restore(ran.seen(), head.valueBytes());
-            String written = WrittenValue.of(ran.process(), ran.number(), head.valueBytes());
+            String seen = ran.seen() == null ? ran.text() : WrittenValue.kept(ran.seen(), head.valueBytes());
+            String written = WrittenValue.kept(ran.process(), ran.number(), head.valueBytes());
             return switch (ran.kind()) {
                 case READ ->
                     new Action.Read(key, ran.outcome() == Outcome.OK ? Optional.ofNullable(seen) : Optional.empty());

@@ -1,10 +1,12 @@
 package dev.drydock.live.load;
 
-/** Shortens written values by the dots that pad them, see {@link dev.drydock.record.WrittenValue}. */
+import dev.drydock.record.WrittenValue;
+
+/** Shortens written values by the dots that pad them, see {@link WrittenValue}. */
 final class Padding {
     private Padding() {}
 
-    /** Removes the padding of a value; returns null if {@link #restore} could not restore it. */
+    /** Removes the padding of a value; returns null if {@link WrittenValue#padded} could not restore it. */
     static String shorten(String value, int valueBytes) {
         if (value.length() < valueBytes) {
             return null;
@@ -14,10 +16,7 @@ final class Padding {
             end--;
         }
         String shortened = value.substring(0, end);
-        return restore(shortened, valueBytes).equals(value) ? shortened : null;
+        return WrittenValue.padded(shortened, valueBytes).equals(value) ? shortened : null;
     }
 
-    static String restore(String shortened, int valueBytes) {
-        return shortened.length() < valueBytes ? shortened + ".".repeat(valueBytes - shortened.length()) : shortened;
-    }
 }

@@ -22,7 +22,7 @@ class PaddingTest {
         String shortened = Padding.shorten(value, length);
 
         if (shortened != null) {
-            assertThat(Padding.restore(shortened, length)).isEqualTo(value);
+            assertThat(WrittenValue.padded(shortened, length)).isEqualTo(value);
         }
     }
 

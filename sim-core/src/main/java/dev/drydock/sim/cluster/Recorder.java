@@ -1,5 +1,7 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.protocol.LargeValue;
+
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Role;
@@ -128,11 +130,12 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         operations.ended(simulation.now(), operation, attempts, delay);
         tracing.hash().fold(operation.completedNanos());
         tracing.hash().fold(operation.outcome().name());
-        switch (operation.action()) {
-            case Action.Read read -> tracing.hash().fold(read.value().orElse(""));
-            case Action.Write write -> tracing.hash().fold(write.value());
-            case Action.Cas cas -> tracing.hash().fold(cas.value());
-        }
+        String value = switch (operation.action()) {
+            case Action.Read read -> read.value().orElse("");
+            case Action.Write write -> write.value();
+            case Action.Cas cas -> cas.value();
+        };
+        tracing.hash().foldText(LargeValue.size(value), LargeValue.hashInFull(value));
     }
 
     @Override

@@ -19,7 +19,12 @@ public final class TraceHash {
 
     /** Adds a text to the hash. */
     public void fold(String text) {
-        fold(((long) text.length() << 32) ^ text.hashCode());
+        foldText(text.length(), text.hashCode());
+    }
+
+    /** Adds a text of which only the length and the {@link String#hashCode} are known. */
+    public void foldText(int length, int hashCode) {
+        fold(((long) length << 32) ^ hashCode);
     }
 
     /** Returns the hash of everything added so far. */

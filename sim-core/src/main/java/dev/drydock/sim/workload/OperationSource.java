@@ -42,6 +42,6 @@ final class OperationSource {
     }
 
     private String uniqueValue(ClientProcess process) {
-        return WrittenValue.of(process.number(), process.operations, valueLength);
+        return WrittenValue.kept(process.number(), process.operations, valueLength);
     }
 }
