@@ -38,6 +38,8 @@
 
 - under: nodes.group
   cases:
+    - { leader: n1 -> n2 }
+    - { protocol: epaxos, leader: -> n2 }
     - { protocol: raft -> multi-paxos, count: -> 5, initialLog: '-> [1, 2, 3]', down: '-> [n1]', spares: '-> [n3]' }
     - containers: -> web
 - given: { duration: 30s, nodes.raft: { heartbeat: 1s, electionTimeout: 2s..3s }, workload.arrivals?: { poisson: 1/s }, services.api.traffic.arrivals?: { poisson: 1/s }, machines: { count: 4, faults: [{ at: 1s, crash: 2 of all }] } }

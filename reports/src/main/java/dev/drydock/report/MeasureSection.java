@@ -20,6 +20,7 @@ import static j2html.TagCreator.tr;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
@@ -33,6 +34,7 @@ import j2html.tags.specialized.TrTag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Section with every measure of every variant. */
 final class MeasureSection {
@@ -72,13 +74,20 @@ final class MeasureSection {
 
     /** Returns false if the title of a measure says everything. */
     private static boolean isExplained(Measure measure) {
-        return !measure.is(Traits.Kind.LATENCY) && !measure.is(Traits.Kind.MESSAGES);
+        return PlaceMeasures.placeOf(measure.name()).isEmpty()
+                && !measure.is(Traits.Kind.LATENCY)
+                && !measure.is(Traits.Kind.MESSAGES);
     }
 
     private static List<MeasureSummary> all(RunRecord run) {
-        return run.variants().stream()
-                .flatMap(variant -> variant.summary().stream())
-                .toList();
+        return run.variants().stream().flatMap(MeasureSection::listed).toList();
+    }
+
+    /** The measures of places have a section of their own. */
+    private static Stream<MeasureSummary> listed(VariantRecord variant) {
+        return variant.summary().stream()
+                .filter(summary ->
+                        PlaceMeasures.placeOf(summary.measure().name()).isEmpty());
     }
 
     private static DomContent measures(VariantRecord variant, RunRecord run) {
@@ -92,7 +101,7 @@ final class MeasureSection {
     private static List<TrTag> rows(VariantRecord variant, boolean explained) {
         List<TrTag> rows = new ArrayList<>();
         String group = "";
-        for (MeasureSummary summary : variant.summary()) {
+        for (MeasureSummary summary : listed(variant).toList()) {
             String next = summary.measure().heading();
             if (!next.equals(group)) {
                 group = next;

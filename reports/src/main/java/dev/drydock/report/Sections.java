@@ -3,6 +3,7 @@ package dev.drydock.report;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.SectionProvider;
+import dev.drydock.report.servers.ClientPlacesSection;
 import dev.drydock.report.servers.LoadSection;
 import dev.drydock.report.servers.MachinesSection;
 import dev.drydock.report.servers.WorkloadsSection;
@@ -15,7 +16,12 @@ import java.util.stream.Stream;
 final class Sections {
     /** Drydock's own. They are not stored, so that stored runs get the sections of the version that reads them. */
     private static final List<SectionProvider> OWN = List.of(
-            new SearchSection(), new WorkloadsSection(), new MachinesSection(), new LoadSection(), new TheorySection());
+            new SearchSection(),
+            new ClientPlacesSection(),
+            new WorkloadsSection(),
+            new MachinesSection(),
+            new LoadSection(),
+            new TheorySection());
 
     private Sections() {}
 

@@ -59,7 +59,8 @@ public final class Bytes {
         if (from == 0 && to == size) {
             return this;
         }
-        return new Bytes(Arrays.copyOfRange(values, Math.min(from, values.length), Math.min(to, values.length)), to - from);
+        return new Bytes(
+                Arrays.copyOfRange(values, Math.min(from, values.length), Math.min(to, values.length)), to - from);
     }
 
     /** Concatenates byte strings. */

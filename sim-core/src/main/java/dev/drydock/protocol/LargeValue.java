@@ -34,7 +34,9 @@ public final class LargeValue {
         for (int unit = 1; from > 0 && length - from <= MOST_DIGITS && isDigit(value.charAt(from - 1)); unit *= 10) {
             size += unit * (value.charAt(--from) - '0');
         }
-        return size > Math.max(length, LONGEST_IN_FULL) && value.startsWith(OMITTED, from - OMITTED.length()) ? size : length;
+        return size > Math.max(length, LONGEST_IN_FULL) && value.startsWith(OMITTED, from - OMITTED.length())
+                ? size
+                : length;
     }
 
     private static boolean isDigit(char letter) {

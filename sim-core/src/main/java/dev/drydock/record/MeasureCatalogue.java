@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Declared measures by name. It also knows the measures that are derived from them: those of each service or workload,
- * and the number and size of each type of message.
+ * those of each place of clients, and the number and size of each type of message.
  */
 public final class MeasureCatalogue {
     static final String OF_MESSAGES = "messages.";
@@ -52,7 +52,15 @@ public final class MeasureCatalogue {
 
     /** Returns the measure with this name. */
     public Optional<Measure> named(String name) {
-        return Optional.ofNullable(declared.get(name)).or(() -> owned(name)).or(() -> ofType(name));
+        return Optional.ofNullable(declared.get(name))
+                .or(() -> ofPlace(name))
+                .or(() -> owned(name))
+                .or(() -> ofType(name));
+    }
+
+    private Optional<Measure> ofPlace(String name) {
+        return PlaceMeasures.placeOf(name)
+                .map(place -> PlaceMeasures.of(place, declared.get(PlaceMeasures.plainName(name))));
     }
 
     private Optional<Measure> owned(String name) {

@@ -25,6 +25,7 @@ public final class Measures {
     public static final String FIRST_TIMEOUT = "firstTimeout";
     public static final String FIRST_LEADER = "firstLeader";
     public static final String LASTING_LEADER = "lastingLeader";
+    public static final String LEADER_ELSEWHERE = "leader.elsewhere";
     public static final String ELECTIONS = "elections";
     public static final String SPLIT_VOTES = "splitVotes";
     public static final String SPLIT = "split";

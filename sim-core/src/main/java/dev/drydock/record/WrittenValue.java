@@ -29,7 +29,9 @@ public final class WrittenValue {
 
     /** Returns the value that begins with a token and is filled up with dots; a large one has its short form. */
     public static String kept(String token, int length) {
-        return length > LargeValue.LONGEST_IN_FULL && token.length() < length ? LargeValue.of(token, length) : padded(token, length);
+        return length > LargeValue.LONGEST_IN_FULL && token.length() < length
+                ? LargeValue.of(token, length)
+                : padded(token, length);
     }
 
     /** Fills a token up with dots to a length. */

@@ -18,5 +18,4 @@ final class Padding {
         String shortened = value.substring(0, end);
         return WrittenValue.padded(shortened, valueBytes).equals(value) ? shortened : null;
     }
-
 }

@@ -1,5 +1,6 @@
 package dev.drydock.live.node;
 
+import dev.drydock.engine.node.HeadStart;
 import dev.drydock.engine.node.NodeClock;
 import dev.drydock.live.journal.NodeJournal;
 import dev.drydock.live.node.Counters.Ended;
@@ -105,8 +106,9 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
         List<JournalRecord> records = recovered(selected, codecs.records());
         start = new Start(self, members, records, journal.found().condition());
         transport = environment.connect(codecs.messages(), this::receive);
+        boolean headStart = part.firstLeader() > 0 && restartState.load().isEmpty();
         driver = new Driver<>(
-                selected.protocol(),
+                headStart ? new HeadStart<>(selected.protocol(), new NodeId(part.firstLeader())) : selected.protocol(),
                 new Components<>(journal, codecs.records(), transport, clock, requests, status, nodeEvents, counters),
                 times);
         restartState.load().ifPresent(saved -> {

@@ -144,7 +144,9 @@ public final class LiveOutcome {
         List<Verdict> verdicts = new ArrayList<>();
         replay.operations.ifPresent(
                 operations -> verdicts.add(replay.progress().verdict(operations, window.endNanos())));
-        verdicts.add(Completeness.verdict(MissingParts.in(data)));
+        List<String> missing = new ArrayList<>(MissingParts.in(data));
+        replay.leadership.missing().ifPresent(missing::add);
+        verdicts.add(Completeness.verdict(missing));
         return verdicts;
     }
 
@@ -160,10 +162,12 @@ public final class LiveOutcome {
     }
 
     private History history() {
-        return new History(data.operations().orElse(List.of()).stream()
-                .map(TrialData.Attempted::operation)
-                .sorted(Comparator.comparingLong(Operation::invokedNanos))
-                .toList());
+        return new History(
+                data.operations().orElse(List.of()).stream()
+                        .map(TrialData.Attempted::operation)
+                        .sorted(Comparator.comparingLong(Operation::invokedNanos))
+                        .toList(),
+                data.layout().clientPlaces());
     }
 
     private SortedMap<String, Histogram> latencies() {

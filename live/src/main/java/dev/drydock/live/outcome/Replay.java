@@ -34,7 +34,9 @@ final class Replay {
         this.names = new DisplayNames(data);
         this.costs = costs;
         this.leadership = new Leadership(nodes.size(), data.window(), costs);
-        this.operations = data.operations().map(all -> new OperationStats(data.window()));
+        leadership.expectLeaderAmong(data.layout().leaders());
+        this.operations = data.operations()
+                .map(all -> new OperationStats(data.window(), data.layout().clientPlaces()));
         this.up = new boolean[nodes.size()];
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.live.outcome;
 
 import dev.drydock.live.process.LiveEvent;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
@@ -29,6 +30,7 @@ import java.util.SortedMap;
  * @param counted readings of the processes' counters
  * @param operationsOffered number of operations that clients were to begin
  * @param lists what was measured of the balancers' lists, if the nodes are those of a real registry
+ * @param layout where the clients are, and where the leader is to be
  */
 public record TrialData(
         int number,
@@ -44,7 +46,8 @@ public record TrialData(
         List<String> missing,
         List<CounterReading> counted,
         long operationsOffered,
-        Optional<Lists> lists) {
+        Optional<Lists> lists,
+        Layout layout) {
     public TrialData {
         nodes = List.copyOf(nodes);
         members = List.copyOf(members);
@@ -84,7 +87,19 @@ public record TrialData(
                 missing,
                 counted,
                 operations.map(List::size).orElse(0),
-                Optional.empty());
+                Optional.empty(),
+                Layout.NONE);
+    }
+
+    /**
+     * The places of a group's clients and of its leader.
+     *
+     * @param clientPlaces as in {@link dev.drydock.record.History#places}
+     * @param leaders the nodes that are asked to lead; empty if any may
+     */
+    public record Layout(List<String> clientPlaces, List<NodeId> leaders) {
+        /** All clients at one place, and any leader. */
+        public static final Layout NONE = new Layout(List.of(), List.of());
     }
 
     /**

@@ -19,6 +19,7 @@ import tools.jackson.databind.JsonNode;
  * @param initialLog number of log entries at the very first start
  * @param clock the node's own clock
  * @param trace true to emit every message, timer and write as an event
+ * @param firstLeader number of the node that is to win the first election; 0 for any
  */
 public record NodePart(
         int self,
@@ -32,8 +33,26 @@ public record NodePart(
         String folder,
         int initialLog,
         ClockPlan clock,
-        boolean trace)
+        boolean trace,
+        int firstLeader)
         implements ProcessPart {
+
+    /** Creates a node of a group in which any node may win the first election. */
+    public NodePart(
+            int self,
+            String protocol,
+            JsonNode options,
+            List<Integer> members,
+            SortedMap<Integer, Address> peers,
+            SortedMap<Integer, Address> clients,
+            SortedMap<Integer, LinkPlan> links,
+            Security security,
+            String folder,
+            int initialLog,
+            ClockPlan clock,
+            boolean trace) {
+        this(self, protocol, options, members, peers, clients, links, security, folder, initialLog, clock, trace, 0);
+    }
 
     /**
      * The error of a node's clock.

@@ -10,6 +10,7 @@ import dev.drydock.live.outcome.TrialData.Served;
 import dev.drydock.live.outcome.TrialData.Server;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.process.LiveEvent.What;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Action;
 import dev.drydock.record.FaultBand;
@@ -37,6 +38,41 @@ class LiveOutcomeTest {
     private static final long BEGAN = 5_000_000;
 
     private static final Window WINDOW = new Window(100, 1_000, 500);
+
+    @Test
+    void placesOfClientsAndOfTheLeaderAreMeasuredAsInASimulation() {
+        TrialData data = killedLeader(List.of(), List.of(ok(390), ok(701)));
+        TrialOutcome first = LiveOutcome.of(laidOut(data, 1));
+        TrialOutcome never = LiveOutcome.of(laidOut(data, 3));
+
+        assertThat(first.record().measures())
+                .containsEntry(Measures.LEADER_ELSEWHERE, 400 / 700.0)
+                .containsEntry("from.eu.write.p99", 5.0)
+                .containsEntry("from.us.lost.writes", 0.0);
+        assertThat(first.history().places()).containsExactly("eu", "us");
+        assertThat(first.record().verdicts().getLast().status()).isEqualTo(Verdict.Status.HELD);
+        assertThat(never.record().verdicts().getLast().detail())
+                .isEqualTo("n3 was to be the leader, but n1 was elected instead");
+    }
+
+    private static TrialData laidOut(TrialData data, int leader) {
+        return new TrialData(
+                1,
+                7,
+                BEGAN,
+                WINDOW,
+                data.nodes(),
+                data.members(),
+                data.events(),
+                data.actions(),
+                data.operations(),
+                List.of(),
+                List.of(),
+                List.of(),
+                data.operationsOffered(),
+                Optional.empty(),
+                new TrialData.Layout(List.of("eu", "us"), List.of(new NodeId(leader))));
+    }
 
     @Test
     void aKilledLeaderLeavesTheGroupLeaderlessUntilAnotherIsElected() {

@@ -66,6 +66,7 @@ public final class Answer {
         Stream<String> caveats = Stream.of(
                         Caveats.otherLosses(run, answer),
                         Caveats.causes(run, answer),
+                        Caveats.leaderElsewhere(run, answer).stream(),
                         Caveats.otherOverload(run),
                         Caveats.warmup(run, ofOutages).stream(),
                         Caveats.notChecked(run).stream())

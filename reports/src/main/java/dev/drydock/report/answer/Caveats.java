@@ -107,6 +107,20 @@ final class Caveats {
                 .limit(MOST_NAMED);
     }
 
+    /** Says that the leader was not always where the scenario placed it, in the variant with the most such time. */
+    static Optional<String> leaderElsewhere(RunRecord run, String answer) {
+        return run.variants().stream()
+                .filter(variant -> mean(variant, Measures.LEADER_ELSEWHERE) > 0)
+                .filter(variant -> !answer.contains("where it was placed") && !answer.contains("leader elsewhere"))
+                .max(Comparator.comparingDouble(variant -> mean(variant, Measures.LEADER_ELSEWHERE)))
+                .map(variant -> with(run, List.of(variant))
+                        + Findings.clause(
+                                variant,
+                                Variants.summary(variant, Measures.LEADER_ELSEWHERE)
+                                        .orElseThrow(),
+                                false));
+    }
+
     /** Names the variants without a steady state. */
     static Optional<String> overload(RunRecord run) {
         List<VariantRecord> overloaded =

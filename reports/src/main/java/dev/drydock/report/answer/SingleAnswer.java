@@ -3,6 +3,7 @@ package dev.drydock.report.answer;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.LeftOut;
@@ -53,6 +54,7 @@ final class SingleAnswer {
     /** Returns true for a measure that the sentence about lost requests replaces. */
     static boolean isOfLosses(Measure measure) {
         return measure.owner().isEmpty()
+                && PlaceMeasures.placeOf(measure.name()).isEmpty()
                 && (measure.is(Traits.Kind.LOSS) || measure.name().equals(Measures.ERRORS));
     }
 }

@@ -3,6 +3,8 @@ package dev.drydock.report.wording;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.PlaceMeasures;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.PairedDifference;
 import java.util.Comparator;
@@ -29,7 +31,13 @@ public record Losses(Measure measure) {
         Stream<String> names = measure.traits().ownable()
                 ? Stream.of(measure.sibling(Measures.LOST), Measures.LOST, Measures.ERRORS)
                 : Stream.of(Measures.LOST_OPERATIONS, Measures.LOST, Measures.ERRORS);
-        return names.flatMap(name -> Variants.summary(variant, name).stream()).findFirst();
+        Stream<String> ofPlace = PlaceMeasures.placeOf(measure.name()).stream()
+                .map(place -> measure.is(Traits.Kind.LOSS)
+                        ? measure.name()
+                        : measure.traits().leavesOut());
+        return Stream.concat(ofPlace, names)
+                .flatMap(name -> Variants.summary(variant, name).stream())
+                .findFirst();
     }
 
     /** Returns the mean share that a variant loses. */

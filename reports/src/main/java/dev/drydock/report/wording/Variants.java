@@ -34,7 +34,7 @@ public final class Variants {
             QueueMeasures.DEAD_LETTERS);
 
     /** Such as {@code p99(write) < 400ms}, which is about the measure {@code write.p99}. */
-    private static final Pattern FIGURE_OF = Pattern.compile("^(\\w+)\\(([\\w.-]+)\\)");
+    private static final Pattern FIGURE_OF = Pattern.compile("^(\\w+)\\(([^()]+)\\)");
 
     private Variants() {}
 

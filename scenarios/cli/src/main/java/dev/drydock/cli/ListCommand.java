@@ -6,6 +6,7 @@ import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.sim.network.NamedTopology;
 import dev.drydock.sim.network.Topology;
 import java.io.PrintWriter;
@@ -154,7 +155,13 @@ final class ListCommand implements Callable<Integer> {
             section(
                     out,
                     "Measures (expect: unavailability < 5s, p99(write) < 400ms)",
-                    scenario.protocols().measures().all().stream().map(each -> new Item(each.name(), each.about())));
+                    Stream.concat(
+                            scenario.protocols().measures().all().stream()
+                                    .map(each -> new Item(each.name(), each.about())),
+                            Stream.of(new Item(
+                                    PlaceMeasures.name("PLACE", "NAME"),
+                                    "If clients are at several places, a measure of those at one: "
+                                            + String.join(", ", PlaceMeasures.plainNames()) + "."))));
         }
         if (all) {
             out.println("Measures: `drydock list measures`");

@@ -4,6 +4,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.Measures;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.form.ScalarForm;
@@ -36,7 +37,7 @@ public final class ExpectParser {
     private static final Pattern SPLIT = Pattern.compile("([^<>=!]+?)\\s*(<=|>=|!=|==|<|>|=)\\s*(.*)");
     private static final Pattern EITHER = Pattern.compile("(\\S+)\\s+or\\s+not");
     private static final Pattern CONTRARY = Pattern.compile("not\\s+(\\S+)");
-    private static final Pattern CALL = Pattern.compile("([A-Za-z0-9]+)\\s*\\(\\s*([A-Za-z0-9.-]*)\\s*\\)");
+    private static final Pattern CALL = Pattern.compile("([A-Za-z0-9]+)\\s*\\(\\s*([^()]*?)\\s*\\)");
 
     private ExpectParser() {}
 
@@ -126,8 +127,9 @@ public final class ExpectParser {
         Matcher call = CALL.matcher(text);
         String name = text;
         if (call.matches()) {
-            if (!Measures.SERVICE_TIMES.contains(
-                    call.group(2).substring(call.group(2).indexOf('.') + 1))) {
+            if (!call.group(2).startsWith("from.")
+                    && !Measures.SERVICE_TIMES.contains(
+                            call.group(2).substring(call.group(2).indexOf('.') + 1))) {
                 require("figure", call.group(1), Measures.LATENCY_FIGURES);
                 require("kind of operation", call.group(2), Measures.OPERATION_KINDS);
             }
@@ -140,6 +142,10 @@ public final class ExpectParser {
         if (Measures.LATENCY_FIGURES.contains(text)) {
             throw new IllegalArgumentException("'" + text + "' needs a kind of operation: write " + text + "(all), "
                     + text + "(read), " + text + "(write) or " + text + "(cas)");
+        }
+        if (name.startsWith("from.")) {
+            throw new IllegalArgumentException("unknown measure '" + text + "'; after from.PLACE must come one of "
+                    + String.join(", ", PlaceMeasures.plainNames()));
         }
         List<String> names = measures.all().stream().map(Measure::name).toList();
         throw new IllegalArgumentException("unknown measure '" + text + "'"

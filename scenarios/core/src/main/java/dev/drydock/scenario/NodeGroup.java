@@ -3,8 +3,10 @@ package dev.drydock.scenario;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.cluster.ContainerNodes;
 import dev.drydock.sim.network.Place;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The consensus group of a scenario.
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param down nodes that are not started
  * @param spares nodes that run but are not initially members
  * @param containers in which the nodes run; empty for nodes that run from the start
+ * @param leader the node, or the place of nodes, that is to lead; empty to leave it to chance
  */
 public record NodeGroup(
         List<String> protocols,
@@ -24,7 +27,8 @@ public record NodeGroup(
         List<Integer> initialLog,
         List<NodeId> down,
         List<NodeId> spares,
-        Optional<ContainerNodes> containers) {
+        Optional<ContainerNodes> containers,
+        Optional<String> leader) {
     public NodeGroup {
         protocols = List.copyOf(protocols);
         places = List.copyOf(places);
@@ -36,5 +40,21 @@ public record NodeGroup(
     /** The protocol; the first if there are several. */
     public String protocol() {
         return protocols.get(0);
+    }
+
+    /** Returns the nodes that {@link #leader} names, beginning with those that can win the first election. */
+    public List<NodeId> leaders() {
+        return leader.stream()
+                .flatMap(name -> IntStream.rangeClosed(1, count)
+                        .filter(number -> name.equals("n" + number)
+                                || (!places.isEmpty() && places.get(number - 1).isIn(Place.parse(name))))
+                        .mapToObj(NodeId::new))
+                .sorted(Comparator.comparing(node -> !startsAsMember(node)))
+                .toList();
+    }
+
+    /** Returns true if a node is neither down nor a spare. */
+    public boolean startsAsMember(NodeId node) {
+        return !down.contains(node) && !spares.contains(node);
     }
 }

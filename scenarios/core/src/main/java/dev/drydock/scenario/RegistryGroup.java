@@ -16,8 +16,8 @@ import java.util.TreeMap;
 /** Makes a scenario's group the nodes of its ZooKeeper, etcd or Consul. */
 public final class RegistryGroup {
     private static final String RAFT = "raft";
-    private static final NodeGroup THREE =
-            new NodeGroup(List.of(RAFT), 3, List.of(), List.of(), List.of(), List.of(), Optional.empty());
+    private static final NodeGroup THREE = new NodeGroup(
+            List.of(RAFT), 3, List.of(), List.of(), List.of(), List.of(), Optional.empty(), Optional.empty());
 
     private RegistryGroup() {}
 

@@ -230,7 +230,8 @@ public record Scenario(
                 group.initialLog(),
                 group.down(),
                 group.spares(),
-                group.containers());
+                group.containers(),
+                group.leaders());
         return new ClusterSpec(
                 members, network, nodes.disk(), nodes.cpu(), nodes.clock(), workload, faults, operator, measures);
     }

@@ -5,6 +5,7 @@ import static dev.drydock.manual.Markdown.text;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
+import dev.drydock.record.PlaceMeasures;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +32,9 @@ final class MeasuresPage {
         page.paragraph("""
                 † Each service or workload has its own, with its name in front: `db.sojourn.p99`. For the first service, the name alone
                 is enough.""");
-        Stream<Measure> ofTypes = Stream.of("messages.TYPE", "bytes.TYPE")
+        Stream<Measure> ofTypes = Stream.concat(
+                        Stream.of("messages.TYPE", "bytes.TYPE"),
+                        PlaceMeasures.plainNames().stream().map(name -> PlaceMeasures.name("PLACE", name)))
                 .map(name -> measures.named(name).orElseThrow());
         Stream.concat(measures.all().stream(), ofTypes)
                 .collect(Collectors.groupingBy(Measure::heading, LinkedHashMap::new, Collectors.toList()))

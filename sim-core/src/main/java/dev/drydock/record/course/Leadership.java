@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Role;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
@@ -7,6 +8,7 @@ import dev.drydock.record.Measures;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -62,6 +64,9 @@ public final class Leadership {
 
     private boolean lostAtEnd;
 
+    /** Null unless some nodes are asked to lead. */
+    private LeaderPlace place;
+
     /**
      * Creates the statistics of a group that has no leader at time 0. Only the part of the trial given by {@code
      * window} is measured.
@@ -74,6 +79,16 @@ public final class Leadership {
         this.warmup = window.warmupNanos();
         this.end = window.endNanos();
         this.lasting = new LastingLeader(end);
+    }
+
+    /** Measures from the start whether one of these nodes leads; does nothing if there are none. */
+    public void expectLeaderAmong(List<NodeId> nodes) {
+        place = nodes.isEmpty() ? null : new LeaderPlace(nodes, warmup, end);
+    }
+
+    /** Returns words for the check {@code complete} if the protocol has leaders, but none of those nodes has led. */
+    public Optional<String> missing() {
+        return played && place != null ? place.missing() : Optional.empty();
     }
 
     /** Returns the running leader with the highest term, or -1. */
@@ -143,6 +158,9 @@ public final class Leadership {
         if (!present) {
             account(until, true);
         }
+        if (place != null) {
+            place.measure(until, measures);
+        }
         measures.put(Measures.LEADERLESS_TOTAL, (double) total);
         measures.put(Measures.LEADERLESS_LONGEST, (double) longest);
         if (losses > 0) {
@@ -204,6 +222,9 @@ public final class Leadership {
         boolean found = false;
         for (int node = 0; node < roles.length && !found; node++) {
             found = running[node] && roles[node] == Role.LEADER && terms[node] == highestLed;
+        }
+        if (place != null) {
+            place.leads(now, found ? leader() : -1);
         }
         if (found) {
             lasting.start(now, highestLed);
@@ -327,6 +348,7 @@ public final class Leadership {
                                         .ranked(370)
                                         .answering(120)
                                         .tolerating(0.25),
+                                LeaderPlace.declared(),
                                 Measure.count(
                                         Measures.TERMS,
                                         "Highest term",

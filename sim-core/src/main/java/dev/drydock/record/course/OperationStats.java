@@ -6,6 +6,7 @@ import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.Traits;
 import java.util.ArrayList;
@@ -28,6 +29,10 @@ public final class OperationStats {
     private final Waiting waiting = new Waiting();
     private final Map<String, Lost> lost = new TreeMap<>();
     private final Unanswered unanswered = new Unanswered();
+
+    /** Null if places get no measures. */
+    private final PlaceLatencies places;
+
     private long beforeWarmup;
     private long refused;
     private long ok;
@@ -50,6 +55,18 @@ public final class OperationStats {
 
     /** Creates statistics for this part of the trial. */
     public OperationStats(Window window) {
+        this(window, List.of());
+    }
+
+    /**
+     * Creates statistics that are also kept for each place of clients, unless there are too many.
+     *
+     * @param clientPlaces as in {@link dev.drydock.record.History#places}
+     */
+    public OperationStats(Window window, List<String> clientPlaces) {
+        places = clientPlaces.isEmpty() || clientPlaces.stream().distinct().count() > PlaceMeasures.MOST_PLACES
+                ? null
+                : new PlaceLatencies(clientPlaces);
         warmup = window.warmupNanos();
         end = window.endNanos();
         series = new OperationSeries(window.intervalNanos(), end);
@@ -80,6 +97,9 @@ public final class OperationStats {
         waiting.add(operation.intendedNanos(), now, isRefused || operation.outcome() == Outcome.OK);
         if (operation.intendedNanos() >= warmup) {
             retries += attempts - 1;
+            if (places != null) {
+                places.ended(now, operation);
+            }
             switch (operation.outcome()) {
                 case OK -> {
                     ok++;
@@ -139,6 +159,9 @@ public final class OperationStats {
                         .figures(kind, Measures.LATENCY_FIGURES, histogram, recording.withUnanswered());
             });
             unanswered.figures("all", Measures.LATENCY_FIGURES, all, recording.withUnanswered());
+            if (places != null) {
+                places.measureWithUnanswered(recording.withUnanswered());
+            }
         }
     }
 
@@ -207,6 +230,9 @@ public final class OperationStats {
             figures(kind, histogram, measures);
         });
         figures("all", all, measures);
+        if (places != null) {
+            places.measure(measures);
+        }
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * Writes a history in Jepsen's format, one event per line in order of time, with {@code :index}, {@code :time}, {@code
- * :process}, {@code :type}, {@code :f} and {@code :value [key value]}, as in tests with independent keys. An operation
+ * :process}, {@code :type}, {@code :f} and {@code :value [key value]}, as in tests with independent keys, and {@code :place} if clients are at several. An operation
  * with an unknown outcome has only an invocation, which Jepsen's checkers treat as {@code :info}. If an invocation and
  * a completion have the same time, the invocation comes first, unless it follows the completion in the same process.
  */
@@ -31,7 +31,7 @@ public final class EdnHistoryWriter {
     public static void write(History history, Writer out) throws IOException {
         List<Event> events = events(history);
         for (int index = 0; index < events.size(); index++) {
-            out.write(line(index, events.get(index)));
+            out.write(line(index, events.get(index), history.places()));
         }
     }
 
@@ -55,14 +55,18 @@ public final class EdnHistoryWriter {
         return events;
     }
 
-    private static String line(int index, Event event) {
+    private static String line(int index, Event event, List<String> places) {
         Operation operation = event.operation();
         return "{:index " + index
                 + ", :time " + event.time()
                 + ", :process " + operation.process()
                 + ", :type " + type(event)
                 + ", :f " + function(operation.action())
-                + ", :value [" + EdnText.written(operation.action().key()) + " " + value(event) + "]}\n";
+                + ", :value [" + EdnText.written(operation.action().key()) + " " + value(event) + "]"
+                + (places.isEmpty()
+                        ? ""
+                        : ", :place " + EdnText.written(places.get(operation.process() % places.size())))
+                + "}\n";
     }
 
     private static String type(Event event) {

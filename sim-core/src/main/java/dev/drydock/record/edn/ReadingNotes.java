@@ -17,9 +17,10 @@ final class ReadingNotes {
     private static final int LONGEST = 40;
 
     /** Fields that say where an operation ran or what it cost, not what it did or when. */
-    private static final Pattern HARMLESS = Pattern.compile("(node|host|server|endpoint|leader|replica|peer|member"
-            + "|thread|logger|trace|span|test|run)(s|id|name)?|level|severity|caller|latency.*|duration.*|elapsed.*"
-            + "|exception|stacktrace|debug|final|msg|message|comment|note|metadata|attempts?|retries");
+    private static final Pattern HARMLESS =
+            Pattern.compile("(node|host|server|endpoint|leader|replica|peer|member|place"
+                    + "|thread|logger|trace|span|test|run)(s|id|name)?|level|severity|caller|latency.*|duration.*|elapsed.*"
+                    + "|exception|stacktrace|debug|final|msg|message|comment|note|metadata|attempts?|retries");
 
     private final Map<String, String> sentences = new LinkedHashMap<>();
     private final Set<String> seen = new LinkedHashSet<>();

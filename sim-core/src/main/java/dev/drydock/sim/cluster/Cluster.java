@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.node.HeadStart;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
@@ -124,7 +125,10 @@ final class Cluster<S, M extends Message> {
             GroupSpec group, ProtocolSpec<S, M, ?> protocol, Surroundings around, NodeObserver<S> observer) {
         Protocol<S, M> shared = protocol.create();
         for (int number = 1; number <= group.count(); number++) {
-            SimNode<S, M> node = new SimNode<>(number, shared, around, observer);
+            Protocol<S, M> own = group.leaders().isEmpty()
+                    ? shared
+                    : new HeadStart<>(shared, group.leaders().getFirst());
+            SimNode<S, M> node = new SimNode<>(number, own, around, observer);
             if (!group.initialLog().isEmpty()) {
                 node.disk()
                         .preload(protocol.provider()

@@ -198,6 +198,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
         if (cluster.clients != null && cluster.clients.begun() == 0) {
             all.add("no client ever began an operation");
         }
+        cluster.recorder.leadership.missing().ifPresent(all::add);
         if (cluster.faults != null) {
             all.addAll(cluster.faults.missing());
         }
@@ -233,6 +234,11 @@ public final class ClusterRun<S, M extends Message> implements Part {
     @Override
     public List<SeriesPoint> series() {
         return cluster.recorder.operations == null ? List.of() : cluster.recorder.operations.series(end);
+    }
+
+    @Override
+    public List<String> clientPlaces() {
+        return spec.clientPlaces();
     }
 
     @Override

@@ -217,4 +217,16 @@ public record ClusterSpec(
             case FaultSpec.RandomFaults random -> List.of();
         };
     }
+
+    /** Returns the places that the clients take in turn, as in {@link dev.drydock.record.History#places}. */
+    public List<String> clientPlaces() {
+        if (workload.isEmpty()) {
+            return List.of();
+        }
+        List<Place> own = workload.get().clients().places();
+        List<Place> sites = own.isEmpty() ? group.places() : own;
+        return sites.stream().allMatch(sites.getFirst()::equals)
+                ? List.of()
+                : sites.stream().map(Place::toString).toList();
+    }
 }

@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
  * @param down nodes that are not started
  * @param spares nodes that run but are not members at first; not all of them
  * @param containers which containers the nodes run in; empty for nodes that run from the start
+ * @param leaders where the leader is to be: the first of these nodes gets a {@link dev.drydock.engine.node.HeadStart}; empty to
+ *     leave it to chance
  */
 public record GroupSpec(
         ProtocolSpec<?, ?, ?> protocol,
@@ -23,7 +25,8 @@ public record GroupSpec(
         List<Integer> initialLog,
         List<NodeId> down,
         List<NodeId> spares,
-        Optional<ContainerNodes> containers) {
+        Optional<ContainerNodes> containers,
+        List<NodeId> leaders) {
     private static final int MOST_NODES = 101;
 
     public GroupSpec {
@@ -44,6 +47,8 @@ public record GroupSpec(
         }
         requireNodes(down, count);
         requireNodes(spares, count);
+        leaders = List.copyOf(leaders);
+        requireNodes(leaders, count);
         if (spares.size() == count) {
             throw new IllegalArgumentException(
                     "not every node can be a spare: a group needs at least one initial member");
@@ -53,6 +58,17 @@ public record GroupSpec(
                     "nodes in containers start with their containers; remove 'down' from the group");
         }
         protocol.check(count - spares.size());
+    }
+
+    /** Creates nodes of which any may become the first leader. */
+    public GroupSpec(
+            ProtocolSpec<?, ?, ?> protocol,
+            List<Place> places,
+            List<Integer> initialLog,
+            List<NodeId> down,
+            List<NodeId> spares,
+            Optional<ContainerNodes> containers) {
+        this(protocol, places, initialLog, down, spares, containers, List.of());
     }
 
     /** Creates nodes that run from the start, without containers. */
@@ -72,12 +88,12 @@ public record GroupSpec(
 
     /** Returns the same group with these spares. */
     public GroupSpec withSpares(List<NodeId> others) {
-        return new GroupSpec(protocol, places, initialLog, down, others, containers);
+        return new GroupSpec(protocol, places, initialLog, down, others, containers, leaders);
     }
 
     /** Returns the same group in these containers. */
     public GroupSpec in(ContainerNodes these) {
-        return new GroupSpec(protocol, places, initialLog, down, spares, Optional.of(these));
+        return new GroupSpec(protocol, places, initialLog, down, spares, Optional.of(these), leaders);
     }
 
     /** Returns a group of nodes at one place, all up, with empty logs. */

@@ -1,7 +1,6 @@
 package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.LargeValue;
-
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Role;
@@ -50,7 +49,9 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         MeasureSpec measure = spec.measure();
         this.leadership =
                 new Leadership(nodes.size(), measure.window(), around.network().traffic());
-        this.operations = spec.workload().isPresent() ? new OperationStats(measure.window()) : null;
+        leadership.expectLeaderAmong(spec.group().leaders());
+        this.operations =
+                spec.workload().isPresent() ? new OperationStats(measure.window(), spec.clientPlaces()) : null;
         this.downBands = new int[nodes.size()];
         this.pauseBands = new int[nodes.size()];
         Arrays.fill(downBands, -1);

@@ -81,6 +81,11 @@ public interface Part {
         return List.of();
     }
 
+    /** Returns the places of clients, as in {@link dev.drydock.record.History#places}. */
+    default List<String> clientPlaces() {
+        return List.of();
+    }
+
     /** Returns the operations of clients in order of invocation. */
     default List<Operation> operations() {
         return List.of();

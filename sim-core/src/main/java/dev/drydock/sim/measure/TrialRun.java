@@ -216,6 +216,7 @@ public final class TrialRun {
         List<ReplicaPoint> replicas = new ArrayList<>();
         List<MachineReplicas> machines = new ArrayList<>();
         List<Operation> operations = new ArrayList<>();
+        List<String> places = new ArrayList<>();
         Recording recording = new Recording();
         for (Part part : parts) {
             measuring.accept(part, measures);
@@ -230,6 +231,7 @@ public final class TrialRun {
             replicas.addAll(part.replicas());
             machines.addAll(part.machines());
             operations.addAll(part.operations());
+            places.addAll(part.clientPlaces());
         }
         parts.forEach(part -> part.censored(measures, censored));
         recording.accounted().ifPresent(verdict -> addBeforeProgress(verdicts, verdict));
@@ -258,7 +260,7 @@ public final class TrialRun {
                 machines,
                 null,
                 recording.tracks());
-        return new TrialOutcome(record, new History(operations), latencies, counts, recording.withUnanswered());
+        return new TrialOutcome(record, new History(operations, places), latencies, counts, recording.withUnanswered());
     }
 
     /** The verdict on progress stays the last. */

@@ -117,7 +117,8 @@ final class GroupMembers {
                 folder,
                 group.initialLog().isEmpty() ? 0 : group.initialLog().get(node.number() - 1),
                 clock(),
-                trace);
+                trace,
+                group.leaders().isEmpty() ? 0 : group.leaders().getFirst().number());
     }
 
     private SortedMap<Integer, LinkPlan> links(NodeId node) {

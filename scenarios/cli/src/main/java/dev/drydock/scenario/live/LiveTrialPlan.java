@@ -192,7 +192,11 @@ final class LiveTrialPlan {
                 collected.missing(),
                 collected.counted(),
                 load.map(clients -> clients.offered(operations.orElseThrow())).orElse(0L),
-                services.stream().findFirst().flatMap(service -> service.lists(collected, window)));
+                services.stream().findFirst().flatMap(service -> service.lists(collected, window)),
+                spec.cluster()
+                        .map(cluster -> new TrialData.Layout(
+                                cluster.clientPlaces(), cluster.group().leaders()))
+                        .orElse(TrialData.Layout.NONE));
     }
 
     /** The timeline does not show how a registry filled its lists before the run. */

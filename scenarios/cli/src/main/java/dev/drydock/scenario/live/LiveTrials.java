@@ -201,7 +201,9 @@ public final class LiveTrials implements TrialRunner {
                                 Checks.DURABLE,
                                 "after all nodes were killed at once, only " + answered + " of " + reads.size()
                                         + " keys could be read back"));
-        return outcome.with(outcome.record().withVerdicts(verdicts), new History(all));
+        return outcome.with(
+                outcome.record().withVerdicts(verdicts),
+                new History(all, outcome.history().places()));
     }
 
     /** Host measurements of all trials so far. */

@@ -103,6 +103,13 @@ final class NodeKeys {
                         List.of(),
                         "The place of each node, n1 first: region, region/zone or region/zone/rack.",
                         NodeGroup::places)
+                .optional(
+                        "leader",
+                        NameForms.END,
+                        "The node, or the place of a node, that wins the first election. Later elections are open to all."
+                                + " Default: any node.",
+                        "n1",
+                        NodeGroup::leader)
                 .key(
                         "initialLog",
                         new ListForm<>(count(0), false),
@@ -171,7 +178,8 @@ final class NodeKeys {
                 logs,
                 map.the("down"),
                 spares,
-                workload.map(name -> new ContainerNodes(name, volume)));
+                workload.map(name -> new ContainerNodes(name, volume)),
+                map.maybe("leader"));
     }
 
     private static final RecordForm<ClockSpec> CLOCK = RecordForm.<ClockSpec>of("a clock such as { offset: -5ms..5ms }")

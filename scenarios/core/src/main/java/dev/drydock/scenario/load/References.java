@@ -43,7 +43,9 @@ final class References {
         regions = regions(document.root().under("network"));
         nodesAreClear = group.isPresent()
                 && group.get().entries().keySet().stream()
-                        .allMatch(List.of("protocol", "count", "place", "initialLog", "down", "spares")::contains)
+                        .allMatch(
+                                List.of("protocol", "count", "place", "leader", "initialLog", "down", "spares")
+                                        ::contains)
                 && !document.isWrongAt("nodes.group", List.of("count", "place"));
     }
 

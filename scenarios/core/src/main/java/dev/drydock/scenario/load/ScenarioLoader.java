@@ -2,7 +2,9 @@ package dev.drydock.scenario.load;
 
 import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.scenario.Expect;
+import dev.drydock.scenario.MeasuredPlaces;
 import dev.drydock.scenario.NodeGroup;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
@@ -28,7 +30,9 @@ import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.service.traffic.RequestDraws;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -86,6 +90,7 @@ public final class ScenarioLoader {
         Remarks found = new Remarks(protocols, form);
         List<Variant> variants = variants(text, settings, document, scenario, composing, found);
         found.complain();
+        checkPlaces(scenario, variants, document);
         List<Remark> remarks = new ArrayList<>(found.all(document, variants));
         if (document.isModelled() && scenario.equals(read(text.unmodelled(settings), text, settings))) {
             remarks.add(Remark.withoutEffect(
@@ -101,6 +106,25 @@ public final class ScenarioLoader {
         expectations.refuseAllBut(settings.isEmpty() ? List.of() : expectationsAsWritten(text, composing), document);
         remarks.add(expectations.remark());
         return new Loaded(expectations.without(), variants, remarks);
+    }
+
+    /** Refuses measures of places at which no variant has clients. */
+    private void checkPlaces(Scenario scenario, List<Variant> variants, Document document) throws Mistakes {
+        Map<String, String> keys = new LinkedHashMap<>();
+        for (int i = 0; i < scenario.expect().size(); i++) {
+            Expect expect = scenario.expect().get(i);
+            if ((expect instanceof Expect.With with ? with.claim() : expect) instanceof Expect.Bound bound) {
+                keys.put(bound.measure().name(), "expect[" + i + "]");
+            }
+        }
+        scenario.answer().forEach(name -> keys.put(name, "answer"));
+        scenario.measure().precision().bounds().keySet().forEach(name -> keys.put(name, "measure.precision"));
+        keys.keySet().removeIf(name -> PlaceMeasures.placeOf(name).isEmpty());
+        if (!keys.isEmpty()) {
+            MeasuredPlaces places = MeasuredPlaces.of(variants, protocols);
+            keys.forEach((name, key) -> places.problem(name).ifPresent(document.at(key)::mistake));
+            document.complain();
+        }
     }
 
     /** Finds settings of keys whose values come from the sweep. */
@@ -144,6 +168,7 @@ public final class ScenarioLoader {
         Optional<Scenario> scenario = form.read(document.root());
         References.check(document);
         scenario.ifPresent(read -> checkAdministrable(read, document));
+        scenario.ifPresent(read -> LeaderCheck.check(read, document));
         scenario.ifPresent(read -> checkInterval(read, document));
         if (scenario.isPresent() && !document.isWrong()) {
             try {

@@ -1,9 +1,7 @@
 package dev.drydock.scenario.remark;
 
-import dev.drydock.sim.service.spec.TrafficSpec;
-
 import dev.drydock.scenario.Scenario;
-
+import dev.drydock.sim.service.spec.TrafficSpec;
 import java.util.List;
 
 /** Finds a {@code load} that counts work which is cancelled. */

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.remark;
 
+import dev.drydock.engine.node.HeadStart;
 import dev.drydock.paxos.multi.MultiPaxosOptions;
 import dev.drydock.raft.RaftOptions;
 import dev.drydock.sim.cluster.ClusterSpec;
@@ -47,6 +48,22 @@ final class GroupNeeds implements RemarkRule {
             NEEDS.forEach(need -> need.check(view, "", view));
             requirePreferredLeaders(view, cluster(view));
         }
+    }
+
+    /** Finds a leader that is placed in a protocol without one. That is worth a warning even if other variants have one. */
+    static List<Remark> leaderless(VariantView view) {
+        return view.trial().cluster().map(ClusterSpec::group).stream()
+                .filter(group -> !group.leaders().isEmpty()
+                        && !HeadStart.hasLeader(group.protocol().create(), group.members()))
+                .map(group -> group.protocol().provider())
+                .map(protocol -> new Remark(
+                        "nodes.group.leader",
+                        "has no effect under " + protocol.name() + ": "
+                                + (Providers.isBuiltIn(protocol)
+                                        ? "it has no leader"
+                                        : "its nodes report no role when they start"),
+                        "remove the key unless another variant needs it"))
+                .toList();
     }
 
     private static void requirePreferredLeaders(VariantView view, ClusterSpec cluster) {

@@ -16,17 +16,25 @@ final class NeverRepeated implements RemarkRule {
             Optional<CallerOptions> caller =
                     service.caller().filter(CallerOptions.class::isInstance).map(CallerOptions.class::cast);
             boolean fansOut = service.fanOut().filter(each -> each.count() > 1).isPresent();
-            boolean forFanOut = fansOut && service.caller().isEmpty() && service.fanOut().orElseThrow().workPer().isEmpty();
-            if (!forFanOut && (service.caller().isEmpty() || caller.map(CallerOptions::mostAttempts).orElse(2) == 1)) {
+            boolean forFanOut = fansOut
+                    && service.caller().isEmpty()
+                    && service.fanOut().orElseThrow().workPer().isEmpty();
+            if (!forFanOut
+                    && (service.caller().isEmpty()
+                            || caller.map(CallerOptions::mostAttempts).orElse(2) == 1)) {
                 view.remark(
                         key + ".workPer",
-                        "every request of " + service.name() + " has only one attempt" + (fansOut ? " for each server" : ""),
+                        "every request of " + service.name() + " has only one attempt"
+                                + (fansOut ? " for each server" : ""),
                         fansOut
                                 ? "use fanOut.workPer for the work of the servers that it asks, and remove this key"
                                 : "add retries or a hedge under caller, or remove the key");
             }
             if (!fansOut) {
-                view.remark(key + ".fanOut.workPer", "a request asks only one server", "raise fanOut.count, or remove the key");
+                view.remark(
+                        key + ".fanOut.workPer",
+                        "a request asks only one server",
+                        "raise fanOut.count, or remove the key");
             }
             if (caller.filter(own -> own.timeoutNanos().isEmpty())
                             .flatMap(CallerOptions::retries)

@@ -86,7 +86,12 @@ public final class Remarks {
                         values.forEach(value -> unclear.computeIfAbsent(key, each -> new LinkedHashSet<>())
                                 .add(new Remark(key, value.meaning(), value.clearer()))));
         VariantView view = new VariantView(variant, variant.trial(protocols), document);
-        Stream.of(ScaledProfiles.remarks(variant), CancelledCopies.remarks(variant), DiscoveryNeeds.replaced(view), QueueNeeds.idleConsumers(variant))
+        Stream.of(
+                        ScaledProfiles.remarks(variant),
+                        CancelledCopies.remarks(variant),
+                        DiscoveryNeeds.replaced(view),
+                        GroupNeeds.leaderless(view),
+                        QueueNeeds.idleConsumers(variant))
                 .flatMap(List::stream)
                 .forEach(remark -> unclear.computeIfAbsent(remark.key(), each -> new LinkedHashSet<>())
                         .add(remark));

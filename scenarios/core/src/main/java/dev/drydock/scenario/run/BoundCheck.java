@@ -6,6 +6,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
@@ -99,6 +100,7 @@ record BoundCheck(
         return expects.stream()
                 .anyMatch(expect -> expect instanceof Expect.Bound other
                         && other.measure().owner().equals(latency.owner())
+                        && PlaceMeasures.placeOf(other.measure().name()).equals(PlaceMeasures.placeOf(latency.name()))
                         && (other.measure().is(Traits.Kind.LOSS)
                                 || other.measure().plainName().equals(Measures.ERRORS)));
     }

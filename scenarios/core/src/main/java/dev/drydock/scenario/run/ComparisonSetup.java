@@ -6,6 +6,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.VariantNames;
 import dev.drydock.scenario.EntryMeasures;
+import dev.drydock.scenario.MeasuredPlaces;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
@@ -139,6 +140,9 @@ final class ComparisonSetup {
             throw new InputException(
                     "--measure: neither higher nor lower " + wanted + " is better, so it cannot rank policies");
         }
+        MeasuredPlaces.of(loaded.variants(), protocols).problem(wanted).ifPresent(problem -> {
+            throw new InputException("--measure: " + problem);
+        });
         Measures.serviceOf(wanted).ifPresent(service -> {
             List<String> services =
                     scenario.services().stream().map(ServiceSpec::name).toList();

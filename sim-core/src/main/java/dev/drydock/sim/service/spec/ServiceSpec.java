@@ -192,7 +192,8 @@ public record ServiceSpec(
      */
     public boolean legsShareWork() {
         WorkPer usual = caller.isEmpty() ? workPer : WorkPer.ATTEMPT;
-        return fanOut.filter(each -> each.workPer().orElse(usual) == WorkPer.REQUEST).isPresent();
+        return fanOut.filter(each -> each.workPer().orElse(usual) == WorkPer.REQUEST)
+                .isPresent();
     }
 
     /** Returns true if a request has parts: it asks several servers, or other services. */

@@ -1,0 +1,137 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Action;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Operation;
+import dev.drydock.record.Outcome;
+import dev.drydock.record.PlaceMeasures;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The latencies and losses of operations by the place of their client. It keeps each time and sorts them at the end: a
+ * histogram for each place and kind would take megabytes in every trial, and the history takes far more than these times.
+ */
+final class PlaceLatencies {
+    private static final int READ = 0;
+    private static final int WRITE = 1;
+    private static final int CAS = 2;
+
+    private final SortedMap<String, Tally[]> byPlace = new TreeMap<>();
+
+    /** The tallies of each site of clients; sites at the same place share them. */
+    private final Tally[][] bySite;
+
+    /** A growing list of times. */
+    private static final class Times {
+        private long[] nanos = new long[0];
+        private int size;
+
+        void add(long time) {
+            if (size == nanos.length) {
+                nanos = Arrays.copyOf(nanos, 2 * size + 16);
+            }
+            nanos[size++] = time;
+        }
+    }
+
+    /** The operations of one kind from one place. */
+    private static final class Tally {
+        private final Times succeeded = new Times();
+
+        /** The ages at which operations without an answer were given up. */
+        private final Times unanswered = new Times();
+
+        private long ended;
+        private long lost;
+    }
+
+    /** @param places as in {@link dev.drydock.record.History#places}; not empty */
+    PlaceLatencies(List<String> places) {
+        bySite = new Tally[places.size()][];
+        for (int site = 0; site < bySite.length; site++) {
+            bySite[site] = byPlace.computeIfAbsent(
+                    places.get(site), place -> new Tally[] {new Tally(), new Tally(), new Tally()});
+        }
+    }
+
+    /** Records the end of an operation that began after the warm-up. */
+    void ended(long now, Operation operation) {
+        int kind = operation.action() instanceof Action.Read
+                ? READ
+                : operation.action() instanceof Action.Write ? WRITE : CAS;
+        Tally tally = bySite[operation.process() % bySite.length][kind];
+        tally.ended++;
+        if (operation.outcome() == Outcome.OK) {
+            tally.succeeded.add(operation.latencyNanos());
+        } else if (!OperationStats.isRefused(operation)) {
+            tally.lost++;
+            if (operation.outcome() == Outcome.INFO) {
+                tally.unanswered.add(now - operation.intendedNanos());
+            }
+        }
+    }
+
+    /** Adds the measures of every place and kind that had an operation. */
+    void measure(Map<String, Double> measures) {
+        byPlace.forEach((place, all) -> PlaceMeasures.KINDS.forEach(kind -> {
+            List<Tally> tallies = of(kind, all);
+            long ended = tallies.stream().mapToLong(tally -> tally.ended).sum();
+            long lost = tallies.stream().mapToLong(tally -> tally.lost).sum();
+            if (ended > 0) {
+                measures.put(PlaceMeasures.name(place, PlaceMeasures.lostOf(kind)), lost / (double) ended);
+                figures(
+                        PlaceMeasures.name(place, kind),
+                        tallies.stream().map(tally -> tally.succeeded).toList(),
+                        measures);
+            }
+        }));
+    }
+
+    /** Adds the latencies with unanswered operations at their ages, where there are any. */
+    void measureWithUnanswered(Map<String, Double> measures) {
+        byPlace.forEach((place, all) -> PlaceMeasures.KINDS.forEach(kind -> {
+            List<Tally> tallies = of(kind, all);
+            if (tallies.stream().anyMatch(tally -> tally.unanswered.size > 0)) {
+                List<Times> times = tallies.stream()
+                        .flatMap(tally -> Stream.of(tally.succeeded, tally.unanswered))
+                        .toList();
+                figures(PlaceMeasures.name(place, kind), times, measures);
+            }
+        }));
+    }
+
+    private static List<Tally> of(String kind, Tally[] all) {
+        return kind.equals("all") ? List.of(all) : List.of(all[kind.equals("read") ? READ : WRITE]);
+    }
+
+    private static void figures(String name, List<Times> parts, Map<String, Double> measures) {
+        long[] sorted = new long[parts.stream().mapToInt(part -> part.size).sum()];
+        if (sorted.length == 0) {
+            return;
+        }
+        int filled = 0;
+        for (Times part : parts) {
+            System.arraycopy(part.nanos, 0, sorted, filled, part.size);
+            filled += part.size;
+        }
+        Arrays.sort(sorted);
+        double sum = 0;
+        for (long time : sorted) {
+            sum += (double) time;
+        }
+        for (String figure : PlaceMeasures.FIGURES) {
+            measures.put(name + "." + figure, figure.equals("mean") ? sum / sorted.length : percentile(sorted, figure));
+        }
+    }
+
+    /** Returns the value at the nearest rank, as histograms do. */
+    private static double percentile(long[] sorted, String figure) {
+        long perMille = Math.round(10 * Measures.percentileOf(figure));
+        return (double) sorted[(int) ((perMille * sorted.length + 999) / 1000) - 1];
+    }
+}
