@@ -47,7 +47,8 @@ public final class ClientPlacesSection implements SectionProvider {
         List<Block> blocks = new ArrayList<>(run.variants().size() == 1 ? List.of() : sideBySide(run, places));
         blocks.addAll(ByVariant.of(run, variant -> table(variant, places)));
         blocks.add(new Block.Note("Successful operations by the place of their client, as means over the trials. Each"
-                + " figure is a measure, such as " + PlaceMeasures.name(places.getFirst(), USUAL) + "."));
+                + " figure is a measure, such as " + PlaceMeasures.name(places.getFirst(), USUAL)
+                + "; measures.csv has its confidence interval."));
         return blocks;
     }
 
@@ -104,7 +105,7 @@ public final class ClientPlacesSection implements SectionProvider {
         }
         List<Column> columns = new ArrayList<>(List.of(Column.text("operations")));
         for (String figure : PlaceMeasures.FIGURES) {
-            Column column = Column.number(figure.replace("p999", "p99.9"));
+            Column column = Column.numberOf(figure.replace("p999", "p99.9"));
             columns.add(figure.equals("p90") || figure.equals("p999") ? column.ifItFits() : column);
         }
         columns.add(Column.number("given up"));
@@ -118,8 +119,7 @@ public final class ClientPlacesSection implements SectionProvider {
     }
 
     private static Cell cell(VariantRecord variant, MeasureSummary summary) {
-        Cell cell = Cell.of(summary.mean().value(), summary.measure().unit()).shownAs(Means.value(variant, summary));
-        return summary.min() < summary.max() ? cell.withDetail(Means.interval(summary)) : cell;
+        return Cell.of(summary.mean().value(), summary.measure().unit()).shownAs(Means.value(variant, summary));
     }
 
     private static Optional<MeasureSummary> summary(VariantRecord variant, String place, String plainName) {

@@ -87,6 +87,7 @@ final class DefinedNames {
             case "dead-letter-exchange", "deadLetterTopic" ->
                 root.under("queues").keys();
             case "place" -> places();
+            case "leader" -> nodesAndPlaces();
             case "down", "spares" -> nodes();
             case "containers", "on", "update", "scale", "rollback" ->
                 root.under("nodes", "containers").keys();
