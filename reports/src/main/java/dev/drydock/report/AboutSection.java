@@ -48,7 +48,8 @@ final class AboutSection {
 
     private static String trials(RunRecord run) {
         int variants = run.variants().size();
-        String each = Quantities.count(run.trialsPlanned());
+        String each = Variants.trialsEach(run).replaceFirst(" trials?$", "")
+                + (run.interrupted() ? " of " + Quantities.count(run.trialsPlanned()) : "");
         return variants == 1 ? each : each + " for each of " + variants + " variants";
     }
 

@@ -21,7 +21,10 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.failure.FailureSection;
+import dev.drydock.report.wording.Detailed;
+import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.Words;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.DetailsTag;
 import j2html.tags.specialized.LiTag;
@@ -40,9 +43,19 @@ final class CheckSection {
      */
     static DomContent of(RunRecord run, Optional<FailureSection> failure) {
         List<String> labels = VariantNames.labels(run);
+        List<Integer> listed = IntStream.range(0, labels.size())
+                .filter(i -> labels.size() <= Detailed.MOST
+                        || !RunOutcome.isAllWell(run.variants().get(i)))
+                .boxed()
+                .toList();
+        int well = labels.size() - listed.size();
         return section(
                 h2("Expectations and checks"),
-                each(IntStream.range(0, labels.size()).boxed().toList(), i -> {
+                iff(
+                        well > 0,
+                        p("In " + Quantities.count((long) well) + " of " + Words.counted(labels.size(), "variant")
+                                + ", every expectation was met and every check held.")),
+                each(listed, i -> {
                     VariantRecord variant = run.variants().get(i);
                     Predicate<String> isAbove = what ->
                             failure.filter(above -> above.shows(i, what)).isPresent();

@@ -13,11 +13,15 @@ import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.course.CourseFigure;
 import dev.drydock.report.curves.CurveFigures;
 import dev.drydock.report.live.LiveFigure;
+import dev.drydock.report.sweep.SweepFigures;
+import dev.drydock.report.wording.Places;
+import dev.drydock.report.wording.PortableRun;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,8 +30,8 @@ import javax.imageio.ImageIO;
 import org.knowm.xchart.XYChart;
 
 /**
- * Figures of a run for papers and slides: PNG files with twice the resolution of a screen. A machine without fonts gets a
- * warning instead, because a run must not fail for a figure.
+ * Figures of a run for papers and slides: PNG files with twice the resolution of a screen, and SVG files of a sweep. A
+ * machine without fonts gets a warning instead of the PNG files, because a run must not fail for a figure.
  */
 final class Figures {
     private static final int SCALE = 2;
@@ -43,7 +47,7 @@ final class Figures {
     /**
      * Figures of a run that are not yet written.
      *
-     * @param pictures PNG data by file name
+     * @param pictures their bytes by file name
      * @param warning sentence for the user if this machine cannot draw, with the reason and a fix
      */
     record Drawing(SortedMap<String, byte[]> pictures, Optional<String> warning) {
@@ -64,6 +68,14 @@ final class Figures {
 
     /** Draws the figures, as far as this machine can. */
     static Drawing of(RunRecord run, Optional<LiveComparison> beside) {
+        Drawing drawing = painted(run, beside);
+        new SweepFigures(Places.in(PortableRun.of(run)))
+                .files()
+                .forEach((name, svg) -> drawing.pictures().put(name, svg.getBytes(StandardCharsets.UTF_8)));
+        return drawing;
+    }
+
+    private static Drawing painted(RunRecord run, Optional<LiveComparison> beside) {
         try {
             System.setProperty("java.awt.headless", "true");
             ImageIO.setUseCache(false);

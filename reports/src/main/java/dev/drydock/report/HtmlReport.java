@@ -24,6 +24,8 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.player.PlayerControls;
 import dev.drydock.report.player.PlayerData;
+import dev.drydock.report.sweep.SweepSection;
+import dev.drydock.report.sweep.SweptAxis;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
 import dev.drydock.report.wording.Quantities;
@@ -36,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * HTML report of a run: a single file that works offline and loads nothing. Its content security policy allows only the
@@ -56,8 +57,10 @@ public final class HtmlReport {
     /** Ranks of sections; see {@link dev.drydock.record.SectionProvider#rank}. */
     private static final int LIVE_OR_RANKING = 100;
 
+    private static final int CURVES = 130;
     private static final int MATRIX = 150;
     private static final int KEY_FIGURES = 200;
+    private static final int CURVES_OF_TWO_POINTS = 250;
     private static final int COURSE = 300;
     private static final int COURSE_OF_RANKING = 580;
 
@@ -91,15 +94,18 @@ public final class HtmlReport {
         live.ifPresent(found -> numbers.put("live-data", found.toJson()));
         Optional<PlayerCommand> play = PlayerCommand.of(run);
         play.ifPresent(command -> numbers.put(PlayerData.ID, PlayerData.of(run, command)));
+        Optional<SweepSection> sweep = SweepSection.of(whole);
+        sweep.ifPresent(section -> numbers.put(SweepSection.DATA, section.json()));
         Optional<FailureSection> failure = FailureSection.of(run);
         Optional<ConflictFigure> conflicts = failure.flatMap(FailureSection::conflicts);
         conflicts.ifPresent(figure -> numbers.putAll(figure.data()));
-        List<String> scripts = new ArrayList<>(List.of(pageScript(beside.isPresent())));
+        List<String> scripts = new ArrayList<>(List.of(pageScript(beside.isPresent(), sweep.isPresent())));
         conflicts.ifPresent(figure -> scripts.add(ConflictFigure.script()));
         return PageFrame.render(
                 run.title(),
                 resource("report.css")
                         + (beside.isPresent() ? resource("live.css") : "")
+                        + (sweep.isPresent() ? resource("sweep.css") : "")
                         + (failure.isPresent() ? FailureSection.styles() : ""),
                 scripts,
                 Optional.of(charts),
@@ -112,7 +118,8 @@ public final class HtmlReport {
                                                 run,
                                                 data,
                                                 beside.map(found -> LiveSection.of(run, found, live.orElseThrow())),
-                                                failure),
+                                                failure,
+                                                sweep),
                                         Ranked::content),
                                 play.isPresent() ? PlayerControls.elsewhere() : PageFrame.nothing())
                         .attr("data-caption", caption(run)));
@@ -124,7 +131,8 @@ public final class HtmlReport {
      */
     public static List<String> scriptHashes() {
         return List.of(
-                PageFrame.hash(pageScript(false)),
+                PageFrame.hash(pageScript(false, false)),
+                PageFrame.hash(pageScript(false, true)),
                 PageFrame.hash(ConflictFigure.script()),
                 ChartLibrary.installed().hash());
     }
@@ -134,7 +142,11 @@ public final class HtmlReport {
 
     /** Returns all sections by rank: those that only a page has, and those that are described as blocks. */
     private static List<Ranked> sections(
-            RunRecord run, PageData data, Optional<DomContent> live, Optional<FailureSection> failure) {
+            RunRecord run,
+            PageData data,
+            Optional<DomContent> live,
+            Optional<FailureSection> failure,
+            Optional<SweepSection> sweep) {
         List<Contest> contests = Contest.of(run);
         boolean ranks = live.isEmpty() && run.comparing() != null;
         List<Ranked> all = new ArrayList<>(List.of(
@@ -148,12 +160,14 @@ public final class HtmlReport {
                 new Ranked(1000, MeasureSection.of(run)),
                 new Ranked(1100, ScenarioSection.of(run))));
         live.ifPresent(section -> all.add(new Ranked(LIVE_OR_RANKING, section)));
+        boolean curved = sweep.isPresent() && SweptAxis.main(run).isPresent();
+        sweep.ifPresent(section -> all.add(new Ranked(curved ? CURVES : CURVES_OF_TWO_POINTS, section.html())));
         if (ranks) {
             ComparisonSection comparison = new ComparisonSection(run, contests);
             all.add(new Ranked(LIVE_OR_RANKING, comparison.ranking()));
             all.add(new Ranked(120, comparison.pairs()));
         }
-        all.add(new Ranked(proof(run, live.isPresent() || ranks) + 1, AboutSection.of(run, live.isPresent())));
+        all.add(new Ranked(proof(run, live.isPresent() || ranks, curved) + 1, AboutSection.of(run, live.isPresent())));
         BlockHtml blocks = new BlockHtml();
         Sections.of(run).forEach(section -> all.add(new Ranked(section.rank(), blocks.of(section))));
         all.sort(Comparator.comparingInt(Ranked::rank));
@@ -161,9 +175,11 @@ public final class HtmlReport {
     }
 
     /** Returns the rank of the picture that proves the answer; the question comes right after it. */
-    private static int proof(RunRecord run, boolean isLiveOrRanking) {
+    private static int proof(RunRecord run, boolean isLiveOrRanking, boolean isCurved) {
         if (isLiveOrRanking) {
             return LIVE_OR_RANKING;
+        } else if (isCurved) {
+            return CURVES;
         }
         return Matrix.of(run).isPresent() ? MATRIX : run.variants().size() > 1 ? KEY_FIGURES : COURSE;
     }
@@ -176,11 +192,17 @@ public final class HtmlReport {
     }
 
     /** The page's scripts, wrapped in a scope. */
-    private static String pageScript(boolean live) {
-        Stream<String> own =
-                Stream.concat(PAGE_SCRIPTS.stream(), live ? Stream.of("live.js", "page.js") : Stream.of("page.js"));
+    private static String pageScript(boolean live, boolean sweep) {
+        List<String> own = new ArrayList<>(PAGE_SCRIPTS);
+        if (live) {
+            own.add("live.js");
+        }
+        own.add("page.js");
+        if (sweep) {
+            own.add("sweep.js");
+        }
         return PageFrame.scoped(
-                ChartLibrary.loader() + own.map(HtmlReport::resource).collect(Collectors.joining("\n")));
+                ChartLibrary.loader() + own.stream().map(HtmlReport::resource).collect(Collectors.joining("\n")));
     }
 
     private static String resource(String name) {

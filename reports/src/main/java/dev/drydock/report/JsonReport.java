@@ -45,7 +45,9 @@ public record JsonReport(
         @Json("Initial part of each trial that is excluded from the measures.")
         long warmup,
 
-        @Json("Planned trials of each variant.") int trialsPlanned,
+        @Json("Planned trials of each variant; with a precision, the most that a variant took.")
+        int trialsPlanned,
+
         @Json("Whether the run was stopped early.") boolean interrupted,
         @Json("Trials of all variants.") AllTrials allTrials,
 

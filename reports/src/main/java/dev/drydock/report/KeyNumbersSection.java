@@ -20,12 +20,15 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TdTag;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -73,8 +76,10 @@ final class KeyNumbersSection {
     }
 
     private static DomContent comparison(RunRecord run) {
-        List<Measure> measures = Variants.headlines(run);
+        List<Measure> measures = SweepMeasures.headlines(run);
         List<String> labels = VariantNames.labels(run);
+        Map<Measure, OptionalInt> best = new LinkedHashMap<>();
+        measures.forEach(measure -> best.put(measure, Variants.best(run, measure)));
         return section(
                 h2(run.comparing() == null ? "Comparison" : "Key figures"),
                 p("Means over the trials with " + Quantities.percent(Variants.confidence(run))
@@ -95,18 +100,17 @@ final class KeyNumbersSection {
                                                 .toList(),
                                         i -> tr(
                                                 th(labels.get(i)).attr("scope", "row"),
-                                                each(measures, measure -> cell(run, i, measure)))))))
+                                                each(measures, measure -> cell(run, i, measure, best.get(measure))))))))
                         .withClass("scroll")
                         .attr("tabindex", "0"));
     }
 
-    private static TdTag cell(RunRecord run, int variant, Measure measure) {
+    private static TdTag cell(RunRecord run, int variant, Measure measure, OptionalInt best) {
         VariantRecord of = run.variants().get(variant);
         Optional<MeasureSummary> summary = Variants.summary(of, measure.name());
         if (summary.isEmpty()) {
             return td("–");
         }
-        OptionalInt best = Variants.best(run, measure);
         boolean isBest = best.isPresent() && best.getAsInt() == variant;
         return td(
                         span((isBest ? "★ " : "") + Means.value(of, summary.get())),

@@ -26,6 +26,7 @@ import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
@@ -33,7 +34,6 @@ import j2html.tags.DomContent;
 import j2html.tags.specialized.TrTag;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Section with every measure of every variant. */
@@ -55,7 +55,8 @@ final class MeasureSection {
                         .withClass("note"),
                 each(Means.notes(run, all(run)), note -> p(note).withClass("note")),
                 iff(swept, meanings(run)),
-                each(IntStream.range(0, labels.size()).boxed().toList(), i -> {
+                PageFrame.note(Detailed.note(run)),
+                each(Detailed.of(run), i -> {
                     DomContent table = measures(run.variants().get(i), run);
                     return swept ? details(summary(labels.get(i)), table) : table;
                 }));

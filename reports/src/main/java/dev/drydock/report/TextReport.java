@@ -16,6 +16,7 @@ import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.matrix.Matrix;
 import dev.drydock.report.matrix.MatrixText;
 import dev.drydock.report.matrix.VariantsText;
+import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
@@ -117,19 +118,17 @@ public final class TextReport {
         long done = Variants.trialsDone(run);
         long planned = Variants.trialsPlanned(whole);
         int variants = run.variants().size();
-        String all = variants == 1
-                ? Quantities.count(done)
-                : variants + " variants, each " + Quantities.count((long) run.trialsPlanned());
         String trials = done < planned
                 ? (run.interrupted() ? "interrupted after " : "") + Quantities.count(done) + " of "
                         + Quantities.count(planned) + " trials"
-                : all + (run.trialsPlanned() == 1 ? " trial" : " trials");
+                : (variants == 1 ? "" : Quantities.count((long) variants) + " variants, each ")
+                        + Variants.trialsEach(run);
         String warmup = run.warmupNanos() == 0 ? "" : ", warm-up " + Quantities.plainTime(run.warmupNanos());
         return trials + " of " + Variants.durations(run) + warmup + ", seed " + run.seed();
     }
 
     private void measures(VariantRecord variant) {
-        List<MeasureSummary> shown = Variants.headlines(run).stream()
+        List<MeasureSummary> shown = SweepMeasures.headlines(run).stream()
                 .flatMap(measure -> Variants.summary(variant, measure.name()).stream())
                 .toList();
         if (!shown.isEmpty()) {
@@ -187,7 +186,7 @@ public final class TextReport {
                 + " confidence intervals; ★ marks the best if its interval does not overlap with any other"
                 + " and it loses no more requests.";
         line(style.faint(TextStyle.wrap(style.shown(note), style.width() - 2, "  ")));
-        notes(Variants.headlines(run).stream()
+        notes(SweepMeasures.headlines(run).stream()
                 .flatMap(measure ->
                         run.variants().stream().flatMap(variant -> Variants.summary(variant, measure.name()).stream()))
                 .toList());
@@ -197,7 +196,7 @@ public final class TextReport {
     private void columns() {
         TextTable table = new TextTable();
         headings(table);
-        for (Measure measure : Variants.headlines(run)) {
+        for (Measure measure : SweepMeasures.headlines(run)) {
             OptionalInt best = Variants.best(run, measure);
             List<Cell> means = new ArrayList<>(List.of(style.cell(measure.title())));
             List<Cell> intervals = new ArrayList<>(List.of(Cell.of("")));

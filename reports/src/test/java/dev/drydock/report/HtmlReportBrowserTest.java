@@ -9,6 +9,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.browser.Browser;
+import dev.drydock.report.sweep.SweepFigures;
 import dev.drydock.stats.Summaries;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,28 @@ class HtmlReportBrowserTest {
         }
         open(SampleServices.compared());
         assertThat(shapes("track")).isGreaterThan(5);
+    }
+
+    @Test
+    void theCurvesOfASweepAreChosenAndSavedAsTheyAreInTheirFiles() throws Exception {
+        RunRecord run = SampleSweep.overLoad(10, 20, 30).run();
+        open(run);
+        select("sweep-view", "over throughput as load changes");
+        select("sweep-measure", "Sojourn time, mean");
+        String saved = browser.evaluate("""
+            new Promise(done => {
+              URL.createObjectURL = blob => { blob.text().then(done); return 'blob:none'; };
+              HTMLAnchorElement.prototype.click = () => {};
+              document.getElementById('sweep-save').click();
+            })\
+            """).asString();
+
+        assertThat(saved)
+                .isEqualTo(new SweepFigures(run).files().get("sweep-sojourn.mean-over-throughput-by-load.svg"));
+        assertThat(browser.evaluate("document.querySelector('#sweep svg').textContent")
+                        .asString())
+                .contains("Sojourn time, mean (ms)", "Goodput (1/s)");
+        assertThat(browser.problems()).isEmpty();
     }
 
     @Test

@@ -79,7 +79,7 @@ class HtmlReportTest {
     void theChartLibraryCanComeFromElsewhere() {
         ChartLibrary other = new ChartLibrary("T1RIRVI=", "'sha256-other'");
 
-        assertThat(HtmlReport.render(SampleRuns.swept(), Optional.empty(), other))
+        assertThat(HtmlReport.render(SampleRuns.leaderCrash(), Optional.empty(), other))
                 .contains("<script type=\"application/json\" id=\"chart-library\">\"T1RIRVI=\"</script>")
                 .contains("&#x27;sha256-other&#x27;")
                 .hasSizeLessThan(200_000);

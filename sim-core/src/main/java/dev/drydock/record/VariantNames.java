@@ -2,6 +2,8 @@ package dev.drydock.record;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,10 +23,12 @@ public final class VariantNames {
         List<VariantRecord> variants = run.variants();
         List<String> implied = impliedByPoint(run);
         List<String> labels = new ArrayList<>();
+        Map<String, String> beginnings = new TreeMap<>();
+        keys(run).forEach(key -> beginnings.put(key, named(run, key, "")));
         for (int i = 0; i < variants.size(); i++) {
             String label = variants.get(i).settings().entrySet().stream()
                     .filter(setting -> !implied.contains(setting.getKey()))
-                    .map(setting -> named(run, setting.getKey(), setting.getValue()))
+                    .map(setting -> beginnings.get(setting.getKey()) + shown(setting.getValue()))
                     .collect(Collectors.joining(", "));
             labels.add(label.isEmpty() ? variants.size() == 1 ? "as written" : "variant " + (i + 1) : label);
         }

@@ -9,6 +9,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
+import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Variants;
@@ -84,7 +85,11 @@ public final class Answer {
         if (run.variants().size() == 1) {
             sentences.addAll(SingleAnswer.of(run.variants().getFirst(), measures));
         } else {
-            measures.forEach(measure -> sentences.add(new SweepAnswer(run, measure).sentence(sentences.isEmpty())));
+            for (Measure measure : measures) {
+                boolean first = sentences.isEmpty();
+                sentences.add(CurveAnswer.of(run, measure, first)
+                        .orElseGet(() -> new SweepAnswer(run, measure).sentence(first)));
+            }
         }
         if (isOfOutages(measures) && !sentences.isEmpty()) {
             Caveats.clientTimeout(run).ifPresent(cause -> sentences.add(sentences.removeLast() + "; " + cause));
@@ -125,7 +130,7 @@ public final class Answer {
         if (!run.answer().isEmpty()) {
             return Variants.named(run);
         }
-        return Variants.answers(run).stream()
+        return SweepMeasures.answers(run).stream()
                 .limit(run.variants().size() == 1 ? MOST_FINDINGS : 1)
                 .toList();
     }

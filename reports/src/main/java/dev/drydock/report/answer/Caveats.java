@@ -127,7 +127,7 @@ final class Caveats {
                 run.variants().stream().filter(Overload::of).toList();
         return overloaded.isEmpty()
                 ? Optional.empty()
-                : Optional.of(with(run, overloaded)
+                : Optional.of(CurveAnswer.overloadedEnds(run).orElseGet(() -> with(run, overloaded))
                         + "the backlog kept growing: there is no steady state, and latencies measure the"
                         + " length of the run");
     }

@@ -7,6 +7,7 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Losses;
 import dev.drydock.report.wording.Overload;
+import dev.drydock.report.wording.Pairs;
 import dev.drydock.report.wording.Variants;
 import dev.drydock.report.wording.Words;
 import dev.drydock.stats.PairedDifference;
@@ -32,11 +33,11 @@ final class KeyEffects {
 
     private KeyEffects() {}
 
-    /** Returns a clause for each kind of key that has no proven effect. */
-    static List<String> clauses(RunRecord run, Measure measure) {
+    /** Returns a clause for each kind of these keys that has no proven effect. */
+    static List<String> clauses(RunRecord run, Measure measure, List<String> swept) {
         Map<Effect, List<String>> keys = new TreeMap<>();
         List<String> changingLosses = new ArrayList<>();
-        for (String key : VariantNames.keys(run)) {
+        for (String key : swept) {
             List<List<VariantRecord>> groups = groups(run, key);
             groups.stream()
                     .map(group -> effect(group, measure, groups.size()))
@@ -44,9 +45,10 @@ final class KeyEffects {
                     .ifPresent(effect -> keys.computeIfAbsent(effect, some -> new ArrayList<>())
                             .add(VariantNames.shortKey(run, key)));
             Losses losses = new Losses(measure);
-            if (groups.stream()
-                    .anyMatch(
-                            group -> group.stream().anyMatch(variant -> losses.isMore(variant, losses.least(group))))) {
+            if (groups.stream().anyMatch(group -> {
+                VariantRecord least = losses.least(group);
+                return group.stream().anyMatch(variant -> losses.isMore(variant, least));
+            })) {
                 changingLosses.add(VariantNames.shortKey(run, key));
             }
         }
@@ -86,43 +88,59 @@ final class KeyEffects {
 
     /** Tests the lowest against each of the others, with Bonferroni's correction for all the pairs that they were picked from. */
     private static Effect effect(List<VariantRecord> group, Measure measure, int groups) {
-        List<MeasureSummary> all = group.stream()
-                .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
-                .sorted(Comparator.comparingDouble(summary -> summary.mean().value()))
+        List<VariantRecord> all = group.stream()
+                .filter(variant -> Variants.summary(variant, measure.name()).isPresent())
+                .sorted(Comparator.comparingDouble(
+                        variant -> summary(variant, measure).mean().value()))
                 .toList();
         if (all.size() < group.size()) {
             return all.isEmpty() ? Effect.NONE : Effect.CHANGES;
         }
-        MeasureSummary lowest = all.getFirst();
-        MeasureSummary highest = all.getLast();
-        if (all.stream().allMatch(summary -> summary.samples().equals(lowest.samples()))) {
+        VariantRecord least = all.getFirst();
+        MeasureSummary lowest = summary(least, measure);
+        if (all.stream().allMatch(variant -> summary(variant, measure).samples().equals(lowest.samples()))) {
             return Effect.NONE;
         }
-        boolean paired = lowest.samples().size() > 1
-                && all.stream()
-                        .allMatch(other ->
-                                other.samples().size() == lowest.samples().size());
         double pairs = groups * (all.size() * (all.size() - 1.0) / 2);
-        if (!paired
+        if (all.stream().anyMatch(variant -> !isPaired(least, variant, measure))
                 || group.stream()
                                 .map(variant -> Overload.affects(measure, variant))
                                 .distinct()
                                 .count()
                         > 1
-                || all.stream().skip(1).anyMatch(higher -> differ(lowest, higher, pairs))) {
+                || all.stream().skip(1).anyMatch(higher -> differ(least, higher, measure, pairs))) {
             return Effect.CHANGES;
         }
-        return highest.mean().value() > (1 + LARGE) * lowest.mean().value()
+        return summary(all.getLast(), measure).mean().value()
+                        > (1 + LARGE) * lowest.mean().value()
                 ? Effect.LARGE_BUT_NOT_SIGNIFICANT
                 : Effect.SMALL_AND_NOT_SIGNIFICANT;
     }
 
-    private static boolean differ(MeasureSummary lower, MeasureSummary higher, double pairs) {
-        double confidence = lower.mean().confidence();
-        double p = PairedDifference.of(Losses.numbers(higher.samples()), Losses.numbers(lower.samples()), confidence)
-                .tTest();
+    private static MeasureSummary summary(VariantRecord variant, Measure measure) {
+        return Variants.summary(variant, measure.name()).orElseThrow();
+    }
+
+    private static boolean isPaired(VariantRecord one, VariantRecord other, Measure measure) {
+        return Pairs.exist(one, summary(one, measure), other, summary(other, measure));
+    }
+
+    /**
+     * Returns true if one variant is significantly lower than another; both must have several values.
+     *
+     * @param pairs number of comparisons from which this one was picked
+     */
+    static boolean differ(VariantRecord low, VariantRecord high, Measure measure, double pairs) {
+        MeasureSummary lower = summary(low, measure);
+        MeasureSummary higher = summary(high, measure);
         // Two or three trials leave the test little power, but ranges that are far apart need none.
-        double spread = Math.max(higher.max() - higher.min(), lower.max() - lower.min());
-        return p * pairs < 1 - confidence || higher.min() - lower.max() > spread;
+        if (higher.min() - lower.max() > Math.max(higher.max() - higher.min(), lower.max() - lower.min())) {
+            return true;
+        } else if (!isPaired(low, high, measure)) {
+            return higher.mean().low() > lower.mean().high();
+        }
+        PairedDifference more = Pairs.difference(higher, lower);
+        return more.mean().value() > 0
+                && more.tTest() * pairs < 1 - lower.mean().confidence();
     }
 }

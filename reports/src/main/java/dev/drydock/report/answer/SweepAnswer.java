@@ -48,7 +48,6 @@ final class SweepAnswer {
      */
     String sentence(boolean first) {
         List<String> clauses = new ArrayList<>();
-        List<VariantRecord> unended = where(Findings::isUnended);
         List<Result> results = results();
         if (measure.is(Traits.Kind.INDICATOR) && !measure.traits().ifOne().isEmpty()) {
             clauses.add(indicator());
@@ -58,11 +57,27 @@ final class SweepAnswer {
             clauses.add("in every variant, " + Findings.clause(only.variants().getFirst(), only.summary(), first)
                     + leftOut(only));
         } else if (!results.isEmpty()) {
-            int trials = results.getFirst().variants().getFirst().trialsDone();
-            clauses.add((first && trials > 1 ? "on average over " + Words.counted(trials, "trial") + ", " : "")
-                    + values(results));
-            clauses.addAll(KeyEffects.clauses(run, measure));
+            boolean several = run.variants().stream().anyMatch(variant -> variant.trialsDone() > 1);
+            clauses.add(
+                    (first && several ? "on average over " + Variants.trialsEach(run) + ", " : "") + values(results));
+            clauses.addAll(KeyEffects.clauses(run, measure, VariantNames.keys(run)));
         }
+        clauses.addAll(gaps(false));
+        return String.join("; ", clauses);
+    }
+
+    /**
+     * Returns clauses about the variants without a mean.
+     *
+     * @param lowerBounds true to name those too whose mean is a lower bound because of some of their trials
+     */
+    List<String> gaps(boolean lowerBounds) {
+        List<String> clauses = new ArrayList<>();
+        List<VariantRecord> bounded = where(summary -> summary.hasLowerBounds() && !Findings.isUnended(summary));
+        if (lowerBounds && !bounded.isEmpty()) {
+            clauses.add("with " + words.of(bounded) + ", it had not ended in some trials");
+        }
+        List<VariantRecord> unended = where(Findings::isUnended);
         if (!unended.isEmpty()) {
             MeasureSummary shortest = unended.stream()
                     .map(this::summary)
@@ -79,7 +94,7 @@ final class SweepAnswer {
         if (!without.isEmpty()) {
             clauses.add("it has no value with " + words.of(without));
         }
-        return String.join("; ", clauses);
+        return clauses;
     }
 
     private MeasureSummary summary(VariantRecord variant) {

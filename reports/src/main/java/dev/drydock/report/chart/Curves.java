@@ -8,8 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.apache.commons.math3.util.FastMath;
 
@@ -19,7 +17,7 @@ public final class Curves {
     private static final int STEPS_PER_HALVING = 5;
 
     /** Number of points, which is enough for a smooth curve on any screen. */
-    private static final int CDF_POINTS = 200;
+    static final int CDF_POINTS = 200;
 
     private static final Map<String, Double> FIGURES = Map.of("p50", 50.0, "p90", 90.0, "p99", 99.0, "p999", 99.9);
     private static final List<String> FIGURES_IN_ORDER = List.of("p50", "p90", "p99", "p999");
@@ -65,15 +63,25 @@ public final class Curves {
      * the curve ends below 1 by their share.
      */
     public static List<CdfPoint> cdf(MeasureSummary summary) {
-        Set<Integer> censored = Set.copyOf(summary.censored());
-        double[] known = IntStream.range(0, summary.samples().size())
-                .filter(sample -> !censored.contains(sample))
-                .mapToDouble(summary.samples()::get)
-                .toArray();
+        return cdf(summary, CDF_POINTS);
+    }
+
+    static List<CdfPoint> cdf(MeasureSummary summary, int most) {
+        List<Integer> censored = summary.censored();
+        double[] known = new double[summary.samples().size() - censored.size()];
+        int taken = 0;
+        int skipped = 0;
+        for (double sample : summary.samples()) {
+            if (skipped < censored.size() && censored.get(skipped) == taken + skipped) {
+                skipped++;
+            } else {
+                known[taken++] = sample;
+            }
+        }
         List<CdfPoint> cdf = new ArrayList<>();
         cdf.add(new CdfPoint(summary.min(), 0));
         Arrays.sort(known);
-        int points = Math.min(known.length, CDF_POINTS);
+        int points = Math.min(known.length, most);
         for (int i = 1; i <= points; i++) {
             int rank = (int) ((long) i * known.length / points);
             cdf.add(new CdfPoint(

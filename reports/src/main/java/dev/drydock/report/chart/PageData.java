@@ -11,6 +11,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Moment;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.RunOutcome;
@@ -18,25 +19,32 @@ import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Data for the page's charts.
  *
  * @param served what clients count: operations or requests
  * @param places the place of each node, by its name; empty if they are all in one place
+ * @param choice a sentence if only some variants have data; otherwise empty
  */
 public record PageData(
         String served,
         SortedMap<String, String> places,
         List<Variant> variants,
         List<Distribution> distributions,
-        List<TrackChart> tracks) {
+        List<TrackChart> tracks,
+        String choice) {
 
     /** Maximum number of rows of series and timelines on a page, which amounts to half a megabyte. */
     private static final int MAX_ROWS = 25_000;
+
+    /** Points of all distributions together, which amounts to a megabyte, and of one at least. */
+    private static final int MAX_STEPS = 60_000;
+
+    private static final int FEWEST_STEPS = 20;
 
     /** Number of trials from which on their distribution is more informative than their mean. */
     public static final int TRIALS_FOR_DISTRIBUTION = 50;
@@ -82,10 +90,15 @@ public record PageData(
 
     public static PageData of(RunRecord run) {
         List<String> labels = VariantNames.labels(run);
-        int rows = MAX_ROWS / Math.max(1, run.variants().size());
+        List<Integer> detailed = Detailed.of(run);
+        int rows = MAX_ROWS / Math.max(1, detailed.size());
         SortedMap<String, String> places = Places.of(run);
         List<Variant> variants = new ArrayList<>();
         for (int i = 0; i < run.variants().size(); i++) {
+            if (!detailed.contains(i)) {
+                variants.add(new Variant(labels.get(i), List.of(), new TreeMap<>(), new TreeMap<>()));
+                continue;
+            }
             int number = i;
             List<Trial> trials = shown(run.variants().get(i).trials(), rows).stream()
                     .map(trial -> trial(trial, TrialCommand.of(run, number, trial.number()), places))
@@ -96,8 +109,9 @@ public record PageData(
                 Variants.isOfServices(run) ? "Requests" : "Operations",
                 places,
                 variants,
-                distributions(run),
-                TrackChart.of(run));
+                distributions(run, detailed),
+                TrackChart.of(run, detailed),
+                Detailed.note(run));
     }
 
     /**
@@ -170,19 +184,24 @@ public record PageData(
         return all;
     }
 
-    private static List<Distribution> distributions(RunRecord run) {
+    private static List<Distribution> distributions(RunRecord run, List<Integer> detailed) {
+        List<Measure> measures = Variants.measures(run).stream()
+                .filter(measure -> detailed.stream()
+                        .flatMap(i -> Variants.summary(run.variants().get(i), measure.name()).stream())
+                        .anyMatch(PageData::varies))
+                .toList();
+        int points =
+                Math.clamp(MAX_STEPS / Math.max(1, measures.size() * detailed.size()), FEWEST_STEPS, Curves.CDF_POINTS);
         List<Distribution> distributions = new ArrayList<>();
-        for (Measure measure : Variants.measures(run)) {
-            List<List<Curves.CdfPoint>> curves = new ArrayList<>();
-            boolean worthShowing = false;
-            for (VariantRecord variant : run.variants()) {
-                Optional<MeasureSummary> summary = Variants.summary(variant, measure.name());
-                curves.add(summary.map(Curves::cdf).orElse(List.of()));
-                worthShowing |= summary.filter(PageData::varies).isPresent();
-            }
-            if (worthShowing) {
-                distributions.add(new Distribution(measure.name(), measure.title(), measure.unit(), curves));
-            }
+        for (Measure measure : measures) {
+            List<List<Curves.CdfPoint>> curves = IntStream.range(
+                            0, run.variants().size())
+                    .mapToObj(i -> Variants.summary(run.variants().get(i), measure.name())
+                            .filter(summary -> detailed.contains(i))
+                            .map(summary -> Curves.cdf(summary, points))
+                            .orElse(List.of()))
+                    .toList();
+            distributions.add(new Distribution(measure.name(), measure.title(), measure.unit(), curves));
         }
         return distributions;
     }

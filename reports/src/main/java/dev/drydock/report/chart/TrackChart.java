@@ -23,12 +23,11 @@ public record TrackChart(String title, Measure.Unit unit, List<List<double[]>> c
     /** Of all charts together. */
     private static final int ALL_POINTS = 6_000;
 
-    /** Returns a chart for each track, except the one that the course of a trial shows. */
-    static List<TrackChart> of(RunRecord run) {
+    /** Returns a chart for each track of these variants, except the one that the course of a trial shows. */
+    static List<TrackChart> of(RunRecord run, List<Integer> variants) {
         Map<String, Map<Integer, Track>> byTitle = new LinkedHashMap<>();
-        for (int i = 0; i < run.variants().size(); i++) {
-            int variant = i;
-            run.variants().get(i).trials().stream()
+        for (int variant : variants) {
+            run.variants().get(variant).trials().stream()
                     .limit(1)
                     .flatMap(trial -> trial.tracks().stream())
                     .filter(track -> !track.name().equals(Measures.OPERATIONS_REFUSED)

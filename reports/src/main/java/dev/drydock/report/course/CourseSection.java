@@ -18,6 +18,7 @@ import static j2html.TagCreator.text;
 
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.chart.PageData;
+import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.player.PlayerControls;
 import dev.drydock.report.wording.Quantities;
@@ -60,6 +61,7 @@ public final class CourseSection {
         }
         return section(
                 h2(run.comparing() == null ? "What happened" : "What happened over time"),
+                PageFrame.note(data.choice()),
                 noscript(p("The charts need JavaScript; every number is in the tables below.")),
                 div(
                                 label(
@@ -152,6 +154,10 @@ public final class CourseSection {
     }
 
     private static List<Integer> indices(PageData data) {
-        return IntStream.range(0, data.variants().size()).boxed().toList();
+        return IntStream.range(0, data.variants().size())
+                .filter(i -> data.choice().isEmpty()
+                        || !data.variants().get(i).trials().isEmpty())
+                .boxed()
+                .toList();
     }
 }

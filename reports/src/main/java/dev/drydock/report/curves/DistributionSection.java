@@ -35,6 +35,7 @@ public final class DistributionSection {
                 .orElse(distributions.get(0).measure());
         return section(
                 h2("Distribution over the trials"),
+                PageFrame.note(data.choice()),
                 p("Share of the trials in which the measure was at or below a value. A curve that ends below"
                                 + " 100 % has trials that ended before the measured time did.")
                         .withClass("note"),

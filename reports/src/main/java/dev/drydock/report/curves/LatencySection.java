@@ -49,6 +49,7 @@ public final class LatencySection {
         }
         return section(
                 h2("Latency"),
+                PageFrame.note(data.choice()),
                 p(counted(run) + leftOut(run)
                                 + " Lines combine all trials; a point with whiskers shows the mean of that"
                                 + " percentile over single trials with its "
@@ -87,12 +88,15 @@ public final class LatencySection {
         data.variants()
                 .forEach(variant -> operations.addAll(variant.percentiles().keySet()));
         for (String operation : operations) {
-            if (contests.size() > 1) {
+            if (contests.size() > 1 && data.choice().isEmpty()) {
                 contests.forEach(contest -> views.add(new View(
                         "operation:" + joined(contest.variants()) + ":" + operation,
                         Titles.ofTime(operation) + ", " + contest.label())));
             } else if (data.variants().size() > 1) {
-                views.add(new View("operation::" + operation, Titles.ofTime(operation) + " of all variants"));
+                views.add(new View(
+                        "operation::" + operation,
+                        Titles.ofTime(operation)
+                                + (data.choice().isEmpty() ? " of all variants" : " of these variants")));
             }
         }
         for (int i = 0; i < data.variants().size(); i++) {

@@ -29,6 +29,7 @@ public final class TrackSection {
         }
         return section(
                 h2("Time series"),
+                PageFrame.note(data.choice()),
                 p((tracks.size() == 1 ? tracks.getFirst().title() + ", in" : "In") + " the first trial"
                                 + (data.variants().size() == 1 ? "." : " of each variant."))
                         .withClass("note"),

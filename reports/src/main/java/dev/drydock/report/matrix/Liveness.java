@@ -101,16 +101,22 @@ final class Liveness {
         List<TrialResult> good = results.stream().filter(TrialResult::recovers).toList();
         List<TrialResult> bad =
                 results.stream().filter(result -> !result.recovers()).toList();
+        String basis = isOneOfMany(variant) ? " (judged by one trial)" : "";
         if (bad.isEmpty()) {
-            return new Cell(true, recovery(good) + causes(variant));
+            return new Cell(true, recovery(good) + basis + causes(variant));
         }
         String livelock = reason(bad);
         if (good.isEmpty()) {
-            return new Cell(false, livelock);
+            return new Cell(false, livelock + basis);
         }
         return new Cell(
                 false,
                 livelock + " (in " + bad.size() + " of " + results.size() + " trials; else " + recovery(good) + ")");
+    }
+
+    /** Returns true if the record has the course of only one of a variant's trials, as in a large sweep. */
+    static boolean isOneOfMany(VariantRecord variant) {
+        return variant.trials().size() == 1 && variant.trialsDone() > 1;
     }
 
     private static String recovery(List<TrialResult> good) {

@@ -21,10 +21,13 @@ public final class LivenessAnswer {
         List<VariantRecord> recovered = run.variants().stream()
                 .filter(variant -> Liveness.of(run, variant).recovers())
                 .toList();
+        String group = run.variants().stream().anyMatch(Liveness::isOneOfMany)
+                ? "Judged by one trial of each case, the group"
+                : "The group";
         return Optional.of(
                 recovered.size() == all
-                        ? "The group recovers in all " + all + " cases."
-                        : "The group recovers in " + recovered.size() + " of " + all + " cases"
+                        ? group + " recovers in all " + all + " cases."
+                        : group + " recovers in " + recovered.size() + " of " + all + " cases"
                                 + new SettingWords(run)
                                         .sufficient(recovered)
                                         .map(settings -> "; it always does with " + settings + ".")

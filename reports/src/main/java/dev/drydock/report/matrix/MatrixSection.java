@@ -17,6 +17,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
@@ -60,7 +61,7 @@ public final class MatrixSection {
     }
 
     private static DomContent measures(RunRecord run, Matrix matrix) {
-        List<Measure> measures = Variants.matrixMeasures(run);
+        List<Measure> measures = SweepMeasures.inMatrices(run);
         List<FailedCheck> failed = FailedCheck.of(run);
         return measures.isEmpty() && failed.isEmpty()
                 ? PageFrame.nothing()

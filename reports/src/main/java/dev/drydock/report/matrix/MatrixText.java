@@ -4,6 +4,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Tables of a run that sweeps two settings, for a terminal. */
 public final class MatrixText {
@@ -38,11 +40,11 @@ public final class MatrixText {
         for (FailedCheck check : FailedCheck.of(run)) {
             text.append(table(check.title(), variant -> result(check, variant)));
         }
-        for (Measure measure : Variants.matrixMeasures(run)) {
+        for (Measure measure : SweepMeasures.inMatrices(run)) {
             text.append(table(
                     measure.title(), variant -> value(measure, run.variants().get(variant))));
         }
-        List<MeasureSummary> shown = Variants.matrixMeasures(run).stream()
+        List<MeasureSummary> shown = SweepMeasures.inMatrices(run).stream()
                 .flatMap(measure ->
                         run.variants().stream().flatMap(variant -> Variants.summary(variant, measure.name()).stream()))
                 .toList();
@@ -62,24 +64,34 @@ public final class MatrixText {
         return Variants.summary(variant, measure.name()).map(summary -> style.cell(Means.value(variant, summary)));
     }
 
+    /** Columns that do not fit beside the others are continued below. */
     private String table(String title, IntFunction<Optional<Cell>> cell) {
-        TextTable table = new TextTable();
-        table.add(heading());
+        List<Cell> heading = new ArrayList<>(List.of(style.faintCell(matrix.rowKey() + " \\ " + matrix.columnKey())));
+        matrix.columns().forEach(column -> heading.add(style.faintCell(column)));
+        List<List<Cell>> rows = new ArrayList<>(List.of(heading));
         for (int row = 0; row < matrix.rows().size(); row++) {
             List<Cell> cells = new ArrayList<>(List.of(style.cell(matrix.rows().get(row))));
             for (int variant : matrix.cells().get(row)) {
                 cells.add(cell.apply(variant).orElseGet(() -> style.cell("–")));
             }
-            table.add(cells);
+            rows.add(cells);
         }
-        return style.bold(style.shown(title)) + "\n" + table.render() + "\n";
+        StringBuilder text = new StringBuilder(style.bold(style.shown(title)) + "\n");
+        for (int from = 1, until; from < heading.size(); from = until) {
+            until = from + 1;
+            while (until < heading.size() && part(rows, from, until + 1).length() <= style.width()) {
+                until++;
+            }
+            text.append(part(rows, from, until).render()).append('\n');
+        }
+        return text.toString();
     }
 
-    private List<Cell> heading() {
-        String corner = matrix.rowKey() + " \\ " + matrix.columnKey();
-        List<Cell> cells = new ArrayList<>(List.of(style.faintCell(corner)));
-        matrix.columns().forEach(column -> cells.add(style.faintCell(column)));
-        return cells;
+    private static TextTable part(List<List<Cell>> rows, int from, int until) {
+        TextTable table = new TextTable();
+        rows.forEach(row -> table.add(Stream.concat(Stream.of(row.getFirst()), row.subList(from, until).stream())
+                .toList()));
+        return table;
     }
 
     /** Table of sentences, with columns as wide as the line allows and wrapped text. */

@@ -4,6 +4,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
+import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
@@ -11,8 +12,10 @@ import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /** Table of many variants for a terminal: one row each, with as many measures as fit on the line. */
 public final class VariantsText {
@@ -23,6 +26,7 @@ public final class VariantsText {
     private final RunRecord run;
     private final TextStyle style;
     private final List<String> labels;
+    private final Map<String, OptionalInt> bests = new TreeMap<>();
 
     public VariantsText(RunRecord run, TextStyle style) {
         this.run = run;
@@ -38,7 +42,7 @@ public final class VariantsText {
         List<Measure> block = new ArrayList<>();
         int labelWidth = labels.stream().mapToInt(String::length).max().orElse(0);
         int width = labelWidth;
-        for (Measure measure : Variants.headlines(run)) {
+        for (Measure measure : SweepMeasures.headlines(run)) {
             int column = GAP + width(measure);
             if (width + column > style.width() && !block.isEmpty()) {
                 text.append(table(block)).append('\n');
@@ -99,7 +103,7 @@ public final class VariantsText {
     }
 
     private boolean isBest(int variant, Measure measure) {
-        OptionalInt best = Variants.best(run, measure);
+        OptionalInt best = bests.computeIfAbsent(measure.name(), name -> Variants.best(run, measure));
         return best.isPresent() && best.getAsInt() == variant;
     }
 

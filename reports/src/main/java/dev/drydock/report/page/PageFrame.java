@@ -156,4 +156,9 @@ public final class PageFrame {
     public static DomContent nothing() {
         return rawHtml("");
     }
+
+    /** Returns a remark; nothing if it is empty. */
+    public static DomContent note(String text) {
+        return text.isEmpty() ? nothing() : p(text).withClass("note");
+    }
 }

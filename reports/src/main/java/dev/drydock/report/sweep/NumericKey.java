@@ -1,23 +1,14 @@
 package dev.drydock.report.sweep;
 
-import dev.drydock.record.VariantRecord;
-
-import dev.drydock.record.VariantNames;
-
 import dev.drydock.record.RunRecord;
-
-import java.util.Optional;
-
-import java.util.Objects;
-
-import java.util.Map;
-
-import java.util.List;
-
-import java.util.LinkedHashMap;
-
+import dev.drydock.record.VariantNames;
+import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
-
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,8 +18,10 @@ import java.util.regex.Pattern;
  *
  * @param inner the name of that number in the map; empty if the values are plain numbers
  * @param numbers by the text of each value
+ * @param written the text of each number, by the text of its value
  */
-public record NumericKey(String key, String inner, Amount.Kind kind, Map<String, Double> numbers) {
+public record NumericKey(
+        String key, String inner, Amount.Kind kind, Map<String, Double> numbers, Map<String, String> written) {
     private static final Pattern ENTRY = Pattern.compile("([\\w-]+): ([^,{}\\[\\]]+)(?=[,}])");
 
     /** Returns the numeric keys of a run, in the order of all swept keys. */
@@ -81,10 +74,12 @@ public record NumericKey(String key, String inner, Amount.Kind kind, Map<String,
             return Optional.empty();
         }
         Map<String, Double> numbers = new LinkedHashMap<>();
+        Map<String, String> written = new LinkedHashMap<>();
         for (int i = 0; i < values.size(); i++) {
             numbers.put(values.get(i), amounts.get(i).value());
+            written.put(values.get(i), texts.get(i));
         }
-        return Optional.of(new NumericKey(key, inner, kind, numbers));
+        return Optional.of(new NumericKey(key, inner, kind, numbers, written));
     }
 
     /** A zero needs no unit, and a share can be written as a fraction. */

@@ -69,7 +69,7 @@ public final class TextTable {
     }
 
     /** Length of a line with every column. */
-    private int length() {
+    public int length() {
         int columns = rows.stream().mapToInt(List::size).max().orElse(0);
         return IntStream.range(0, columns).map(this::width).sum() + GAP.length() * Math.max(0, columns - 1);
     }

@@ -6,7 +6,6 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.stats.PairedDifference;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -56,22 +55,11 @@ public record Losses(Measure measure) {
         if (more <= Math.min(LeftOut.notable(measure), PLAIN / 10)) {
             return false;
         }
-        Optional<MeasureSummary> ours = of(one);
-        List<Double> theirs = of(other).map(MeasureSummary::samples).orElse(List.of());
+        MeasureSummary ours = of(one).orElseThrow();
         return more > PLAIN
-                || theirs.size() < 2
-                || theirs.size() != ours.orElseThrow().samples().size()
-                || PairedDifference.of(
-                                        numbers(ours.get().samples()),
-                                        numbers(theirs),
-                                        ours.get().mean().confidence())
-                                .mean()
-                                .low()
-                        > 0;
-    }
-
-    /** Returns samples as an array. */
-    public static double[] numbers(List<Double> samples) {
-        return samples.stream().mapToDouble(Double::doubleValue).toArray();
+                || of(other)
+                        .filter(theirs -> Pairs.exist(one, ours, other, theirs))
+                        .map(theirs -> Pairs.difference(ours, theirs).mean().low() > 0)
+                        .orElse(true);
     }
 }

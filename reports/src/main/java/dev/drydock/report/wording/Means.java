@@ -1,6 +1,7 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.record.Estimate;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
@@ -86,15 +87,16 @@ public final class Means {
         if (shown.stream().anyMatch(MeasureSummary::hasLowerBounds)) {
             notes.add("≥ Lower bound: some trials ended before the measured time did, and count up to their" + " end.");
         }
+        List<Measure> measures =
+                shown.stream().map(MeasureSummary::measure).distinct().toList();
         if (run.variants().stream()
-                .anyMatch(
-                        variant -> shown.stream().anyMatch(summary -> Overload.affects(summary.measure(), variant)))) {
+                .anyMatch(variant -> measures.stream().anyMatch(measure -> Overload.affects(measure, variant)))) {
             notes.add(Overload.SIGN.strip() + " " + RunOutcome.capital(Overload.REASON));
         }
         boolean missing = run.variants().stream()
                 .anyMatch(variant -> variant.summary().stream()
-                        .anyMatch(summary ->
-                                shown.contains(summary) && summary.samples().size() < variant.trialsDone()));
+                        .anyMatch(summary -> summary.samples().size() < variant.trialsDone()
+                                && measures.contains(summary.measure())));
         if (missing) {
             notes.add("In brackets: number of trials with a value; the others had nothing to measure.");
         }

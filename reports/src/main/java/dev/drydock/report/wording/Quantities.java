@@ -25,7 +25,7 @@ public final class Quantities {
     private Quantities() {}
 
     /** Scale of a number: it is divided by the divisor, and the suffix is appended. */
-    record Scale(double divisor, String suffix) {}
+    public record Scale(double divisor, String suffix) {}
 
     /** Formats a value with its unit, such as {@code 4.21 s}, {@code 498/s}, {@code 1.2 KiB}. */
     public static String format(double value, Unit unit) {
@@ -117,7 +117,8 @@ public final class Quantities {
         return number(share * 100, share * 100 == Math.rint(share * 100) ? 0 : 1) + " %";
     }
 
-    static Scale scale(double value, Unit unit) {
+    /** Returns the unit in which a value is shown. */
+    public static Scale scale(double value, Unit unit) {
         double size = Math.abs(value);
         return switch (unit) {
             case NANOSECONDS -> largest(size < MINUTES_FROM_NANOS ? Math.min(size, 1e9) : size, TIMES);

@@ -310,9 +310,26 @@ public final class Variants {
                         + (all.size() == 1 ? "" : " to " + Quantities.plainTime(all.getLast()));
     }
 
-    /** Number of planned trials over all variants. */
+    /** Number of planned trials over all variants. With a precision, each variant of a whole run took what it needed. */
     public static long trialsPlanned(RunRecord run) {
-        return (long) run.trialsPlanned() * run.variants().size();
+        boolean complete = !run.interrupted()
+                && run.variants().stream().anyMatch(variant -> variant.trialsDone() == run.trialsPlanned());
+        return complete
+                ? trialsDone(run)
+                : (long) run.trialsPlanned() * run.variants().size();
+    }
+
+    /** Returns the finished trials of each variant, such as {@code 10 trials} or {@code 10 to 40 trials}. */
+    public static String trialsEach(RunRecord run) {
+        int fewest = run.variants().stream()
+                .mapToInt(VariantRecord::trialsDone)
+                .min()
+                .orElse(0);
+        int most = run.variants().stream()
+                .mapToInt(VariantRecord::trialsDone)
+                .max()
+                .orElse(0);
+        return (fewest == most ? "" : Quantities.count((long) fewest) + " to ") + Words.counted(most, "trial");
     }
 
     /** The run with only those variants that have a trial; unchanged if none has. */

@@ -39,6 +39,22 @@ class LivenessTest {
     }
 
     @Test
+    void oneKeptTrialDoesNotSpeakForAll() {
+        RunRecord run = run(trial(time -> true, 16));
+        VariantRecord many = new VariantRecord(
+                new TreeMap<>(),
+                "",
+                50,
+                List.of(),
+                List.of(),
+                List.of(),
+                run.variants().getFirst().trials(),
+                new TreeMap<>());
+
+        assertThat(Liveness.of(run, many).text()).endsWith(" (judged by one trial)");
+    }
+
+    @Test
     void nobodyStandsWhereTheOldLeaderIsStillHeard() {
         assertThat(cell(trial(LivenessTest::before, 6_000)).text())
                 .isEqualTo(

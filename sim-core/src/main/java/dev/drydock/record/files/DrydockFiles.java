@@ -34,8 +34,8 @@ final class DrydockFiles {
             LiveFiles.BLOCKS,
             LiveFiles.COMPARISON);
 
-    private static final Pattern FIGURE =
-            Pattern.compile("((course|latency|comparison)(-\\d+)?|distribution-.+|simulated-measured)\\.png");
+    private static final Pattern FIGURE = Pattern.compile(
+            "((course|latency|comparison)(-\\d+)?|distribution-.+|simulated-measured)\\.png|sweep-.+-(over-.+|heat-map(-\\d+)?)\\.svg");
 
     private static final int BEGINNING = 8 << 10;
 

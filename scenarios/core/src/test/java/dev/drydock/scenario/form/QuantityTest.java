@@ -3,6 +3,7 @@ package dev.drydock.scenario.form;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.report.sweep.Amount;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Setting;
 import java.util.List;
@@ -119,5 +120,18 @@ class QuantityTest {
 
     private static Optional<Boolean> flag(String word) throws Mistakes {
         return Forms.FLAG.read(Setting.parse("x=" + word).value());
+    }
+
+    /** Reports read swept values from their text. */
+    @Test
+    void reportsKnowEveryUnit() {
+        for (Quantity kind : List.of(Quantity.DURATION, Quantity.SIZE, Quantity.BYTE_RATE, Quantity.BANDWIDTH)) {
+            double perByte = kind.equals(Quantity.BANDWIDTH) ? 8 : 1;
+            kind.units()
+                    .keySet()
+                    .forEach(unit -> assertThat(Amount.parse("3" + unit).map(amount -> perByte * amount.value()))
+                            .as(unit)
+                            .contains((double) kind.parse("3" + unit)));
+        }
     }
 }

@@ -1,0 +1,1 @@
+declare function download(name: string, blob: Blob): void;  // figures.js

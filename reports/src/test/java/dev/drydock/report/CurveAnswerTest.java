@@ -1,0 +1,171 @@
+package dev.drydock.report;
+
+import static dev.drydock.report.SampleSweep.COUNT;
+import static dev.drydock.report.SampleSweep.LOAD;
+import static dev.drydock.report.SampleSweep.P99;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.report.text.TextStyle;
+import dev.drydock.report.wording.Variants;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The headline of a sweep over a number is about the curve, and says no more than its numbers. */
+class CurveAnswerTest {
+    private static String answer(SampleSweep sweep) {
+        return Answer.of(sweep.run()).orElseThrow();
+    }
+
+    @Test
+    void aCurveIsStatedFromEndToEndWithIntervals() {
+        assertThat(answer(SampleSweep.overLoad(10, 11, 12, 13, 40)))
+                .isEqualTo(
+                        "On average over 5 trials, the 99th percentile of the sojourn time rose from 10.00 ms (95 % interval"
+                                + " 9.84 to 10.16 ms) at load = 10% to 40.0 ms (39.4 to 40.6 ms) at 50%, mostly between 40% and 50%.");
+        assertThat(answer(SampleSweep.overLoad(90, 30, 10, 10, 10)))
+                .contains("fell from 90.0 ms")
+                .endsWith("with little change from 30% on.");
+        assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40, 50))).endsWith("at 50%.");
+        assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40)))
+                .contains("through 20.0 ms at 20% and 30.0 ms at 30% to 40.0 ms");
+    }
+
+    @Test
+    void aTurnIsNamedOnlyIfItIsSignificant() {
+        assertThat(answer(SampleSweep.overLoad(30, 10, 20, 30)))
+                .matches(".* fell from 30.0 .* to 10.00 .* at 20%, then rose to 30.0 .*");
+        assertThat(answer(SampleSweep.overLoad(10, 9.95, 20, 30)))
+                .contains("rose from 10.00")
+                .doesNotContain("fell");
+    }
+
+    @Test
+    void noiseHasNoDirection() {
+        assertThat(answer(SampleSweep.overLoad(10, 10.02, 10.05)))
+                .contains("load has no significant effect")
+                .doesNotContain("rose", "fell");
+        assertThat(answer(SampleSweep.overLoad().curve("a", 10, 20, 30).curve("b", 5, 5, 5.02)))
+                .contains("with b, it went from 5.00 ms", "which is no significant change");
+    }
+
+    @Test
+    void aCurveThatIsConstantStays() {
+        assertThat(answer(new SampleSweep().trials(1).curve("a", 10, 20, 30).curve("b", 5, 5, 5)))
+                .endsWith("; with b, it stayed at 5.00 ms from 10% to 30%.");
+    }
+
+    @Test
+    void singleTrialsHaveNeitherDirectionNorIntervalNorCrossing() {
+        assertThat(answer(new SampleSweep().trials(1).curve("a", 10, 50, 30).curve("b", 30, 20, 10)))
+                .startsWith(
+                        "In single trials, with a, the 99th percentile of the sojourn time went from 10.0 ms at load = 10% to 50.0 ms")
+                .doesNotContain("rose", "fell", "interval", "cross");
+    }
+
+    @Test
+    void curvesCrossOnlyIfEachIsSignificantlyLowerSomewhere() {
+        assertThat(answer(new SampleSweep().curve("a", 10, 20, 30, 40).curve("b", 15, 20, 25, 30)))
+                .endsWith("; the curves cross between 10% and 30%.");
+        assertThat(answer(new SampleSweep().curve("a", 10, 20, 30).curve("b", 10.05, 15, 20)))
+                .doesNotContain("cross");
+    }
+
+    @Test
+    void aCurveThatLosesRequestsSaysSoAndCrossesNone() {
+        SampleSweep sweep =
+                new SampleSweep().curve("a", 10, 20, 30).curve("b", 15, 25, 20).with(Measures.LOST, 0.2);
+
+        assertThat(answer(sweep)).contains("at 30% (where 20").doesNotContain("cross");
+    }
+
+    @Test
+    void ofManyCurvesTheOutermostAreStated() {
+        SampleSweep sweep = new SampleSweep();
+        IntStream.of(3, 1, 5, 2, 4).forEach(i -> sweep.curve("p" + i, i, 2 * i, 3 * i));
+
+        assertThat(answer(sweep))
+                .contains("with p1, ", "with p5, ", "3 other curves lie between these at 30%")
+                .doesNotContain("p3");
+    }
+
+    @Test
+    void aCurveEndsWhereItHasNoSteadyState() {
+        SampleSweep sweep = SampleSweep.overLoad(10, 20, 30, 900).overloaded();
+        sweep.at(LOAD, "50%").p99(2_000).overloaded();
+        SampleSweep none = new SampleSweep();
+        IntStream.of(1, 2, 3).forEach(i -> none.at(LOAD, i + "00%").p99(100 * i).overloaded());
+
+        assertThat(answer(sweep))
+                .contains("at 30%. From load = 40% on, the backlog kept growing")
+                .doesNotContain("900");
+        assertThat(answer(none)).contains("The backlog kept growing").doesNotContain("rose");
+    }
+
+    @Test
+    void lowerBoundsAndMissingValuesAreNoPartOfACurve() {
+        SampleSweep sweep = SampleSweep.overLoad(10, 20, 30);
+        sweep.at(LOAD, "40%").samples(P99, List.of(1e6, 1e6, 1e6, 1e6, 2e6), List.of(4));
+        sweep.at(LOAD, "50%");
+
+        assertThat(answer(sweep))
+                .endsWith("at 30%; with load = 40%, it had not ended in some trials; it has no value with load = 50%.")
+                .doesNotContain("fell");
+    }
+
+    @Test
+    void keysThatChangeTogetherAreNotBlamedOnOne() {
+        SampleSweep sweep = new SampleSweep();
+        IntStream.of(1, 2, 3)
+                .forEach(i -> sweep.at(LOAD, i + "0%", COUNT, "" + i).p99(10 * i));
+
+        assertThat(answer(sweep)).endsWith("; along with load, count changes too.");
+    }
+
+    @Test
+    void aZeroThatMeansNeverIsOnNoCurve() {
+        SampleSweep sweep = new SampleSweep();
+        IntStream.of(500, 5_000, 0)
+                .forEach(i -> sweep.at("nodes.raft.snapshotEvery", "" + i).p99(10 + i));
+
+        assertThat(answer(sweep)).contains("was 510 ms with snapshotEvery = 500");
+    }
+
+    @Test
+    void withoutFaultsItIsNotAboutOutagesEvenIfOperationsAreLost() {
+        SampleSweep sweep = new SampleSweep();
+        IntStream.of(1, 2, 4)
+                .forEach(i -> sweep.at("workload.arrivals.closed.clients", "" + i)
+                        .with(Measures.OPERATIONS_OK, 100)
+                        .with(Measures.LOST_OPERATIONS, 0.02)
+                        .with(Measures.OUTAGE, 1e7 * i)
+                        .with("write.p99", 1e6 * i)
+                        .with("write.mean", 5e5 * i));
+
+        assertThat(answer(sweep)).contains("write latency rose").doesNotContain("outage");
+        assertThat(TextReport.render(sweep.run(), new TextStyle(false, true, 80)))
+                .contains("mean", "500 ±8 µs");
+    }
+
+    @Test
+    void variantsThatStoppedAtTheirPrecisionAreCompleteAndCanBeCompared() {
+        SampleSweep sweep = new SampleSweep();
+        IntStream.of(1, 2, 3)
+                .forEach(i -> sweep.trials(5 * i).at(LOAD, i + "0%").p99(10));
+        RunRecord run = sweep.run();
+
+        assertThat(TextReport.render(run, new TextStyle(false, true, 400)))
+                .contains(
+                        "On average over 5 to 15 trials",
+                        "3 variants, each 5 to 15 trials of 20 s",
+                        "load has no significant effect");
+        assertThat(HtmlReport.render(run))
+                .contains("5 to 15 for each of 3 variants")
+                .doesNotContain("fewer than 15");
+        assertThat(Variants.trialsPlanned(run)).isEqualTo(30);
+        assertThat(Variants.trialsPlanned(run.stopped(List.of()))).isEqualTo(45);
+    }
+}
