@@ -386,7 +386,8 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
             return;
         }
         long nanos = cost == null ? 0 : cost.sample(random);
-        processorFreeAt = Math.max(processorFreeAt, now) + (slowness == 1 ? nanos : (long) (nanos * slowness));
+        long slowed = slowness == 1 ? nanos : Math.min((long) (nanos * slowness), Distribution.LONGEST);
+        processorFreeAt = now + Math.min(Math.max(0, processorFreeAt - now) + slowed, Distribution.LONGEST);
         simulation.schedule(this, processorFreeAt - now, PROCESS, ((long) epoch << 32) | from, message);
     }
 

@@ -73,6 +73,18 @@ class SimNodeTest {
         assertThat(script.inputs).containsExactly("500 us: a", "600 us: b");
     }
 
+    @Test
+    void workThatIsSlowedBeyondAllTimeNeverEnds() {
+        CpuSpec hours = new CpuSpec(Optional.of(Distribution.constant(1L << 44)), Optional.empty(), Optional.empty());
+        Script script = started(DiskSpec.INSTANT, hours, ClockSpec.TRUE);
+        script.node.slow(1e6);
+        for (int i = 1; i <= 5; i++) {
+            script.receive(i * MICRO, "a");
+        }
+        script.simulation.runUntil(1L << 60);
+        assertThat(script.inputs).isEmpty();
+    }
+
     /** The timer is due at 150 us, but the processor is busy until 200 us; later messages wait for the timer. */
     @Test
     void aTimerWaitsForTheProcessorButNotForEver() {
