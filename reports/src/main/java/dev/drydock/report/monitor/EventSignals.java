@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -30,7 +29,7 @@ final class EventSignals {
 
     private EventSignals(TrialRecord trial) {
         this.trial = trial;
-        this.until = cutOff(trial).orElse(Long.MAX_VALUE);
+        this.until = firstRemark(trial.timeline(), TimelineRecorder.FULL);
         trial.timeline()
                 .forEach(event -> byProcess
                         .computeIfAbsent(event.node(), name -> new ArrayList<>())
@@ -50,18 +49,30 @@ final class EventSignals {
         return all.signals;
     }
 
-    /** Returns when the timeline was full; empty if it is complete. */
-    static OptionalLong cutOff(TrialRecord trial) {
-        return trial.timeline().stream()
-                .filter(event -> event.kind() == Kind.REMARK && event.text().equals(TimelineRecorder.FULL))
+    /** Returns true if the timeline lacks the later events of some processes. */
+    static boolean isCutOff(TrialRecord trial) {
+        return Stream.of(TimelineRecorder.FULL, TimelineRecorder.CRASHES_FULL)
+                .anyMatch(text -> firstRemark(trial.timeline(), text) < Long.MAX_VALUE);
+    }
+
+    /** Returns when a remark was first made; the largest time if it never was. */
+    private static long firstRemark(List<TimelineEvent> events, String text) {
+        return events.stream()
+                .filter(event -> event.kind() == Kind.REMARK && event.text().equals(text))
                 .mapToLong(TimelineEvent::timeNanos)
-                .findFirst();
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     private void add(Metric metric, LongToDoubleFunction value, String process, String component, String... more) {
+        signals.add(signal(metric, value, process, component, more).until(until));
+    }
+
+    private static Signal signal(
+            Metric metric, LongToDoubleFunction value, String process, String component, String... more) {
         String[] labels = Stream.concat(Stream.of("process", process, "component", component), Stream.of(more))
                 .toArray(String[]::new);
-        signals.add(Signal.of(metric, value, labels).until(until));
+        return Signal.of(metric, value, labels);
     }
 
     /** A node that is not up has no role: a file cannot mark series as stale, as a failed scrape does. */
@@ -133,14 +144,21 @@ final class EventSignals {
             return;
         }
         String entry = CurveSignals.entry(trial).orElse("");
+        Map<String, Long> knownUntil = new LinkedHashMap<>();
         for (ServerLoad load : trial.loads()) {
-            String shown = load.service().equals(entry) ? load.server() : load.service() + "." + load.server();
-            add(
-                    Metric.UP,
-                    serverUp(byProcess.getOrDefault(shown, List.of())),
-                    load.service() + "-" + load.server(),
-                    "server");
+            long listed = firstRemark(eventsOf(load, entry), TimelineRecorder.CRASHES_FULL);
+            knownUntil.merge(load.service(), Math.min(until, listed), Math::min);
         }
+        for (ServerLoad load : trial.loads()) {
+            signals.add(
+                    signal(Metric.UP, serverUp(eventsOf(load, entry)), load.service() + "-" + load.server(), "server")
+                            .until(knownUntil.get(load.service())));
+        }
+    }
+
+    private List<TimelineEvent> eventsOf(ServerLoad load, String entry) {
+        String shown = load.service().equals(entry) ? load.server() : load.service() + "." + load.server();
+        return byProcess.getOrDefault(shown, List.of());
     }
 
     private void addReplicas() {

@@ -48,12 +48,7 @@ record TrialSignals(
         List<Signal> signals = Stream.concat(curves.signals(isLive).stream(), EventSignals.of(trial).stream())
                 .filter(signal -> seen.add(List.of(signal.metric(), signal.labels())))
                 .toList();
-        return new TrialSignals(
-                labels,
-                signals,
-                end,
-                curves.intervalNanos(),
-                EventSignals.cutOff(trial).isPresent());
+        return new TrialSignals(labels, signals, end, curves.intervalNanos(), EventSignals.isCutOff(trial));
     }
 
     /** Returns the time between samples: the one that is wanted, rounded up to whole intervals, so that rates are even. */

@@ -11,6 +11,9 @@ public final class TimelineRecorder {
     /** Text of the remark with which a timeline ends that has no room for more. */
     public static final String FULL = "later events are not recorded";
 
+    /** Text of the remark, on one of its servers, from which on the crashes of a queue's consumers are missing. */
+    public static final String CRASHES_FULL = "later crashes by poison are not listed";
+
     private static final int MOST = 10_000;
 
     private final List<TimelineEvent> events = new ArrayList<>();

@@ -331,6 +331,28 @@ class MonitorTest {
     }
 
     @Test
+    void theSeriesOfConsumersEndWithTheListOfTheirCrashes() throws IOException {
+        Done done = run("""
+                scenario: Poison
+                duration: 40s
+                queues:
+                  orders:
+                    rabbitmq: {}
+                    publish: { constant: 1/s }
+                    poison: { at: [0s], crashFor: 1ms }
+                    consumers: { count: 20, work: 1ms }
+                  other: { rabbitmq: {}, publish: { constant: 1/s }, consumers: { count: 1, work: 1ms } }
+                measure: { trials: 1, warmup: 0s }
+                monitor: { startTime: 1970-01-01T00:00:00Z }
+                """);
+
+        assertThat(trial().timeline()).anyMatch(event -> event.text().contains("not listed"));
+        assertThat(series("up", "\"orders-s1\"")).containsKey("1").doesNotContainKey("40");
+        assertThat(series("up", "\"other-s1\"")).containsEntry("40", 1.0);
+        assertThat(done.err()).contains("end early");
+    }
+
+    @Test
     void aLiveRecordOfAnEarlierVersionIsRead() throws IOException {
         Files.writeString(folder.resolve(LiveFiles.LIVE), """
                 { "engine": "Docker", "means": [], "sampled": [], "notes": [], "usage": [

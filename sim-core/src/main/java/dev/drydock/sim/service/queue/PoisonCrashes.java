@@ -2,6 +2,7 @@ package dev.drydock.sim.service.queue;
 
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
+import dev.drydock.record.course.TimelineRecorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +24,7 @@ final class PoisonCrashes {
             down.add(server);
             events.add(new TimelineEvent(now, Kind.CRASHED, server, 0, "on a poison message"));
         } else if (crashes == MOST + 1) {
-            events.add(new TimelineEvent(now, Kind.REMARK, server, 0, "later crashes by poison are not listed"));
+            events.add(new TimelineEvent(now, Kind.REMARK, server, 0, TimelineRecorder.CRASHES_FULL));
         }
     }
 
