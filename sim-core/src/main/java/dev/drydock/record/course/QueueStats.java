@@ -30,6 +30,7 @@ public final class QueueStats {
     private long catchUp;
 
     private long longestPause;
+    private boolean limited;
     private boolean over;
     /** The measures whose value is a time that had not ended with the trial. */
     private final Set<String> unended = new TreeSet<>();
@@ -125,6 +126,16 @@ public final class QueueStats {
     /** Counts an event. */
     public void count(Event event, long now) {
         events.get(event).add(now);
+    }
+
+    /** Notes that a limit on the length of the queue or on the age of its messages has cost a message. */
+    public void limitReached(long now) {
+        limited |= now >= window.warmupNanos();
+    }
+
+    /** Returns true if such a limit was reached after the warm-up. */
+    public boolean isLimited() {
+        return limited;
     }
 
     /** Notes a message that is done or given up, or that the trial has left. */

@@ -6,7 +6,6 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.course.QueueMeasures;
-import dev.drydock.record.course.QueueStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
@@ -30,6 +29,7 @@ import dev.drydock.sim.service.spec.RabbitMqSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestTarget;
 import dev.drydock.sim.trace.Tracing;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,6 +45,8 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
     private final boolean consumed;
     /** Null if all servers exist from the start. */
     private final ServerPool pool;
+    /** The queues whose dead letters it gets. */
+    private final List<QueuedService> sources = new ArrayList<>();
     /** Null if dead letters are discarded. */
     private DeadLetters deadLetters;
     /** The time for which consumers ran between the warm-up and the end of the load, all together. */
@@ -94,6 +96,9 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
             deadLetters = new DeadLetters(
                     target.spec, target.entry(), simulation.stream("service/" + spec.streamName() + "/dead-letters"));
             parts.ledger().forwardDeadLetters(deadLetters::send);
+            if (target instanceof QueuedService queue) {
+                queue.sources.add(this);
+            }
         });
     }
 
@@ -214,16 +219,14 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
 
     /** Returns true if a limit on its length or on the age of its messages has acted, so that it does not grow for ever. */
     private boolean isBounded() {
-        QueueStats counts = parts.ledger().stats();
         return spec.broker().orElseThrow() instanceof RabbitMqSpec rabbit
                 && rabbit.window() < Integer.MAX_VALUE
-                && (rabbit.maxLength().isPresent() || rabbit.expires())
-                && counts.total(QueueStats.Event.DEAD_LETTER) + counts.total(QueueStats.Event.REFUSAL) > 0;
+                && parts.ledger().stats().isLimited();
     }
 
-    /** Without messages, zeros would meet every bound. But an empty queue of dead letters is a result. */
+    /** Without messages, zeros would meet every bound. But an empty queue of dead letters is a result if its source had messages. */
     private boolean hasMeasures() {
-        return stats.begun() > 0 || spec.traffic().isEmpty();
+        return stats.begun() > 0 || sources.stream().anyMatch(QueuedService::hasMeasures);
     }
 
     @Override

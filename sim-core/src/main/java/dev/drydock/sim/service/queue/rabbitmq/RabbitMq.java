@@ -65,6 +65,7 @@ public final class RabbitMq extends Broker {
         if (isDown()) {
             ledger.refused(row, Ended.UNROUTED, "the broker was down");
         } else if (isFull() && spec.overflow() != RabbitMqSpec.Overflow.DROP_HEAD) {
+            ledger.stats().limitReached(parts.simulation().now());
             boolean deadLetter = spec.overflow() == RabbitMqSpec.Overflow.REJECT_PUBLISH_DLX;
             if (deadLetter) {
                 ledger.deadLetter(row, Ended.REJECTED, -1, "the queue was full (maxlen)");
@@ -98,7 +99,7 @@ public final class RabbitMq extends Broker {
             long left = expires ? expiryOf(ready.head()) - now : 1;
             // With a time to live of 0, a message is delivered only if a consumer can take it at once.
             if (left < 0 || (left == 0 && !hasTaker())) {
-                deadLetter(ready.take(), Ended.TIMED_OUT, "its time to live was over (expired)");
+                dropHead(Ended.TIMED_OUT, "its time to live was over (expired)");
             } else if (hasTaker()) {
                 Channel channel = turns.poll();
                 channel.deliver(ready.take());
@@ -128,10 +129,15 @@ public final class RabbitMq extends Broker {
     private void dropOverflow() {
         if (ready.size() > maxLength && spec.overflow() == RabbitMqSpec.Overflow.DROP_HEAD) {
             while (ready.size() > maxLength) {
-                deadLetter(ready.take(), Ended.REJECTED, "it was the oldest message of a full queue (maxlen)");
+                dropHead(Ended.REJECTED, "it was the oldest message of a full queue (maxlen)");
             }
             dispatch();
         }
+    }
+
+    private void dropHead(Ended how, String why) {
+        ledger.stats().limitReached(parts.simulation().now());
+        deadLetter(ready.take(), how, why);
     }
 
     private void deadLetter(int row, Ended how, String why) {
