@@ -12,12 +12,12 @@ import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Writes a finished run for Prometheus and Grafana. A live run and its simulation begin at the same moment, so that their curves lie on each other. */
 public final class MonitorExport {
@@ -34,20 +34,11 @@ public final class MonitorExport {
     /** Prometheus keeps this much in memory, and drops what it has scraped there if a loaded block ends later. */
     private static final long HEAD_MILLIS = 3 * HOUR_MILLIS;
 
-    /** The nodes of a real registry do not serve these. */
-    private static final Set<Metric> OF_NODES = EnumSet.of(Metric.ROLE, Metric.TERM, Metric.ELECTIONS);
-
-    /** What the processes of a live run serve. */
-    private static final Set<Metric> SCRAPED = EnumSet.of(
-            Metric.UP,
-            Metric.ROLE,
-            Metric.TERM,
-            Metric.ELECTIONS,
-            Metric.OPERATIONS,
-            Metric.OPERATION_DURATION,
-            Metric.REQUESTS,
-            Metric.REQUEST_DURATION,
-            Metric.IN_FLIGHT);
+    /** What Prometheus has of the processes of a live run. */
+    private static final List<Metric> SCRAPED = Stream.of(
+                    List.of(Metric.UP), Metric.OF_NODES, Metric.OF_CLIENTS, Metric.OF_TRAFFIC)
+            .flatMap(List::stream)
+            .toList();
 
     private final RunRecord record;
     private final boolean isLive;
@@ -161,7 +152,8 @@ public final class MonitorExport {
             return written(metrics).showing(period(), Optional.empty());
         }
         if (metrics.contains(Metric.DEAD_LISTED)) {
-            metrics.removeAll(OF_NODES);
+            // The nodes of a real registry do not serve these.
+            metrics.removeAll(Metric.OF_NODES);
         }
         metrics.retainAll(SCRAPED);
         Dashboard.Period scraped =

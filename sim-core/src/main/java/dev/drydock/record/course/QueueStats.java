@@ -102,11 +102,6 @@ public final class QueueStats {
         return paused.value() > 0;
     }
 
-    /** Returns the number of events of a kind after the warm-up. */
-    public long total(Event event) {
-        return events.get(event).total();
-    }
-
     /** Returns the number of messages that wait for a delivery. */
     public long length() {
         return length.value();
@@ -162,17 +157,17 @@ public final class QueueStats {
     }
 
     /** Notes that the trial is over: the ages and pauses that are reported from now on are lower bounds. */
-    public void over() {
+    public void over(long now) {
+        List.of(length, held, paused).forEach(gauge -> gauge.add(0, now));
         over = true;
     }
 
     /**
-     * Adds the measures, at the end of the trial.
+     * Adds the measures, after {@link #over}.
      *
      * @param disturbed whether a backlog is to be expected, so that the time to catch up means something
      */
-    public void measure(String prefix, boolean disturbed, long now, Map<String, Double> measures) {
-        List.of(length, held, paused).forEach(gauge -> gauge.add(0, now));
+    public void measure(String prefix, boolean disturbed, Map<String, Double> measures) {
         measures.put(prefix + QueueMeasures.LENGTH_MEAN, length.mean());
         measures.put(prefix + QueueMeasures.LENGTH_MAX, (double) length.max());
         measures.put(prefix + QueueMeasures.AGE, (double) ages.max());
@@ -180,7 +175,7 @@ public final class QueueStats {
             measures.put(prefix + QueueMeasures.CATCH_UP, (double) catchUp);
         }
         for (Event event : counted()) {
-            measures.put(prefix + event.measure, (double) total(event));
+            measures.put(prefix + event.measure, (double) events.get(event).total());
         }
         if (partitions == 0) {
             measures.put(prefix + QueueMeasures.UNACKED, Math.max(0, held.mean() - length.mean()));
@@ -207,7 +202,7 @@ public final class QueueStats {
                 times.put(prefix + name, (double) (name.equals(QueueMeasures.AGE) ? ages.max() : longestPause)));
     }
 
-    /** Adds the tracks, after {@link #measure}. */
+    /** Adds the tracks, after {@link #over}. */
     public void record(String queue, Recording recording) {
         recording.add(length.track("length", "Queue length", queue));
         if (partitions == 0) {

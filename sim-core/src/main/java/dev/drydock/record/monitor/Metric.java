@@ -48,6 +48,15 @@ public enum Metric {
     /** The quantiles of summaries. */
     public static final List<Double> QUANTILES = List.of(0.5, 0.99);
 
+    /** What the nodes of a live group serve. */
+    public static final List<Metric> OF_NODES = List.of(ROLE, TERM, ELECTIONS);
+
+    /** What the clients of a live group serve. */
+    public static final List<Metric> OF_CLIENTS = List.of(OPERATIONS, OPERATION_DURATION);
+
+    /** What the load generator of a live service serves. */
+    public static final List<Metric> OF_TRAFFIC = List.of(REQUESTS, REQUEST_DURATION, IN_FLIGHT);
+
     private final String family;
     private final Type type;
     private final String help;

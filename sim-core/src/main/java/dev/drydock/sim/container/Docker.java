@@ -222,7 +222,7 @@ public final class Docker extends Entity implements Engine, MachineObserver {
         ended(container, container.spec().behaviour().exits().orElseThrow().code(), false);
     }
 
-    /** Ends a process that was told to stop, unless it still has work to finish. */
+    /** Ends a process that got the stop signal, unless it still has work to finish. */
     private void stopped(DockerContainer container) {
         if (container.unfinished == 0) {
             ended(container, 0, false);

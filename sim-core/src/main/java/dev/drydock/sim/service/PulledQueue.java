@@ -3,7 +3,6 @@ package dev.drydock.sim.service;
 import dev.drydock.sim.service.queue.Broker;
 import dev.drydock.sim.service.queue.Consumers;
 import dev.drydock.sim.service.queue.QueueParts;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.RabbitMqSpec;
 
 /** A queue, or a service with a broker, as containers and their autoscalers see it. */
@@ -32,7 +31,7 @@ public final class PulledQueue {
 
     /** Returns the number of partitions of all its topics; 0 for RabbitMQ. */
     public int partitions() {
-        return parts.spec().broker().orElseThrow() instanceof KafkaSpec kafka ? kafka.topics() * kafka.partitions() : 0;
+        return parts.spec().broker().orElseThrow().allPartitions();
     }
 
     /** Returns the number of messages that wait for a delivery. */

@@ -37,7 +37,7 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /** A queue, or a service whose servers pull its requests from a broker. */
-final class QueuedService extends Service implements ServerPool.Users, InProgress {
+final class QueuedService extends Service implements InProgress {
     private final QueueParts parts;
     private final Broker broker;
     private final Consumers consumers;
@@ -68,9 +68,9 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
         };
         this.consumers = new Consumers(parts, broker);
         this.outages = new Outages(parts, window.endNanos());
-        this.consumed = spec.queue().orElse(QueueSpec.PLAIN).consumed();
+        this.consumed = spec.isConsumed();
         this.pool = spec.servers().containers().isPresent()
-                ? new ServerPool(simulation, spec.servers().servers().getFirst(), servers, this)
+                ? new ServerPool(simulation, spec.servers().servers().getFirst(), servers, ServerPool.Users.NONE)
                 : null;
         servers.observer(consumers);
     }
@@ -181,9 +181,9 @@ final class QueuedService extends Service implements ServerPool.Users, InProgres
             all.keySet().removeIf(name -> spec.traffic().isEmpty() && !name.equals(prefix + Measures.ARRIVALS));
             measures.putAll(all);
         }
-        parts.ledger()
-                .stats()
-                .measure(prefix, isDisturbed(), simulation.now(), hasMeasures() ? measures : new TreeMap<>());
+        if (hasMeasures()) {
+            parts.ledger().stats().measure(prefix, isDisturbed(), measures);
+        }
     }
 
     @Override

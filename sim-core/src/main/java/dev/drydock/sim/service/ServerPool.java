@@ -69,6 +69,9 @@ public final class ServerPool {
 
     /** What sends requests to the servers. */
     interface Users {
+        /** For servers that pull their work, and so need no list. */
+        Users NONE = new Users() {};
+
         /** There is a new server, which has not started. */
         default void opened(ServerSpec server) {}
 

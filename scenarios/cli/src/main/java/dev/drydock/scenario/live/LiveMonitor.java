@@ -90,9 +90,9 @@ public final class LiveMonitor implements AutoCloseable {
 
     private static List<Metric> served(Member member) {
         return switch (member.part()) {
-            case NodePart node -> List.of(Metric.ROLE, Metric.TERM, Metric.ELECTIONS);
-            case StoreLoadPart clients -> List.of(Metric.OPERATIONS, Metric.OPERATION_DURATION);
-            case TrafficPart traffic -> List.of(Metric.REQUESTS, Metric.REQUEST_DURATION, Metric.IN_FLIGHT);
+            case NodePart node -> Metric.OF_NODES;
+            case StoreLoadPart clients -> Metric.OF_CLIENTS;
+            case TrafficPart traffic -> Metric.OF_TRAFFIC;
             default -> List.of();
         };
     }

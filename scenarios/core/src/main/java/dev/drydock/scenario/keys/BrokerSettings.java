@@ -227,16 +227,21 @@ final class BrokerSettings {
 
     private static Optional<String> error(
             String name, String system, List<Setting> own, String other, List<Setting> others) {
-        if (name.equals("concurrency")) {
-            return Optional.of("must be written as consumers.cores: each core of a server is one consumer");
-        }
         return find(own, name)
                 .map(setting -> setting.key.isEmpty()
                         ? "is not modelled: " + setting.example
                         : "must be written as " + setting.key + ", such as " + setting.key + ": " + setting.example)
+                .or(() -> concurrency(name, "consumers.cores"))
                 .or(() -> find(others, name)
                         .map(setting -> "is a setting of " + other + "; in " + system
                                 + (setting.counterpart.startsWith("use ") ? ", " : " ") + setting.counterpart));
+    }
+
+    /** Returns the error about Spring's name for the number of consumers, given the key that replaces it; empty for other names. */
+    static Optional<String> concurrency(String name, String key) {
+        return name.equals("concurrency")
+                ? Optional.of("must be written as " + key + ": each core of a server is one consumer")
+                : Optional.empty();
     }
 
     /** Returns the error about a setting of a broker that is written outside its map. */

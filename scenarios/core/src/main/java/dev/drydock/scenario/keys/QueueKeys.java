@@ -95,9 +95,8 @@ final class QueueKeys {
                         map.maybe("work"),
                         map.maybe("prefetch"),
                         CALLS.build().apply(map)))
-                .recognising(name -> name.equals("concurrency")
-                        ? Optional.of("must be written as cores: each core of a server is one consumer")
-                        : BrokerSettings.misplaced(name));
+                .recognising(
+                        name -> BrokerSettings.concurrency(name, "cores").or(() -> BrokerSettings.misplaced(name)));
     }
 
     private static RecordForm<ServiceSpec> queue() {

@@ -69,7 +69,7 @@ final class AfterTheEnd implements RemarkRule {
                     if (last >= view.scenario().durationNanos()) {
                         view.remark(new Remark(
                                 key + ".poison.at",
-                                "has " + Quantity.DURATION.print(last) + ", when nothing is published any more",
+                                "has " + Quantity.DURATION.print(last) + ", when publishing has ended",
                                 "choose an earlier time, or set a longer duration"));
                     }
                 });

@@ -19,13 +19,6 @@ final class ConsumersInContainers {
 
     private ConsumersInContainers() {}
 
-    /** Returns the key that names the workload in which the servers of a service, or the consumers of a queue, run. */
-    static String key(ServiceSpec service) {
-        return service.queue().isPresent()
-                ? "queues." + service.name() + ".consumers.containers"
-                : "services." + service.name() + ".servers.containers";
-    }
-
     static void check(VariantView view, DeploymentSpec deployment) {
         for (ServiceSpec service :
                 view.trial().services().map(ServicesSpec::services).orElse(List.of())) {
@@ -47,7 +40,7 @@ final class ConsumersInContainers {
         if (deployment.measure().warmupNanos() < start) {
             long seconds = (long) Math.ceil(start / SECOND);
             view.remark(new Remark(
-                    key(service),
+                    service.serversKey() + ".containers",
                     "take about " + seconds + " s to start consuming, which is measured too and can dominate "
                             + (broker instanceof KafkaSpec ? "rebalances, pause.max, the lag" : "the length")
                             + " and the sojourn times",

@@ -2,7 +2,6 @@ package dev.drydock.scenario.remark;
 
 import dev.drydock.scenario.Scenario;
 import dev.drydock.sim.service.spec.KafkaSpec;
-import dev.drydock.sim.service.spec.QueueSpec;
 import dev.drydock.sim.service.spec.RabbitMqSpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -35,7 +34,7 @@ final class QueueNeeds implements RemarkRule {
                     service -> service.broker().orElseThrow() instanceof KafkaSpec kafka && !kafka.ignoreKeys(),
                     "only Kafka's producer hashes the names of keys",
                     "use kafka without ignoreKeys"),
-            Need.of("poison", QueueNeeds::isConsumed, "the queue has no consumers", "add consumers"),
+            Need.of("poison", ServiceSpec::isConsumed, "the queue has no consumers", "add consumers"),
             Need.of("poison", QueueNeeds::isPoisoned, "it selects no message", "set share or at"),
             Need.of(
                     "consumers.callOrder",
@@ -51,7 +50,7 @@ final class QueueNeeds implements RemarkRule {
     private static final List<Need<ServiceSpec>> OF_RABBITMQ = List.of(
             Need.of(
                     "prefetch autoAck requeue delivery-limit single-active-consumer heartbeat consumer_timeout networkRecoveryInterval",
-                    QueueNeeds::isConsumed,
+                    ServiceSpec::isConsumed,
                     "the queue has no consumers",
                     "add consumers"),
             Need.of(
@@ -67,13 +66,13 @@ final class QueueNeeds implements RemarkRule {
                     "set max-length"),
             Need.of(
                     "durable",
-                    service -> !contents(service).outages().isEmpty(),
+                    service -> !service.contents().outages().isEmpty(),
                     "the broker is never down",
                     "add outages to a queue"),
             Need.of("heartbeat", QueueNeeds::isDisturbed, "no consumer ever falls silent", ADD_FAULT),
             new Need<>(
                     "max-length message-ttl expiration",
-                    service -> !isConsumed(service) || rabbit(service).window() < Integer.MAX_VALUE,
+                    service -> !service.isConsumed() || rabbit(service).window() < Integer.MAX_VALUE,
                     "applies only while no consumer is connected: without a prefetch limit, consumers take every message at once",
                     "set prefetch without autoAck"));
 
@@ -81,7 +80,7 @@ final class QueueNeeds implements RemarkRule {
             Need.of(
                     "groupProtocol assignor sessionTimeout heartbeatInterval maxPollInterval maxPollRecords enableAutoCommit"
                             + " autoCommitInterval initialRebalanceDelay leaveGroupOnClose maxAttempts backOff deadLetterTopic",
-                    QueueNeeds::isConsumed,
+                    ServiceSpec::isConsumed,
                     "the queue has no consumers",
                     "add consumers"),
             Need.of(
@@ -91,7 +90,7 @@ final class QueueNeeds implements RemarkRule {
                     "set ignoreKeys"),
             Need.of(
                     "deliveryTimeout",
-                    service -> !contents(service).outages().isEmpty(),
+                    service -> !service.contents().outages().isEmpty(),
                     "the broker is never down",
                     "add outages to a queue"),
             Need.of(
@@ -139,7 +138,7 @@ final class QueueNeeds implements RemarkRule {
         List<Remark> remarks = new ArrayList<>();
         for (ServiceSpec service : scenario.services()) {
             if (service.broker().orElse(null) instanceof KafkaSpec kafka
-                    && isConsumed(service)
+                    && service.isConsumed()
                     && service.servers().containers().isEmpty()) {
                 int members = service.servers().servers().stream()
                         .mapToInt(ServerSpec::cores)
@@ -165,16 +164,8 @@ final class QueueNeeds implements RemarkRule {
         return (KafkaSpec) service.broker().orElseThrow();
     }
 
-    private static QueueSpec.Contents contents(ServiceSpec service) {
-        return service.queue().orElse(QueueSpec.PLAIN).contents();
-    }
-
-    private static boolean isConsumed(ServiceSpec service) {
-        return service.queue().orElse(QueueSpec.PLAIN).consumed();
-    }
-
     private static boolean isPoisoned(ServiceSpec service) {
-        return contents(service)
+        return service.contents()
                 .poison()
                 .filter(poison -> poison.share() > 0 || !poison.at().isEmpty())
                 .isPresent();

@@ -100,11 +100,8 @@ final class QueueScaling {
         if (target.type() != QueueTarget.MetricType.AVERAGE_VALUE) {
             return;
         }
-        int partitions = brokers.stream()
-                .map(KafkaSpec.class::cast)
-                .mapToInt(kafka -> kafka.topics() * kafka.partitions())
-                .max()
-                .orElseThrow();
+        int partitions =
+                brokers.stream().mapToInt(BrokerSpec::allPartitions).max().orElseThrow();
         String all = new Evidence(partitions, "partition").words();
         boolean alone =
                 autoscaler.targets().isEmpty() && autoscaler.queueTargets().size() == 1;

@@ -22,7 +22,7 @@ final class WithoutContainers implements RemarkRule {
         }
         scenario.services().stream().limit(1).forEach(service -> {
             outside.add((service.queue().isPresent() ? "the queue " : "the service ") + service.name());
-            keys.add(ConsumersInContainers.key(service));
+            keys.add(service.serversKey() + ".containers");
         });
         String change = "name a workload of nodes.containers in " + String.join(" or ", keys);
         if (outside.isEmpty()) {

@@ -47,7 +47,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     private final Balancer proxy;
     /** Null if tracing is off. */
     AttemptTrace trace;
-    /** Null if nobody watches. */
+    /** Null if there is no witness. */
     WatchedChoices watched;
 
     /** Creates a balancer that uses the policy and the view of health of a proxy, or its own if that is null. */

@@ -62,7 +62,7 @@ public abstract class Broker implements RequestTarget {
 
     /** Takes stock when the trial is over. */
     public final void close(long now) {
-        parts.ledger().stats().over();
+        parts.ledger().stats().over(now);
         ends(now);
         open().forEach(published -> parts.ledger().stats().ended(published, now));
         parts.ledger().laws().count(parts.ledger().messages(), held());

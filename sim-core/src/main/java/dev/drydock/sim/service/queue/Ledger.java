@@ -12,7 +12,6 @@ import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.Messages.Extra;
 import dev.drydock.sim.service.spec.BrokerSpec;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.RabbitMqSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestDraw;
@@ -45,7 +44,7 @@ public final class Ledger {
     private final List<TimelineEvent> timeline = new ArrayList<>();
     /** Takes the key of each dead letter; null if they are discarded. */
     private LongConsumer deadLetters;
-    /** Null if nobody watches. */
+    /** Null if there is no witness. */
     private QueueWitness witness;
     /** Is asked once for each handler that succeeds, if there is a witness: does its server lose the acknowledgement? */
     private IntPredicate losesAcknowledgement = server -> false;
@@ -63,7 +62,7 @@ public final class Ledger {
             BrokerLatency latency,
             boolean awaited) {
         BrokerSpec broker = spec.broker().orElseThrow();
-        int partitions = broker instanceof KafkaSpec kafka ? kafka.topics() * kafka.partitions() : 0;
+        int partitions = broker.allPartitions();
         this.simulation = simulation;
         this.messages = new Messages(spec.name(), extras(spec, broker, awaited));
         this.times = times;

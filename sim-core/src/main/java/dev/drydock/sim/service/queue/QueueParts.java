@@ -42,7 +42,7 @@ public record QueueParts(
 
     /** Returns the messages of the queue and the outages of its broker, as specified. */
     public QueueSpec.Contents contents() {
-        return spec.queue().orElse(QueueSpec.PLAIN).contents();
+        return spec.contents();
     }
 
     /** Notes an event for the timeline, under the name of the queue. */

@@ -6,7 +6,6 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.ServerObserver;
 import dev.drydock.sim.service.server.SimServer;
-import dev.drydock.sim.service.spec.QueueSpec;
 
 /** Reports the servers of a queue to a witness, besides their usual observer. */
 public final class WatchedConsumers implements ServerObserver {
@@ -24,7 +23,7 @@ public final class WatchedConsumers implements ServerObserver {
     public static ServerObserver of(QueueParts parts, ServerObserver usual, QueueWitness witness) {
         Introduction.of(parts, witness);
         WatchedConsumers watched = new WatchedConsumers(parts.simulation(), usual, witness);
-        if (parts.spec().queue().orElse(QueueSpec.PLAIN).consumed()) {
+        if (parts.spec().isConsumed()) {
             parts.servers().all().forEach(watched::introduce);
         }
         return watched;

@@ -12,4 +12,9 @@ public sealed interface BrokerSpec permits RabbitMqSpec, KafkaSpec {
 
     /** Returns the name of the queue that gets its dead letters; empty if they are discarded. */
     Optional<String> deadLetters();
+
+    /** Returns the number of partitions of all its topics; 0 if it has none. */
+    default int allPartitions() {
+        return 0;
+    }
 }

@@ -205,6 +205,11 @@ public record KafkaSpec(
         return "Kafka";
     }
 
+    @Override
+    public int allPartitions() {
+        return topics * partitions;
+    }
+
     /** Returns the time between heartbeats. */
     public long heartbeatNanos() {
         return heartbeat(groupProtocol, heartbeatIntervalNanos);

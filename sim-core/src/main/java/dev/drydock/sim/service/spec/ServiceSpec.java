@@ -133,6 +133,16 @@ public record ServiceSpec(
                 .findFirst();
     }
 
+    /** Returns the messages that it holds as a queue, and the outages of its broker; the defaults if it is no queue. */
+    public QueueSpec.Contents contents() {
+        return queue.orElse(QueueSpec.PLAIN).contents();
+    }
+
+    /** Returns false for a queue without consumers. */
+    public boolean isConsumed() {
+        return queue.orElse(QueueSpec.PLAIN).consumed();
+    }
+
     /** Returns the names of the services and queues that it sends requests or dead letters to. */
     public List<String> targets() {
         return Stream.concat(

@@ -41,9 +41,8 @@ public final class Kafka extends Broker {
         this.parts = parts;
         this.spec = spec;
         this.ledger = parts.ledger();
-        this.partitions = IntStream.range(0, spec.topics() * spec.partitions())
-                .mapToObj(partition)
-                .toList();
+        this.partitions =
+                IntStream.range(0, spec.allPartitions()).mapToObj(partition).toList();
         this.partitioner = new Partitioner(
                 spec,
                 parts.contents().keyNames(),

@@ -215,7 +215,7 @@ final class Channel extends Entity {
     }
 
     /**
-     * Notes that nothing comes from the consumer any more. The client sends a heartbeat every half timeout. The broker looks once per
+     * Notes that the consumer has gone silent. The client sends a heartbeat every half timeout. The broker looks once per
      * timeout, and closes the connection when it has seen no new bytes twice in a row ({@code rabbit_heartbeat.erl}).
      */
     void fallsSilent() {
