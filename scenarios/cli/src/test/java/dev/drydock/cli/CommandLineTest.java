@@ -72,7 +72,7 @@ class CommandLineTest {
 
     @Test
     void runPrintsJson() {
-        Done done = run("--json", "--seed", 9);
+        Done done = run("--json", "--no-report", "--seed", 9);
 
         JsonNode json = JsonMapper.builder().build().readTree(done.out());
         assertThat(json.path("seed").asLong()).isEqualTo(9);
@@ -98,9 +98,9 @@ class CommandLineTest {
 
     @Test
     void theSameSeedGivesTheSameJsonSerialOrParallel() {
-        String first = run("--json", "--jobs", 1).out();
+        String first = run("--json", "--no-report", "--jobs", 1).out();
 
-        assertThat(run("--json", "--jobs", 4).out()).isEqualTo(first);
+        assertThat(run("--json", "--no-report", "--restart", "--jobs", 4).out()).isEqualTo(first);
     }
 
     @Test
@@ -143,7 +143,7 @@ class CommandLineTest {
 
     @Test
     void replayRepeatsATrialOfARecord() throws IOException {
-        run();
+        run("--no-report");
 
         Done done = drydock("replay", record, "--trial", 2);
 
@@ -169,7 +169,7 @@ class CommandLineTest {
 
     @Test
     void theSeedOfATrialIsNoSeedOfARun() {
-        run();
+        run("--no-report");
         TrialRecord third =
                 new RunFolder(record).read().variants().getFirst().trials().get(2);
 
@@ -210,7 +210,7 @@ class CommandLineTest {
         assertThat(drydock("replay", scenario, "--variant", 3, "--out", record).err())
                 .contains("--variant must be 1, not 3");
         assertThat(drydock("replay", folder).err()).contains("is not the folder of a run");
-        run();
+        run("--no-report");
         assertThat(drydock("replay", record, "--trial", 9))
                 .isEqualTo(
                         new Done(2, "", "drydock: the run has 3 trials, so --trial must be between 1 and 3, not 9\n"));

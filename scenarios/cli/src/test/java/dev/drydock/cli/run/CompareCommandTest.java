@@ -101,8 +101,10 @@ class CompareCommandTest {
 
     @Test
     void aReferenceThatRunsAlongChangesNothingForTheOthers() {
-        JsonNode with = compare("--json").json().path("variants");
-        JsonNode without = compare("--json", "--no-references").json().path("variants");
+        JsonNode with = compare("--json", "--no-report").json().path("variants");
+        JsonNode without = compare("--json", "--no-report", "--no-references", "--restart")
+                .json()
+                .path("variants");
 
         assertThat(with).hasSize(3);
         assertThat(without).hasSize(2);
@@ -113,7 +115,8 @@ class CompareCommandTest {
 
     @Test
     void policiesOfTheCommandLineReplaceTheFiles() {
-        JsonNode json = compare("--json", "--policies", "jsq, power-of-d{d:3}", "--baseline", "power-of-d{d: 3}")
+        JsonNode json = compare(
+                        "--json", "--no-report", "--policies", "jsq, power-of-d{d:3}", "--baseline", "power-of-d{d: 3}")
                 .json();
         JsonNode comparison = json.path("comparisons").path(0);
 
@@ -152,7 +155,7 @@ class CompareCommandTest {
 
     @Test
     void oneTrialTellsNothingSoThereAreMore() {
-        JsonNode json = compare("--json", "--set", "measure.trials=1", "--set", "duration=2s")
+        JsonNode json = compare("--json", "--no-report", "--set", "measure.trials=1", "--set", "duration=2s")
                 .json();
 
         assertThat(json.path("trialsPlanned").asInt()).isEqualTo(20);
