@@ -30,22 +30,33 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("simulation")
 class ElectionModelSimulationTest {
-    private static final int ELECTIONS = 20_000;
+    private static final int MANY_ELECTIONS = 20_000;
 
     private record Seen(double split, double firstTimeout, double firstLeader) {}
 
     @ParameterizedTest
     @CsvSource({"3,1", "5,0", "5,1", "5,2", "7,3", "9,4"})
     void electionsAreSplitAsOftenAsTheModelSays(int servers, int failed) {
+        assertAsInTheModel(servers, failed, 5_000);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"3,1", "5,0", "5,1", "5,2", "7,3", "9,4"})
+    void manyElectionsAreSplitAsOftenAsTheModelSays(int servers, int failed) {
+        assertAsInTheModel(servers, failed, MANY_ELECTIONS);
+    }
+
+    private static void assertAsInTheModel(int servers, int failed, int count) {
         double l = 0.1;
         int alive = servers - failed;
-        Seen seen = elections(servers, failed, l);
+        Seen seen = elections(servers, failed, l, count);
         double split = splitProbability(servers, alive, l);
-        assertThat(seen.split()).as("split votes").isCloseTo(split, within(fiveErrors(split * (1 - split))));
+        assertThat(seen.split()).as("split votes").isCloseTo(split, within(fiveErrors(split * (1 - split), count)));
         double variance = alive / ((alive + 1.0) * (alive + 1) * (alive + 2));
         assertThat(seen.firstTimeout())
                 .as("first timeout")
-                .isCloseTo(1 + 1.0 / (alive + 1), within(fiveErrors(variance)));
+                .isCloseTo(1 + 1.0 / (alive + 1), within(fiveErrors(variance, count)));
         double mean = electionMean(split, alive, l);
         assertThat(seen.firstLeader()).as("time to the first leader").isCloseTo(mean, within(0.03 * mean));
     }
@@ -56,7 +67,7 @@ class ElectionModelSimulationTest {
         double l = 0.05;
         int alive = servers - failed;
         double mean = electionMean(splitProbability(servers, alive, l), alive, l);
-        assertThat(elections(servers, failed, l).firstLeader()).isCloseTo(mean, within(0.005 * mean));
+        assertThat(elections(servers, failed, l, MANY_ELECTIONS).firstLeader()).isCloseTo(mean, within(0.005 * mean));
     }
 
     /** Raft paper, section 9.3: with no randomness in the timeouts, elections were split for more than ten seconds. */
@@ -88,7 +99,7 @@ class ElectionModelSimulationTest {
         }
     }
 
-    private static Seen elections(int servers, int failed, double l) {
+    private static Seen elections(int servers, int failed, double l, int count) {
         RaftOptions options = RaftClusters.plain(TimeRange.millis(1_000, 2_000), Duration.ofMillis(900));
         GroupSpec group = RaftClusters.group(options, servers);
         List<NodeId> down = IntStream.rangeClosed(servers - failed + 1, servers)
@@ -98,7 +109,7 @@ class ElectionModelSimulationTest {
                 new GroupSpec(group.protocol(), group.places(), List.of(), down),
                 RaftClusters.network(Distribution.constant((long) (l * SECOND))),
                 new MeasureSpec(1_000 * SECOND, 0, SECOND, true));
-        List<TrialRecord> trials = IntStream.rangeClosed(1, ELECTIONS)
+        List<TrialRecord> trials = IntStream.rangeClosed(1, count)
                 .parallel()
                 .mapToObj(seed -> Trial.run(spec, seed, seed).record())
                 .toList();
@@ -125,7 +136,7 @@ class ElectionModelSimulationTest {
         return (1 + 1.0 / (alive + 1) + l) / (1 - split) + l;
     }
 
-    private static double fiveErrors(double variance) {
-        return 5 * Math.sqrt(variance / ELECTIONS);
+    private static double fiveErrors(double variance, int count) {
+        return 5 * Math.sqrt(variance / count);
     }
 }
