@@ -142,9 +142,9 @@ class DocsTest {
     void commandsExist() throws IOException {
         List<String> wrong = new ArrayList<>();
         Set<String> commands = commands();
+        CommandLine program = Drydock.commandLine();
         for (String command : commands) {
             try {
-                CommandLine program = Drydock.commandLine();
                 program.parseArgs(words(command));
             } catch (CommandLine.MissingParameterException e) {
                 // The text names a command or an option and leaves out its arguments.

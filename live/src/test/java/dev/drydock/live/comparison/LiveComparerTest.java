@@ -147,7 +147,7 @@ class LiveComparerTest {
         int alarms = 0;
         int runs = 400;
         for (int seed = 0; seed < runs; seed++) {
-            VariantRecord variant = new Runs(seed, 1).variant(new TreeMap<>(), 12, new ArrayList<>());
+            VariantRecord variant = new Runs(seed, 1).variant(new TreeMap<>(), 12);
             alarms += SplitTrials.of(variant, Tolerances.DEFAULT, 0.95).status() == Verdict.Status.BROKEN ? 1 : 0;
         }
         // At most 5 % with Holm's correction: more than 36 of 400 occur once in two thousand runs.
@@ -157,8 +157,8 @@ class LiveComparerTest {
     @Test
     void aMachineThatChangesFromTrialToTrialIsNotTrusted() {
         TreeMap<String, String> none = new TreeMap<>();
-        VariantRecord slow = new Runs(1, 1.3).variant(none, 6, new ArrayList<>());
-        VariantRecord fast = new Runs(2, 1).variant(none, 6, new ArrayList<>());
+        VariantRecord slow = new Runs(1, 1.3).variant(none, 6);
+        VariantRecord fast = new Runs(2, 1).variant(none, 6);
         LiveComparison.AgainstItself same = SplitTrials.between(slow, fast, Tolerances.DEFAULT, 0.95);
         assertThat(same.status()).isEqualTo(Verdict.Status.BROKEN);
         assertThat(same.sentence())
@@ -168,9 +168,9 @@ class LiveComparerTest {
 
     @Test
     void rankingsAgreeOrNot() {
-        VariantRecord slow = new Runs(1, 1.5).variant(named("slow"), 10, new ArrayList<>());
-        VariantRecord fast = new Runs(2, 1).variant(named("fast"), 10, new ArrayList<>());
-        VariantRecord slower = new Runs(3, 2).variant(named("fast"), 10, new ArrayList<>());
+        VariantRecord slow = new Runs(1, 1.5).variant(named("slow"), 10);
+        VariantRecord fast = new Runs(2, 1).variant(named("fast"), 10);
+        VariantRecord slower = new Runs(3, 2).variant(named("fast"), 10);
         assertThat(ranked(List.of(fast, slow), List.of(slow, fast))).containsExactly(Agreement.AGREES);
         assertThat(ranked(List.of(fast, slow), List.of(slow, slower))).containsExactly(Agreement.CONTRADICTS);
     }

@@ -13,12 +13,15 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.Summaries;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 
 /** Small runs with lognormal write latencies, in which a leader is killed once. */
@@ -44,7 +47,7 @@ final class Runs {
 
     Made run(int trials) {
         List<LatencyBlock> blocks = new ArrayList<>();
-        VariantRecord variant = variant(new TreeMap<>(), trials, blocks);
+        VariantRecord variant = variant(new TreeMap<>(), trials, Optional.of(blocks));
         return new Made(run(List.of(variant)), blocks);
     }
 
@@ -68,7 +71,12 @@ final class Runs {
                 variants);
     }
 
-    VariantRecord variant(SortedMap<String, String> settings, int trials, List<LatencyBlock> blocks) {
+    /** Makes a variant without latency blocks, which would take most of the time. */
+    VariantRecord variant(SortedMap<String, String> settings, int trials) {
+        return variant(settings, trials, Optional.empty());
+    }
+
+    private VariantRecord variant(SortedMap<String, String> settings, int trials, Optional<List<LatencyBlock>> blocks) {
         Map<String, List<Double>> samples = new LinkedHashMap<>();
         List<TrialRecord> records = new ArrayList<>();
         Histogram all = new Histogram(3);
@@ -91,17 +99,23 @@ final class Runs {
         return new VariantRecord(settings, "0", trials, summary, List.of(), List.of(), records, latencies);
     }
 
-    private Histogram writes(int trial, List<LatencyBlock> blocks) {
-        Histogram all = new Histogram(3);
-        for (int part = 0; part < PARTS; part++) {
-            Histogram some = new Histogram(3);
-            for (int i = 0; i < WRITES / PARTS; i++) {
-                some.recordValue((long) (scale * 5e6 * Math.exp(0.5 * random.nextGaussian())));
+    private Histogram writes(int trial, Optional<List<LatencyBlock>> blocks) {
+        long[] latencies = LongStream.generate(() -> (long) (scale * 5e6 * Math.exp(0.5 * random.nextGaussian())))
+                .limit(WRITES)
+                .toArray();
+        int each = WRITES / PARTS;
+        blocks.ifPresent(list -> {
+            for (int part = 0; part < PARTS; part++) {
+                list.add(new LatencyBlock(0, trial, "write", part, histogram(latencies, part * each, each)));
             }
-            all.add(some);
-            blocks.add(new LatencyBlock(0, trial, "write", part, some));
-        }
-        return all;
+        });
+        return histogram(latencies, 0, WRITES);
+    }
+
+    private static Histogram histogram(long[] values, int from, int count) {
+        Histogram histogram = new Histogram(3);
+        Arrays.stream(values, from, from + count).forEach(histogram::recordValue);
+        return histogram;
     }
 
     private static void put(Map<String, List<Double>> samples, String name, double value) {

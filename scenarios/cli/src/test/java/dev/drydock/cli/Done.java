@@ -21,9 +21,9 @@ public record Done(int status, String out, String err) {
         return JsonMapper.builder().build().readTree(out);
     }
 
-    /** Uses the command line, in this process. */
+    /** Uses the command line, in this process. Like a real start, it creates only the command that is typed. */
     public static Done drydock(Object... arguments) {
-        return of(Drydock.commandLine(), arguments);
+        return of(Drydock.commandLine(Commands.neededFor(words(arguments))), arguments);
     }
 
     /** Uses a command line, in this process. */
@@ -32,8 +32,11 @@ public record Done(int status, String out, String err) {
         StringWriter err = new StringWriter();
         commandLine.setOut(new PrintWriter(out));
         commandLine.setErr(new PrintWriter(err));
-        int status = commandLine.execute(
-                Arrays.stream(arguments).map(Object::toString).toArray(String[]::new));
+        int status = commandLine.execute(words(arguments));
         return new Done(status, out.toString(), err.toString());
+    }
+
+    private static String[] words(Object... arguments) {
+        return Arrays.stream(arguments).map(Object::toString).toArray(String[]::new);
     }
 }

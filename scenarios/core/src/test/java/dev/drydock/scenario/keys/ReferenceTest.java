@@ -89,7 +89,9 @@ class ReferenceTest {
             if (isDisabledKey(lines.get(i))) {
                 List<String> wrong = new ArrayList<>();
                 for (String text : List.of(enabled(lines, i), withSiblings(lines, i), withoutExcluded(lines, i))) {
-                    wrong.add(wrongWith(completed(text)));
+                    if (!wrong.contains("")) {
+                        wrong.add(wrongWith(completed(text)));
+                    }
                 }
                 assertThat(wrong).as(lines.get(i)).contains("");
                 tried++;
