@@ -23,8 +23,8 @@ mkdir -p "$work/local/dev"
 for each in "$HOME"/.m2/repository/* "$HOME"/.m2/repository/dev/*; do
   [[ $each == */dev || $each == */dev/drydock || ! -e $each ]] || ln -s "$each" "$work/local/${each#"$HOME"/.m2/repository/}"
 done
-# Each build here is over in seconds.
-export MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-} -Dmaven.repo.local=$work/local"
+# Each build here is over in seconds, and so are its tests.
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -DargLine=-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-} -Dmaven.repo.local=$work/local"
 
 maven() {
   "$top/mvnw" -B -ntp --strict-checksums "$@"
@@ -178,7 +178,8 @@ rm -r "$kept"
 ends 0 "$top/drydock" new policy from-clone
 install=$(grep -m 1 '^  ' "$work/out")
 grep -qF -- "./mvnw -q ${install#* -q }" "$top/docs/java.md" || fail "docs/java.md must have the same command"
-ends 0 sh -c "$install"
+# The libraries have other paths in this local repository, for which Maven would compile the whole clone again.
+MAVEN_OPTS="$MAVEN_OPTS -Dmaven.compiler.useIncrementalCompilation=false" ends 0 sh -c "$install"
 cd from-clone
 ends 0 maven test-compile
 

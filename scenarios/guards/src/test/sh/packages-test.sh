@@ -36,8 +36,9 @@ if [ "$(id -u)" = 0 ]; then
   as=(setpriv --reuid=65534 --regid=65534 --clear-groups)
   ! unshare --net true 2>/dev/null || as=(unshare --net "${as[@]}")
 fi
+# Its runs are over before Java's second compiler pays for itself. The one in the container has the launcher's own options.
 as_user() {
-  (cd "$place" && "${as[@]}" env -i PATH="$PATH" LC_ALL=C "$@")
+  (cd "$place" && "${as[@]}" env -i PATH="$PATH" LC_ALL=C DRYDOCK_OPTS=-XX:TieredStopAtLevel=1 "$@")
 }
 
 # Runs the main job with this drydock, and opens what it wrote.

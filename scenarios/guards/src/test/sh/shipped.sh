@@ -17,6 +17,8 @@ tar xzf "${archive%.zip}.tar.gz" -C "$work"
 package=$(echo "$work"/drydock-*)
 PATH=$package/bin:$PATH
 export XDG_CACHE_HOME=$work/cache COLUMNS=200
+# These runs are over before Java's second compiler pays for itself.
+export DRYDOCK_OPTS=-XX:TieredStopAtLevel=1
 mkdir "$work/my lab"
 cd "$work/my lab"
 
