@@ -68,7 +68,7 @@ drydock_make_archive() {
     *' --quiet '*) ;;
     *) echo "Preparing faster starts (once, some seconds) ..." >&2 ;;
   esac
-  "$JAVA_HOME/bin/java" -XX:ArchiveClassesAtExit="$drydock_draft/classes" -Xlog:disable -Xmx512m -XX:+UseSerialGC \
+  "$JAVA_HOME/bin/java" -XX:ArchiveClassesAtExit="$drydock_draft/classes" -Xlog:disable -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
     -Ddrydock.home="$drydock_home" -Ddrydock.app="$drydock_app" -cp "$drydock_classpath" dev.drydock.cli.ClassArchive "$drydock_draft/run" \
     >/dev/null 2>&1 </dev/null
   [ -f "$drydock_draft/classes" ] || : >"$drydock_draft/classes"
