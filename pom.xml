@@ -128,7 +128,7 @@
     <analysis>-Xplugin:ErrorProne ${analysis.excluded} ${analysis.off}</analysis>
     <analysis.more>-Xdiags:compact</analysis.more>
 
-    <!-- Quick tests are over before Java's second compiler pays for itself. -->
+    <!-- Most tests are over before Java's second compiler pays for itself. -->
     <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm.args>
     <!-- More in the modules beside which no other is built. -->
     <test.forks>1</test.forks>
@@ -781,7 +781,6 @@
       <id>all</id>
       <properties>
         <excluded.test.groups>long</excluded.test.groups>
-        <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC</surefire.jvm.args>
         <skip.products>false</skip.products>
       </properties>
     </profile>

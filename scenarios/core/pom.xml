@@ -75,4 +75,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Its slow tests simulate every ready-made scenario, for which Java's second compiler pays for itself. -->
+      <id>all</id>
+      <properties>
+        <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC</surefire.jvm.args>
+      </properties>
+    </profile>
+  </profiles>
 </project>

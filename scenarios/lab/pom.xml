@@ -135,5 +135,12 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <!-- Its slow tests simulate every ready-made scenario, for which Java's second compiler pays for itself. -->
+      <id>all</id>
+      <properties>
+        <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC</surefire.jvm.args>
+      </properties>
+    </profile>
   </profiles>
 </project>
