@@ -1,6 +1,7 @@
 package dev.drydock.cli.bench;
 
 import dev.drydock.cli.terminal.DurationConverter;
+import dev.drydock.cli.terminal.Margin;
 import dev.drydock.regression.comparison.Shard;
 import dev.drydock.regression.comparison.TimeBudget;
 import dev.drydock.regression.decision.DecisionRule;
@@ -15,7 +16,7 @@ final class BenchAnswerOptions {
     @Option(
             names = "--margin",
             paramLabel = "SHARE",
-            converter = BenchMargin.class,
+            converter = Margin.class,
             description = "Ignore differences smaller than this. Default: 3%%.")
     private Double margin;
 

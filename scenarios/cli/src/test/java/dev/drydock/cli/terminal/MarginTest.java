@@ -1,4 +1,4 @@
-package dev.drydock.cli.bench;
+package dev.drydock.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,23 +8,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class BenchMarginTest {
+class MarginTest {
     @ParameterizedTest
     @CsvSource({"3%, 0.03", "3 %, 0.03", "0.03, 0.03", ".5%, 0.005", "12.5%, 0.125"})
     void aShareIsPercentOrAFraction(String text, double share) {
-        assertThat(new BenchMargin().convert(text)).isCloseTo(share, within(1e-12));
+        assertThat(new Margin().convert(text)).isCloseTo(share, within(1e-12));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "0%", "100%", "-3%", "", "%", "much", "3e-2", "NaN"})
     void anythingElseIsRefused(String text) {
-        assertThatThrownBy(() -> new BenchMargin().convert(text))
-                .hasMessageContaining("such as 3% or 0.03, not '" + text);
+        assertThatThrownBy(() -> new Margin().convert(text)).hasMessageContaining("such as 3% or 0.03, not '" + text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3", "1"})
     void aWholeNumberIsProbablyMeantAsPercent(String text) {
-        assertThatThrownBy(() -> new BenchMargin().convert(text)).hasMessageEndingWith("did you mean " + text + "%?");
+        assertThatThrownBy(() -> new Margin().convert(text)).hasMessageEndingWith("did you mean " + text + "%?");
     }
 }

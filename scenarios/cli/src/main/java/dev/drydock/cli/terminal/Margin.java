@@ -1,10 +1,10 @@
-package dev.drydock.cli.bench;
+package dev.drydock.cli.terminal;
 
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses a share, such as {@code 3%} or {@code 0.03}. */
-final class BenchMargin implements ITypeConverter<Double> {
+public final class Margin implements ITypeConverter<Double> {
 
     @Override
     public Double convert(String value) {
