@@ -145,6 +145,11 @@ public record JsonReport(
         return results(record, Optional.empty(), null);
     }
 
+    /** Like the other method, for a run that was saved in this folder. */
+    public static JsonReport results(RunRecord record, Path folder) {
+        return results(record, Optional.empty(), folder);
+    }
+
     private static JsonReport results(RunRecord recorded, Optional<LiveComparison> beside, Path folder) {
         RunRecord record = Places.in(recorded);
         Optional<String> busy = BusyNote.of(record, beside);

@@ -22,7 +22,7 @@ final class Contents {
 
     /** Completes a page, up to its scripts. */
     static String filled(String page) {
-        int end = page.indexOf("<script");
+        int end = page.contains("<script") ? page.indexOf("<script") : page.length();
         String content = page.substring(0, end);
         StringBuilder list = new StringBuilder();
         Set<String> taken = ID.matcher(content).results().map(id -> id.group(1)).collect(Collectors.toSet());

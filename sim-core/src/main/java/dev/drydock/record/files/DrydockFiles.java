@@ -61,6 +61,7 @@ final class DrydockFiles {
         String below = name.substring(slash + 1);
         return switch (name.substring(0, slash)) {
             case RunFolder.FIGURES -> FIGURE.matcher(below).matches();
+            case InputIndex.FOLDER -> InputIndex.isName(below);
             case LiveFiles.SIMULATED -> isName(below);
             case MonitorFiles.MONITOR -> MonitorFiles.NAMES.contains(below);
             default -> false;

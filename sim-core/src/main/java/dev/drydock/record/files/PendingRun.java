@@ -170,6 +170,9 @@ public final class PendingRun implements AutoCloseable {
      * @param names files and folders to replace in addition to the report; null for everything
      */
     private static void removeOld(Path folder, List<String> names) throws IOException {
+        Path inputs = folder.resolve(InputIndex.FOLDER);
+        boolean hadInputs =
+                Files.isDirectory(inputs, LinkOption.NOFOLLOW_LINKS) && Files.exists(inputs.resolve(InputIndex.INDEX));
         for (String name : recordLast(DrydockFiles.in(folder).all())) {
             String top = name.split("/", 2)[0];
             if (names == null || names.contains(top) || DrydockFiles.PAGE.contains(top)) {
@@ -179,6 +182,9 @@ public final class PendingRun implements AutoCloseable {
         for (String below :
                 List.of(LiveFiles.SIMULATED + "/" + RunFolder.FIGURES, LiveFiles.SIMULATED, RunFolder.FIGURES)) {
             MissingFolders.removeIfEmpty(folder.resolve(below));
+        }
+        if (hadInputs) {
+            MissingFolders.removeIfEmpty(inputs);
         }
         if (Files.isDirectory(folder.resolve(MonitorFiles.MONITOR), LinkOption.NOFOLLOW_LINKS)) {
             MissingFolders.removeIfEmpty(folder.resolve(MonitorFiles.MONITOR));
