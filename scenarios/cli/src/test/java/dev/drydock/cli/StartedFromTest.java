@@ -3,6 +3,7 @@ package dev.drydock.cli;
 import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.files.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,5 +76,14 @@ class StartedFromTest {
 
         assertThat(drydock("replay", again).out()).contains("as recorded");
         assertThat(Files.readString(again.resolve("run.json"))).contains("\"command\": \"drydock run " + run + "\"");
+    }
+
+    @Test
+    void theFolderAloneIsEnough() throws IOException {
+        Path moved = Files.move(run, temp.resolve("alone"));
+        FileTree.remove(project);
+
+        assertThat(drydock("replay", moved).out()).contains("as recorded");
+        assertThat(drydock("validate", moved).status()).isZero();
     }
 }

@@ -5,7 +5,9 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,6 +19,7 @@ public final class PlayerDesk {
 
     private final Player player;
     private final UnaryOperator<String> file;
+    private final Function<String, ScenarioFiles> files;
     private ServicesDesk services;
 
     /**
@@ -25,6 +28,12 @@ public final class PlayerDesk {
      * @param file returns the path of a scenario with a name, beside which the files that it reads are found
      */
     public PlayerDesk(Protocols protocols, UnaryOperator<String> file) {
+        this(protocols, file, ScenarioFiles::beside);
+    }
+
+    /** @param files finds the files of the scenario with a path, which need not be beside it */
+    public PlayerDesk(Protocols protocols, UnaryOperator<String> file, Function<String, ScenarioFiles> files) {
+        this.files = files;
         this.player = new Player(protocols, file);
         this.file = file;
     }
@@ -33,7 +42,7 @@ public final class PlayerDesk {
      * Opens a situation that a page or a link describes; see {@link Situations}. Call {@link #advance} until it is ready.
      */
     public void open(Map<?, ?> json) {
-        player.open(Situations.of(json, file));
+        player.open(Situations.of(json, file, files));
         services = null;
     }
 

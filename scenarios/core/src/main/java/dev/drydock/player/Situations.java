@@ -2,11 +2,13 @@ package dev.drydock.player;
 
 import dev.drydock.player.queues.MessageName;
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,14 +22,16 @@ final class Situations {
     /**
      * Reads a situation.
      *
-     * @param file returns the path of a scenario with a name, beside which the files that it reads are found
+     * @param file returns the path of a scenario with a name
+     * @param files finds the files of the scenario with a path
      * @throws InputException if a value is missing or has the wrong type
      */
-    static Situation of(Map<?, ?> json, UnaryOperator<String> file) {
+    static Situation of(Map<?, ?> json, UnaryOperator<String> file, Function<String, ScenarioFiles> files) {
         String name = json.get("name") instanceof String given ? given : "";
+        String path = file.apply(name);
         if (json.get("script") instanceof String script) {
             Optional<ScenarioText> continued = json.get("scenario") instanceof String scenario
-                    ? Optional.of(new ScenarioText(file.apply(name), scenario))
+                    ? Optional.of(new ScenarioText(path, scenario, files.apply(path)))
                     : Optional.empty();
             return new Situation.OfScript(name, script, continued);
         }
@@ -36,7 +40,7 @@ final class Situations {
         }
         return new Situation.OfTrial(
                 name.isEmpty() ? "scenario.yaml" : name,
-                new ScenarioText(file.apply(name), scenario),
+                new ScenarioText(path, scenario, files.apply(path)),
                 settings(json.get("settings")),
                 number(json, "variant"),
                 number(json, "trial"),

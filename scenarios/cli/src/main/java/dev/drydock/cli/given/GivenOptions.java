@@ -1,6 +1,7 @@
 package dev.drydock.cli.given;
 
 import dev.drydock.record.CommandLineText;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -103,7 +104,7 @@ public final class GivenOptions {
         List<String> words = repeated();
         String begin = "drydock " + command.name() + " ";
         return scenario.run()
-                .filter(run -> words.isEmpty() && run.isFromHere())
+                .filter(run -> words.isEmpty() && run.isFromHere() && Files.exists(scenario.file()))
                 .map(run -> run.record().command())
                 .filter(recorded -> recorded.startsWith(begin))
                 .orElseGet(() -> begin

@@ -2,7 +2,9 @@ package dev.drydock.cli.given;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.scenario.run.StoredInputs;
 import dev.drydock.scenario.text.NearbyFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +35,24 @@ public record GivenRun(RunFolder folder, RunRecord record) {
         return folder;
     }
 
+    /** Returns the copies of the files from which it was computed. */
+    public StoredInputs inputs() {
+        return StoredInputs.of(folder);
+    }
+
+    /**
+     * Returns true if it is repeated from the text of its file and its settings. A search is not: only its resolved scenario
+     * has the points that it tried.
+     */
+    boolean isFromSource() {
+        return record.search() == null && inputs().index().fromSource();
+    }
+
+    /** Returns true if it was measured, not simulated. */
+    public boolean isLive() {
+        return Files.exists(folder.file(LiveFiles.LIVE));
+    }
+
     /** Returns true if the run was started in the current folder, so that its command can be repeated as it is. */
     public boolean isFromHere() {
         return folder.startedFrom().equals(workingFolder());
@@ -61,7 +81,7 @@ public record GivenRun(RunFolder folder, RunRecord record) {
     }
 
     /** Opens the run that an argument names; empty if it names something else, such as a scenario. */
-    static Optional<GivenRun> named(String word) {
+    public static Optional<GivenRun> named(String word) {
         Path path = Path.of(word);
         if (!Files.exists(path)) {
             return Optional.empty();

@@ -1,12 +1,14 @@
 package dev.drydock.cli.given;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
-import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
+import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import java.nio.file.Path;
@@ -14,13 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Scenario that a command was given: a file, the name of a ready-made scenario, or the scenario of a recorded run.
  *
  * @param file the scenario file, which may no longer exist for a recorded run
  * @param source the text of the file
- * @param text the same, with the settings of the run
+ * @param text the same, with the settings of the run, except those in {@link #settings}
  */
 public record GivenScenario(Path file, ScenarioText source, ScenarioText text, Optional<GivenRun> run) {
     private static final int MAX_TRIALS = 10_000;
@@ -39,7 +42,8 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
         if (seed == null || Math.abs(seed) < SHORTEST_DRAWN) {
             return OptionalInt.empty();
         }
-        return loader.tree(text, List.of()) instanceof Map<?, ?> scenario && scenario.get("seed") instanceof Number root
+        return loader.tree(text, after(List.of())) instanceof Map<?, ?> scenario
+                        && scenario.get("seed") instanceof Number root
                 ? TrialSeeds.numberOf(root.longValue(), seed, MAX_TRIALS)
                 : OptionalInt.empty();
     }
@@ -49,18 +53,56 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
         return run.map(there -> there.folder().path().toString()).orElseGet(() -> Library.shortest(file));
     }
 
-    /**
-     * Drops warnings about settings without effect if the scenario comes from a record, which lists every key whether
-     * it matters or not.
-     */
-    public Loaded withRelevantWarnings(Loaded loaded) {
-        return run.isEmpty() ? loaded : new Loaded(loaded.scenario(), loaded.variants(), List.of());
+    /** Returns the settings of a recorded run that its text lacks, each {@code key=value}; usually none. */
+    public List<String> settings() {
+        return run.filter(GivenRun::isFromSource)
+                .map(there -> there.inputs().index().settings())
+                .orElse(List.of());
     }
 
-    /** Reads the scenario for a run, whose record then names the file as it was written. */
+    /** Returns its own settings followed by these. */
+    List<Setting> after(List<Setting> typed) {
+        return Stream.concat(settings().stream().map(Setting::parse), typed.stream())
+                .toList();
+    }
+
+    /**
+     * Reads the scenario for a run, whose record then names the file as it was written. That of a record lists every key
+     * whether it matters or not, so it gets no warnings about keys without effect.
+     */
     public ScenarioRun toRun(List<Setting> settings, Protocols protocols) {
-        ScenarioRun read = ScenarioRun.of(text, settings, protocols).writtenAs(source);
-        return run.isEmpty() ? read : read.withoutRemarks();
+        try {
+            ScenarioRun read = ScenarioRun.of(text, after(settings), protocols).writtenAs(source);
+            return run.isEmpty() ? read : read.withoutRemarks();
+        } catch (Mistakes wrong) {
+            checkRecord(protocols);
+            throw wrong;
+        }
+    }
+
+    /**
+     * Explains why the scenario of a record cannot be read, if so. Positions of errors would not help: they are in a text
+     * that the user has never seen.
+     */
+    public void checkRecord(Protocols protocols) {
+        if (run.isEmpty()) {
+            return;
+        }
+        run.get().inputs().files(ScenarioFiles.beside(file.toString()));
+        try {
+            new ScenarioLoader(protocols).load(text, after(List.of()));
+        } catch (Mistakes wrong) {
+            RunPlugins plugins = new RunPlugins(run.get());
+            Mistake first = wrong.all().getFirst();
+            String made = "it was made by Drydock " + run.get().record().version()
+                    + (plugins.names().isEmpty() ? "" : " with " + plugins.named());
+            throw new InputException(
+                    plugins.advice()
+                            .filter(advice -> protocols.jars().isEmpty())
+                            .orElse("the scenario of " + shortest() + " cannot be read (" + made + "): "
+                                    + (first.path().isEmpty() ? "" : first.path() + ": ") + first.message()),
+                    wrong);
+        }
     }
 
     /**
@@ -72,12 +114,14 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
         Optional<GivenRun> run = GivenRun.named(word);
         if (run.isPresent()) {
             RunRecord record = run.get().record();
-            // Files named in the scenario are relative to its original location.
+            // Files without a copy are relative to the original location of the scenario.
             Path file = run.get().scenario();
+            ScenarioFiles files = run.get().inputs().filesOnDemand(ScenarioFiles.beside(file.toString()));
+            ScenarioText source = new ScenarioText(file.toString(), record.source(), files);
             return new GivenScenario(
                     file,
-                    new ScenarioText(file.toString(), record.source()),
-                    new ScenarioText(file.toString(), record.scenario()),
+                    source,
+                    run.get().isFromSource() ? source : new ScenarioText(file.toString(), record.scenario(), files),
                     run);
         }
         Path file = Library.find(word);

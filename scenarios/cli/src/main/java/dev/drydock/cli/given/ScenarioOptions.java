@@ -109,7 +109,7 @@ public final class ScenarioOptions {
         ScenarioLoader loader = new ScenarioLoader(protocols);
         try {
             List<Setting> unchanged = model == null ? List.of() : List.of(Setting.parse(modelSetting()));
-            Object changed = loader.tree(given.text(), parsed(more));
+            Object changed = loader.tree(given.text(), given.after(parsed(more)));
             parts.addAll(RunNames.differences(loader.tree(given.source(), unchanged), changed));
         } catch (Mistakes rightOnlyWithSettings) {
             settings.forEach(each -> parts.add(each.substring(each.lastIndexOf('.', each.indexOf('=')) + 1)));

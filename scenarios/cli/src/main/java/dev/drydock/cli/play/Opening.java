@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds out what a word on the command line means: a protocol, a story, a script, or a scenario. */
 public final class Opening {
@@ -113,12 +114,13 @@ public final class Opening {
      *
      * @param settings in place of values in the scenario, each {@code key=value}
      */
-    static Situation trial(String word, List<String> settings, int variant, int trial, Long atNanos) {
+    Situation trial(String word, List<String> settings, int variant, int trial, Long atNanos) {
         GivenScenario given = GivenScenario.named(word);
+        given.checkRecord(protocols);
         return new Situation.OfTrial(
                 given.shortest(),
                 given.text(),
-                settings,
+                Stream.concat(given.settings().stream(), settings.stream()).toList(),
                 variant,
                 trial,
                 atNanos == null ? OptionalLong.empty() : OptionalLong.of(atNanos));

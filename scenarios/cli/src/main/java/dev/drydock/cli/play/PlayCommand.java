@@ -165,7 +165,7 @@ public final class PlayCommand implements Callable<Integer> {
                 script == null ? opening.script(source) : Optional.of(Opening.commands(script));
         if (found.isEmpty()) {
             opening.requireKnown(source);
-            return Opening.trial(source, scenario.changedValues(seed), variant, trial, atNanos);
+            return opening.trial(source, scenario.changedValues(seed), variant, trial, atNanos);
         }
         if (trial != 1 || variant != 1 || atNanos != null || seed != null || scenario.changesScenario()) {
             throw new InputException("--trial, --variant, --at, --seed and --set need a scenario; "

@@ -1,24 +1,45 @@
 package dev.drydock.cli.run;
 
+import dev.drydock.cli.given.GivenOptions;
+import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.Names;
+import dev.drydock.cli.stored.PairedRuns;
+import dev.drydock.cli.terminal.Console;
+import dev.drydock.cli.terminal.Exit;
+import dev.drydock.cli.terminal.Margin;
+import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.run.ComparisonChoices;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs a scenario with several policies or protocols, and ranks them. */
+/** Runs a scenario with several policies or protocols and ranks them, or compares two stored runs. */
 @Command(
         name = "compare",
-        header = "Rank balancing policies on identical requests.",
+        header = "Rank balancing policies on identical requests, or compare two runs.",
         description = {
             "",
             "Every policy gets the same requests in each trial. The ranking shows which differences are"
                     + " statistically significant, and how many more trials would separate the rest. The policies"
                     + " random and clairvoyant are added as references: the gap between them is the most that any"
-                    + " policy can gain."
+                    + " policy can gain.",
+            "",
+            "Given the folders of two runs, it simulates nothing: it pairs their trials by seed, and says in which"
+                    + " checks and measures the second is better or worse."
+        },
+        exitCodeList = {
+            "0:every expectation was met; of two runs, the second is not shown to be worse",
+            "1:an expectation or a check failed; of two runs, the second is worse or nothing could be compared",
+            Exit.STOPPED
         },
         footer = {
             "  # which policy is best, and is the difference significant?",
@@ -27,12 +48,33 @@ import picocli.CommandLine.Spec;
             "  drydock compare my.yaml --policies 'random,two-choices,power-of-d{d: 3}'",
             "  # ranked by another measure, with differences from one policy",
             "  drydock compare my.yaml --measure sojourn.mean --baseline round-robin",
+            "  # before and after a change to a plug-in",
+            "  drydock compare runs/before runs/after --measure sojourn.p99",
             "  # in a script",
             "  drydock compare my.yaml --json | jq '.comparisons[0].ranking[].name'"
         })
 public final class CompareCommand implements Callable<Integer> {
+    private static final double MARGIN = 0.05;
+    private static final List<String> OF_TWO_RUNS =
+            List.of("--measure", "--margin", "--out", "--json", "--junit", "--quiet");
+
     @Mixin
     private RunOptions options;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "RUN",
+            description = "Folder of a second run, to compare with the run that is named first.")
+    private Path second;
+
+    @Option(
+            names = "--margin",
+            paramLabel = "SHARE",
+            converter = Margin.class,
+            description =
+                    "For two runs: a difference within this share of the first's mean counts as none. Default: 5%%.")
+    private Double margin;
 
     @Option(
             names = "--policies",
@@ -46,7 +88,7 @@ public final class CompareCommand implements Callable<Integer> {
             completionCandidates = Names.Ranked.class,
             paramLabel = "NAME",
             description = "Measure to rank by. Default: sojourn.p99 of the compared service, all.p99 for groups with"
-                    + " clients.")
+                    + " clients. For two runs: the measures to compare, with commas between them; default: all.")
     private String measure;
 
     @Option(
@@ -70,8 +112,46 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (second != null) {
+            return compareRuns();
+        }
+        if (margin != null) {
+            throw new InputException("--margin only applies to two stored runs: remove it, or name both folders");
+        }
         int trials = options.trials == null ? ComparisonChoices.USUAL.trials() : options.trials;
         ComparisonChoices choices = new ComparisonChoices(key, policies, measure, baseline, !withoutReferences, trials);
         return new SimulatedRun(spec, options).run((given, run) -> run.compared(choices));
+    }
+
+    private int compareRuns() {
+        for (String name : new GivenOptions(spec).names()) {
+            if (!OF_TWO_RUNS.contains(name)) {
+                throw new InputException(
+                        name + " does not apply to two stored runs, for which nothing is simulated: remove it");
+            }
+        }
+        options.results.junit().check();
+        PairedRuns runs = new PairedRuns(
+                stored(Path.of(options.file)),
+                stored(second),
+                measure == null ? List.of() : List.of(measure.strip().split("\\s*,\\s*", -1)),
+                margin == null ? MARGIN : margin);
+        Optional<Path> page = Optional.ofNullable(options.out).map(runs::writePage);
+        PrintWriter out = spec.commandLine().getOut();
+        if (options.results.json()) {
+            out.println(runs.json());
+        } else if (!options.results.quiet()) {
+            out.print(runs.text(Console.style()));
+            page.ifPresent(file -> out.println("\nPage: " + file));
+        }
+        out.flush();
+        options.results.junit().write(runs::tests);
+        return runs.exitStatus();
+    }
+
+    private static GivenRun stored(Path path) {
+        return GivenRun.named(path.toString())
+                .orElseThrow(() -> new InputException("two arguments must be the folders of two runs, but " + path
+                        + (Files.exists(path) ? " is a file; run it first" : " does not exist")));
     }
 }

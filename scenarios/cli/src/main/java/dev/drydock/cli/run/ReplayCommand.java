@@ -5,6 +5,7 @@ import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.given.RunNames;
+import dev.drydock.cli.given.RunPlugins;
 import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
@@ -89,8 +90,8 @@ public final class ReplayCommand implements Callable<Integer> {
     }
 
     private int call(Interruption interruption) {
-        Protocols protocols = scenario.protocols();
         GivenScenario given = GivenScenario.named(source);
+        Protocols protocols = RunPlugins.load(given, scenario, spec.commandLine());
         given.trialWith(seed, new ScenarioLoader(protocols)).ifPresent(this::takeTrial);
         List<String> settings = seed == null ? List.of() : List.of("seed=" + seed);
         ScenarioRun read = given.toRun(scenario.parsed(settings), protocols);

@@ -63,7 +63,8 @@ public final class ValidateCommand implements Callable<Integer> {
             try {
                 GivenScenario given = GivenScenario.named(file);
                 ScenarioText text = given.text();
-                ScenarioLoader.Loaded loaded = given.withRelevantWarnings(scenario.load(text, protocols, List.of()));
+                ScenarioLoader.Loaded loaded =
+                        given.toRun(scenario.parsed(List.of()), protocols).loaded();
                 Warnings.print(spec.commandLine().getErr(), files.size() > 1 ? text.name() : "", loaded);
                 if (print) {
                     out.print(new ScenarioLoader(protocols).print(loaded.scenario()));

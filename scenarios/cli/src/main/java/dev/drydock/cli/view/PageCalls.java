@@ -4,6 +4,7 @@ import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.player.PlayerDesk;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -39,7 +40,8 @@ final class PageCalls {
                 protocols,
                 name -> viewed.filter(run -> name.equals(run.situation().get("name")))
                         .map(ViewedRun::file)
-                        .orElse(name));
+                        .orElse(name),
+                viewed.map(ViewedRun::files).orElse(ScenarioFiles::beside));
         this.viewed = viewed;
         this.plugins = ScenarioOptions.pluginWords(plugins);
         this.desk = player;

@@ -2,9 +2,11 @@ package dev.drydock.cli.view;
 
 import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.Names;
+import dev.drydock.cli.given.RunPlugins;
 import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.given.Time;
 import dev.drydock.cli.play.Opening;
+import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Protocols;
@@ -118,7 +120,12 @@ public final class ViewCommand implements Callable<Integer> {
                 .filter(run -> isWhole() && viewed.orElseThrow().live().isEmpty())
                 .map(run -> ServedReport.of(run.record()));
         if (report.isEmpty()) {
+            given.filter(any -> viewed.orElseThrow().live().isEmpty()).ifPresent(each -> each.checkRecord(protocols));
             viewed.ifPresent(run -> run.check(protocols));
+        } else if (scenario.plugins().isEmpty()) {
+            given.flatMap(GivenScenario::run)
+                    .flatMap(run -> new RunPlugins(run).advice())
+                    .ifPresent(advice -> Console.note(spec.commandLine(), "The player may need a plug-in: " + advice));
         }
         byte[] text = report.isPresent() ? page.showing(report.get()) : page.opening(viewed.map(ViewedRun::situation));
         Pages pages = new Pages(() -> new PageCalls(protocols, scenario.plugins(), viewed));

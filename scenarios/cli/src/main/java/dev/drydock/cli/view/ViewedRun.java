@@ -9,19 +9,25 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What the page opens at first.
  *
- * @param file of the scenario, beside which the files that it reads are found
+ * @param file of the scenario
+ * @param files finds the files of the scenario with a path
  * @param situation in the form that links hold
  * @param live the recorded run, if it was a live one, which cannot be simulated again
  */
-record ViewedRun(String file, Map<String, Object> situation, Optional<GivenRun> live) {
+record ViewedRun(
+        String file, Function<String, ScenarioFiles> files, Map<String, Object> situation, Optional<GivenRun> live) {
     /** The key of a situation that only the server can open: a live run of which the record is shown. */
     static final String RECORDED = "recorded";
 
@@ -31,8 +37,8 @@ record ViewedRun(String file, Map<String, Object> situation, Optional<GivenRun> 
     static ViewedRun of(Situation.OfScript script) {
         Map<String, Object> situation = JsonMap.of("script", script.text(), "name", script.name());
         script.scenario().ifPresent(continued -> situation.put("scenario", continued.text()));
-        return new ViewedRun(
-                script.scenario().map(ScenarioText::name).orElse(script.name()), situation, Optional.empty());
+        ScenarioText scenario = script.scenario().orElse(new ScenarioText(script.name(), ""));
+        return new ViewedRun(scenario.name(), files(scenario, List.of(scenario.name())), situation, Optional.empty());
     }
 
     static ViewedRun of(GivenScenario given, ScenarioOptions options, Long seed, int variant, int trial, Long atNanos) {
@@ -50,7 +56,8 @@ record ViewedRun(String file, Map<String, Object> situation, Optional<GivenRun> 
                 "name",
                 given.shortest(),
                 "settings",
-                options.changedValues(seed),
+                Stream.concat(given.settings().stream(), options.changedValues(seed).stream())
+                        .toList(),
                 "variant",
                 variant,
                 "trial",
@@ -59,7 +66,16 @@ record ViewedRun(String file, Map<String, Object> situation, Optional<GivenRun> 
                 atNanos == null ? null : atNanos / NANOS_PER_SECOND,
                 RECORDED,
                 live.isPresent() ? true : null);
-        return new ViewedRun(given.file().toString(), situation, live);
+        // The report of a stored run calls its scenario as the record does.
+        List<String> paths = Stream.concat(
+                        Stream.of(given.file().toString()),
+                        given.run().map(run -> run.record().file()).stream())
+                .toList();
+        return new ViewedRun(given.file().toString(), files(given.text(), paths), situation, live);
+    }
+
+    private static Function<String, ScenarioFiles> files(ScenarioText scenario, List<String> paths) {
+        return path -> paths.contains(path) ? scenario.files() : ScenarioFiles.beside(path);
     }
 
     /** Returns the same trial with the way of a message, such as {@code orders/17}. */
@@ -70,7 +86,7 @@ record ViewedRun(String file, Map<String, Object> situation, Optional<GivenRun> 
         }
         Map<String, Object> chosen = new LinkedHashMap<>(situation);
         chosen.put("message", message);
-        return new ViewedRun(file, chosen, live);
+        return new ViewedRun(file, files, chosen, live);
     }
 
     /** Throws an exception if the page could not open it, so that the terminal says why. */
@@ -78,7 +94,7 @@ record ViewedRun(String file, Map<String, Object> situation, Optional<GivenRun> 
         if (live.isPresent()) {
             recorded();
         } else {
-            new PlayerDesk(protocols, name -> file).open(situation);
+            new PlayerDesk(protocols, name -> file, files).open(situation);
         }
     }
 

@@ -27,6 +27,11 @@ class GivenOptionsTest {
             "--jobs",
             "--trial",
             "--variant",
+            "--restart",
+            "--shard",
+            "--merge",
+            "--engine",
+            "--master",
             "--help",
             "--version");
 
@@ -53,7 +58,7 @@ class GivenOptionsTest {
         if (option.arity().max() == 0) {
             return option.negatable() ? option.longestName().replace("--", "--no-") : option.longestName();
         }
-        String other = option.type().isEnum() ? "local" : option.type() == Double.class ? "2.5" : "a=b";
+        String other = option.type().isEnum() ? "local" : option.type() == Double.class ? "0.5" : "a=b";
         return option.longestName() + " " + VALUES.getOrDefault(option.type(), other);
     }
 

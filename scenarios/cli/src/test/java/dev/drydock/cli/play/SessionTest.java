@@ -83,6 +83,6 @@ class SessionTest {
         String[] words = opened.split(" ", 2);
         return opening.script(words[0])
                 .map(Situation.class::cast)
-                .orElseGet(() -> Opening.trial(words[0], List.of(), 1, Integer.parseInt(words[1]), null));
+                .orElseGet(() -> opening.trial(words[0], List.of(), 1, Integer.parseInt(words[1]), null));
     }
 }

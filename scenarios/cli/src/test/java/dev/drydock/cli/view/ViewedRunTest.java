@@ -4,6 +4,7 @@ import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.cli.Done;
 import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.play.Opening;
@@ -13,6 +14,7 @@ import dev.drydock.record.LiveRecord;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Protocols;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -130,5 +132,25 @@ class ViewedRunTest {
         assertThat(report).doesNotContain("<");
         assertThat(json(report).path("html").asString()).contains("id=\"see\"");
         assertThat(json(report).path("done").intValue()).isEqualTo(2);
+    }
+
+    @Test
+    void aStoredRunIsOpenedFromTheCopiesOfItsFiles(@TempDir Path project) throws IOException {
+        Path compose = Files.writeString(project.resolve("compose.yaml"), "services: { shop: { image: shop } }");
+        Path scenario = Files.writeString(project.resolve("shop.yaml"), """
+                scenario: A shop
+                duration: 3s
+                machines: { cpu: 2 }
+                nodes: { orchestrator: compose, compose: compose.yaml }
+                services: { api: { traffic: { arrivals: { poisson: 5/s } }, work: 1ms, servers: { containers: shop } } }
+                measure: { trials: 1 }
+                """);
+        Path stored = project.resolve("run");
+        assertThat(Done.drydock("run", scenario, "--out", stored, "--no-report").err())
+                .doesNotContain("error");
+        Files.delete(compose);
+
+        ViewedRun.of(GivenScenario.named(stored.toString()), new ScenarioOptions(), null, 1, 1, null)
+                .check(Protocols.builtIn());
     }
 }

@@ -45,6 +45,7 @@ public final class RunInputs {
 
     private final List<Input> inputs = new ArrayList<>();
     private final List<String> absent = new ArrayList<>();
+    private final List<Entry> inherited = new ArrayList<>();
     private final boolean fromSource;
     private final List<String> settings;
 
@@ -135,6 +136,11 @@ public final class RunInputs {
         inputs.add(new Input(new Entry(name, kind, content.size(), content.sha256(), kept), content));
     }
 
+    /** Also lists the files whose values an earlier run put into the scenario that this one repeats. */
+    public void inherit(InputIndex earlier) {
+        earlier.files().stream().filter(file -> file.kept() == Kept.IN_SCENARIO).forEach(inherited::add);
+    }
+
     /** Returns the files as the folder of a run lists them. */
     public List<Entry> files() {
         return inputs.stream().map(Input::entry).toList();
@@ -173,7 +179,7 @@ public final class RunInputs {
      * @throws RecordFileException if a file cannot be written
      */
     public List<Entry> keepIn(RunFolder run) {
-        if (inputs.isEmpty()) {
+        if (inputs.isEmpty() && inherited.isEmpty()) {
             return List.of();
         }
         Path folder = RunFolder.create(run.file(InputIndex.FOLDER)).path();
@@ -183,6 +189,7 @@ public final class RunInputs {
             boolean wanted = kept == Kept.COPIED || kept == Kept.REDACTED;
             entries.add(wanted && !copied(input, folder) ? input.entry().as(Kept.NAMED) : input.entry());
         }
+        entries.addAll(inherited);
         new InputIndex(entries, absent, fromSource, settings).write(folder);
         return entries.stream().filter(entry -> entry.kept() == Kept.NAMED).toList();
     }

@@ -38,9 +38,15 @@ public final class StoredInputs {
         return in(run.file(InputIndex.FOLDER));
     }
 
-    /** Returns the name of a jar without its folders, and without the hash in the name of a copy. */
+    /** Returns the name of a jar without its folders; for a copy, that of its original. */
     static String originalName(Path jar) {
-        return String.valueOf(jar.toAbsolutePath().normalize().getFileName()).replaceFirst("^sha256-[0-9a-f]+-", "");
+        Path whole = jar.toAbsolutePath().normalize();
+        String name = String.valueOf(whole.getFileName());
+        return in(whole.resolveSibling("")).index.plugins().stream()
+                .filter(plugin -> plugin.copyName().equals(name))
+                .map(Entry::name)
+                .findFirst()
+                .orElse(name);
     }
 
     public InputIndex index() {
@@ -88,6 +94,21 @@ public final class StoredInputs {
         return (name, kind) -> {
             Path copy = found.get(NotedFiles.listed(name));
             return copy != null ? copy : others.locate(name, kind);
+        };
+    }
+
+    /** Like {@link #files}, but checks the files only when one is needed. */
+    public ScenarioFiles filesOnDemand(ScenarioFiles others) {
+        return new ScenarioFiles() {
+            private ScenarioFiles checked;
+
+            @Override
+            public synchronized Path locate(Path name, Kind kind) {
+                if (checked == null) {
+                    checked = files(others);
+                }
+                return checked.locate(name, kind);
+            }
         };
     }
 

@@ -1,0 +1,66 @@
+package dev.drydock.cli.given;
+
+import dev.drydock.cli.terminal.Console;
+import dev.drydock.record.files.InputIndex.Entry;
+import dev.drydock.report.wording.Words;
+import dev.drydock.scenario.Protocols;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+
+/** The plug-ins with which a recorded run was made. They are code, so only commands that repeat the run load them unasked. */
+public record RunPlugins(GivenRun run) {
+    private static final Pattern OPTION = Pattern.compile(" --plugin (?:'([^']*)'|(\\S+))");
+
+    /**
+     * Returns the providers for a command that simulates: those of {@code --plugin} if it is given, and otherwise those in
+     * the folder of the run, which it announces.
+     */
+    public static Protocols load(GivenScenario given, ScenarioOptions options, CommandLine command) {
+        List<Entry> stored =
+                given.run().map(run -> run.inputs().index().plugins()).orElse(List.of());
+        if (stored.isEmpty() || !options.plugins().isEmpty()) {
+            return options.protocols();
+        }
+        GivenRun run = given.run().orElseThrow();
+        List<Path> jars = run.inputs().plugins();
+        Console.note(command, "Loading code from " + run.folder().path() + ": " + new RunPlugins(run).named() + ".");
+        return Protocols.with(jars);
+    }
+
+    /** Returns their names. Folders of earlier versions have them only in the command of the record. */
+    public List<String> names() {
+        List<Entry> stored = run.inputs().index().plugins();
+        return !stored.isEmpty()
+                ? stored.stream().map(Entry::name).toList()
+                : OPTION.matcher(run.record().command())
+                        .results()
+                        .map(found -> found.group(found.group(1) == null ? 2 : 1))
+                        .toList();
+    }
+
+    /** Returns words such as {@code the plug-in my.jar}. */
+    public String named() {
+        List<String> names = names();
+        return (names.size() == 1 ? "the plug-in " : "the plug-ins ") + Words.listed(names, "and");
+    }
+
+    /** Says which {@code --plugin} to give; empty if the run had none. */
+    public Optional<String> advice() {
+        if (names().isEmpty()) {
+            return Optional.empty();
+        }
+        String made = run.folder().path() + " was made with " + named();
+        List<Entry> stored = run.inputs().index().plugins();
+        return Optional.of(
+                stored.isEmpty()
+                        ? made
+                                + ", of which its folder has no copy; earlier versions kept none. Give it with --plugin JAR"
+                        : made + ". This command loads no code from a folder unasked; if you trust it, add"
+                                + ScenarioOptions.pluginWords(stored.stream()
+                                        .map(run.inputs()::copyOf)
+                                        .toList()));
+    }
+}

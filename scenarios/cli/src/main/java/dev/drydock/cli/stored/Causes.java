@@ -1,0 +1,64 @@
+package dev.drydock.cli.stored;
+
+import dev.drydock.cli.given.GivenRun;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.InputIndex;
+import dev.drydock.record.files.InputIndex.Entry;
+import dev.drydock.record.files.RunFolder;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What may have made a repetition differ from its original.
+ *
+ * @param otherVersion true if another version of Drydock made the original, and no plug-in is known to have changed
+ */
+record Causes(List<String> all, boolean otherVersion) {
+
+    static Causes of(GivenRun original, RunRecord again, List<Entry> inputs) {
+        List<String> all = new ArrayList<>();
+        boolean changed = false;
+        for (Change change : Change.between(Change.files(original), Change.files(inputs))) {
+            if (change.what().startsWith("plug-in ")) {
+                all.add(words(change));
+                changed |= !original.inputs().index().plugins().isEmpty();
+            }
+        }
+        String version = original.record().version();
+        // Builds that write no table of trials had the same number as later ones.
+        boolean otherVersion = !version.equals(again.version())
+                || !Files.exists(original.folder().file(RunFolder.TRIALS));
+        if (otherVersion) {
+            all.add(
+                    version.equals(again.version())
+                            ? "an earlier build of Drydock " + version + " made the original"
+                            : "Drydock " + version + " made the original, and this is " + again.version());
+        }
+        if (original.inputs().index().files().isEmpty()
+                && inputs.stream().anyMatch(file -> file.kind() != InputIndex.Kind.PLUGIN)) {
+            all.add("its folder has no copies of the scenario's files, which may have been edited");
+        }
+        return new Causes(all, otherVersion && !changed);
+    }
+
+    private static String words(Change change) {
+        String plugin = "the " + change.what();
+        if (change.a().equals(Change.NONE)) {
+            return plugin + " was added";
+        }
+        if (change.b().equals(Change.NONE)) {
+            return plugin + " was not given";
+        }
+        return change.a().equals(Change.UNKNOWN)
+                ? plugin + " may be another build"
+                : plugin + " is another build (SHA-256 " + change.b() + ", not " + change.a() + ")";
+    }
+
+    String sentence() {
+        return all.isEmpty()
+                ? "Version and files are the same, so this is another build of Drydock, the record was edited, or a"
+                        + " plug-in is not deterministic."
+                : (all.size() == 1 ? "Likely cause: " : "Likely causes: ") + String.join("; ", all) + ".";
+    }
+}

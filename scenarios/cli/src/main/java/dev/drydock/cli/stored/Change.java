@@ -1,0 +1,115 @@
+package dev.drydock.cli.stored;
+
+import dev.drydock.check.cause.ShortText;
+import dev.drydock.cli.given.GivenRun;
+import dev.drydock.cli.given.RunPlugins;
+import dev.drydock.record.Json;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.InputIndex;
+import dev.drydock.record.files.InputIndex.Entry;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.YamlValue;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A difference in what went into two runs. */
+@Json(name = "change", value = "A difference in what went into two runs.")
+record Change(
+        @Json("A key of the scenario, Drydock, a plug-in or a file.")
+        String what,
+
+        @Json("Its value, version or hash in the first run; 'none' if it has none.")
+        String a,
+
+        @Json("The same in the second run.") String b) {
+    static final String NONE = "none";
+    static final String UNKNOWN = "unknown hash";
+
+    private static final int LONGEST = 60;
+    private static final int DIGITS = 12;
+    private static final List<String> WORDS = List.of("scenario", "about");
+
+    /** Returns all differences: those of version and world, of files, and of keys. */
+    static List<Change> between(GivenRun a, GivenRun b) {
+        List<Change> changes = new ArrayList<>(between(facts(a), facts(b)));
+        changes.addAll(between(files(a), files(b)));
+        Map<String, String> ofA = keys(a.record());
+        Map<String, String> ofB = keys(b.record());
+        between(ofA, ofB).stream()
+                // Each version lists every key that it has.
+                .filter(change -> (ofA.containsKey(change.what) && ofB.containsKey(change.what))
+                        || isWritten(change.what, a.record())
+                        || isWritten(change.what, b.record()))
+                .forEach(changes::add);
+        return changes;
+    }
+
+    private static boolean isWritten(String key, RunRecord run) {
+        String last = key.substring(key.lastIndexOf('.') + 1);
+        return run.source().contains(last) || run.command().contains(last);
+    }
+
+    /** Returns the names whose values differ. A hash that is not known differs from all. */
+    static List<Change> between(Map<String, String> a, Map<String, String> b) {
+        return Stream.concat(a.keySet().stream(), b.keySet().stream())
+                .distinct()
+                .filter(name -> !Objects.equals(a.get(name), b.get(name)) || UNKNOWN.equals(a.get(name)))
+                .map(name -> new Change(
+                        name,
+                        ShortText.of(a.getOrDefault(name, NONE), LONGEST),
+                        ShortText.of(b.getOrDefault(name, NONE), LONGEST)))
+                .toList();
+    }
+
+    private static Map<String, String> facts(GivenRun run) {
+        return new TreeMap<>(Map.of("Drydock", run.record().version(), "world", run.isLive() ? "live" : "simulated"));
+    }
+
+    /** Returns the beginning of the hash of each file of a stored run. */
+    static Map<String, String> files(GivenRun run) {
+        InputIndex index = run.inputs().index();
+        Map<String, String> files = files(index.files());
+        if (index.plugins().isEmpty()) {
+            new RunPlugins(run)
+                    .names()
+                    .forEach(name -> files.put("plug-in " + name.replaceFirst(".*[/\\\\]", ""), UNKNOWN));
+        }
+        return files;
+    }
+
+    static Map<String, String> files(List<Entry> entries) {
+        Map<String, String> files = new LinkedHashMap<>();
+        entries.forEach(file -> files.merge(
+                (file.kind() == InputIndex.Kind.PLUGIN ? "plug-in " : "file ") + file.shortName(),
+                file.sha256().substring(0, DIGITS),
+                (one, other) -> one + ", " + other));
+        return files;
+    }
+
+    /** Reads the text only, because the scenario itself may need a plug-in. */
+    private static Map<String, String> keys(RunRecord run) {
+        Map<String, String> keys = new TreeMap<>();
+        try {
+            new ScenarioText(run.file(), run.scenario())
+                    .documents()
+                    .forEach(document -> collect(document.root(), keys));
+        } catch (Mistakes notYaml) {
+            keys.put("text of the scenario", run.digest());
+        }
+        WORDS.forEach(keys::remove);
+        return keys;
+    }
+
+    private static void collect(YamlValue value, Map<String, String> keys) {
+        if (value.entries().isEmpty()) {
+            keys.put(value.path(), value.inline());
+        }
+        value.entries().values().forEach(each -> collect(each, keys));
+    }
+}

@@ -1,0 +1,142 @@
+package dev.drydock.cli.stored;
+
+import dev.drydock.cli.stored.MeasurePair.Result;
+import dev.drydock.record.Measure;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Words;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Puts the comparison of two runs into sentences: the outcome, then verdicts, losses, measures, and what was left out. */
+record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Side b, double margin) {
+    private static final int MOST_NAMED = 3;
+
+    List<String> sentences(RunPair.Outcome outcome) {
+        List<String> all = new ArrayList<>(List.of(headline(outcome)));
+        verdicts(all, "Fails only in B: ", VerdictPair::isWorse);
+        add(
+                all,
+                "B loses more requests: ",
+                variant -> variant.loses().stream()
+                        .map(loss -> loss.measure() + " is " + Quantities.format(loss.b(), Measure.Unit.SHARE)
+                                + ", against " + Quantities.format(loss.a(), Measure.Unit.SHARE)));
+        verdicts(all, "Fails only in A: ", VerdictPair::isBetter);
+        verdicts(all, "Fails in both: ", VerdictPair::failsBoth);
+        measures(all, "Worse in B: ", Result.WORSE);
+        measures(all, "Better in B: ", Result.BETTER);
+        measures(all, "Different in B: ", Result.DIFFERENT);
+        long unpaired =
+                variants.stream().filter(variant -> !variant.sameSeeds()).count();
+        if (unpaired > 0) {
+            all.add("The seeds differ" + (unpaired < variants.size() ? " in " + Words.counted(unpaired, "variant") : "")
+                    + ", so the trials are not paired and the intervals are wider.");
+        }
+        leftOut(all, "A", a);
+        leftOut(all, "B", b);
+        return all;
+    }
+
+    private String headline(RunPair.Outcome outcome) {
+        long trials = variants.stream()
+                .mapToLong(each -> Math.min(each.trialsA(), each.trialsB()))
+                .sum();
+        long all = count(result -> true);
+        String within = "within " + Quantities.percent(margin) + " of A";
+        String common = a.ownVariants().isEmpty() && b.ownVariants().isEmpty() ? "" : " in the variants that both have";
+        return switch (outcome) {
+            case WORSE ->
+                count(Result.BETTER::equals) > 0
+                        ? "B is worse than A in some results, and better in others."
+                        : "B is worse than A.";
+            case BETTER -> "B is better than A in some results, and not shown to be worse in any.";
+            case DIFFERENT -> "B differs from A.";
+            case NO_DIFFERENCE ->
+                "No difference" + common + ": "
+                        + (variants.stream().allMatch(VariantPair.Judged::identical)
+                                ? "all " + Quantities.count(trials) + " pairs of trials are identical."
+                                : "in " + Words.counted(trials, "trial") + ", each of "
+                                        + Words.counted(all, "comparison") + " is equal or " + within + ".");
+            case UNDECIDED -> {
+                long open = count(result -> result == Result.UNDECIDED || result == Result.NOT_CHECKED);
+                yield open == 0
+                        ? "Undecided: the measures that both runs have are " + within + ", but B lacks some."
+                        : "Undecided: no difference is significant, but " + Quantities.count(open) + " of "
+                                + Words.counted(all, "comparison") + (open == 1 ? " is" : " are") + " not shown to be "
+                                + within + ". Run more trials, or choose measures with --measure.";
+            }
+            case NOT_CHECKED ->
+                "Not checked: "
+                        + (variants.isEmpty()
+                                ? "the runs have no variant in common."
+                                : variants.stream().allMatch(each -> Math.min(each.trialsA(), each.trialsB()) < 2)
+                                        ? "one trial does not show how much the results vary; run both with --trials 10."
+                                        : "no compared measure has values from two trials in both runs.");
+        };
+    }
+
+    private long count(Predicate<Result> wanted) {
+        return variants.stream()
+                .flatMap(variant -> variant.measures().stream())
+                .filter(measure -> wanted.test(measure.result()))
+                .count();
+    }
+
+    private void verdicts(List<String> all, String begin, Predicate<VerdictPair> wanted) {
+        add(all, begin, variant -> variant.verdicts().stream().filter(wanted).map(VerdictPair::name));
+    }
+
+    private void measures(List<String> all, String begin, Result result) {
+        add(
+                all,
+                begin,
+                variant -> variant.measures().stream()
+                        .filter(measure -> measure.result() == result)
+                        .map(MeasurePair.Judged::measure));
+    }
+
+    /** Adds a sentence that lists each item once, with its variant or the number of its variants. */
+    private void add(List<String> all, String begin, Function<VariantPair.Judged, Stream<String>> items) {
+        Map<String, List<String>> places = new LinkedHashMap<>();
+        variants.forEach(variant -> items.apply(variant)
+                .forEach(item ->
+                        places.computeIfAbsent(item, any -> new ArrayList<>()).add(variant.label())));
+        List<String> named = new ArrayList<>();
+        places.forEach((item, labels) -> named.add(
+                labels.getFirst().isEmpty()
+                        ? item
+                        : item + " (" + (labels.size() == 1 ? labels.getFirst() : labels.size() + " variants") + ")"));
+        if (!named.isEmpty()) {
+            all.add(begin + some(named) + ".");
+        }
+    }
+
+    private static void leftOut(List<String> all, String name, RunPair.Side side) {
+        if (side.interrupted()) {
+            all.add(name + " was interrupted.");
+        }
+        if (!side.ownVariants().isEmpty()) {
+            all.add("Variants that only " + name + " has: "
+                    + some(side.ownVariants().stream()
+                            .map(each -> "(" + each + ")")
+                            .toList()) + ".");
+        }
+        if (!side.ownMeasures().isEmpty()) {
+            all.add("Measures that only " + name + " has: " + some(side.ownMeasures()) + ".");
+        }
+    }
+
+    /** Lists the first few items, and the number of the others. */
+    static String some(List<String> items) {
+        List<String> named =
+                new ArrayList<>(items.subList(0, items.size() > MOST_NAMED + 1 ? MOST_NAMED : items.size()));
+        if (named.size() < items.size()) {
+            named.add((items.size() - named.size()) + " more");
+        }
+        return Words.listed(named, "and");
+    }
+}

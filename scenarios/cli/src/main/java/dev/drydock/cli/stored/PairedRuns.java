@@ -1,0 +1,113 @@
+package dev.drydock.cli.stored;
+
+import dev.drydock.cli.given.GivenRun;
+import dev.drydock.cli.junit.TestSuite;
+import dev.drydock.cli.terminal.Exit;
+import dev.drydock.protocol.InputException;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Verdict;
+import dev.drydock.record.files.RunFolder;
+import dev.drydock.report.block.BlockPage;
+import dev.drydock.report.block.BlockText;
+import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.text.TextStyle;
+import dev.drydock.report.wording.Variants;
+import dev.drydock.scenario.run.DrydockVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Compares two stored runs and gives the answer in each form. It simulates nothing and loads no plug-in. */
+public final class PairedRuns {
+    private static final String PAGE = "compare.html";
+    private static final int MOST_PRINTED = 6;
+
+    private final RunPair pair;
+    private final List<String> keyMeasures;
+
+    /**
+     * Compares two runs.
+     *
+     * @param measures names of those to compare; empty for all
+     * @param margin share of the first run's mean within which a difference does not matter
+     */
+    public PairedRuns(GivenRun a, GivenRun b, List<String> measures, double margin) {
+        this.pair = RunPair.of(a, b, measures, margin);
+        this.keyMeasures = !measures.isEmpty()
+                ? measures
+                : Stream.of(a.record(), b.record())
+                        .flatMap(run -> Variants.headlines(Variants.begun(run)).stream())
+                        .map(Measure::name)
+                        .toList();
+    }
+
+    /** Returns 1 if the second run is worse, or if nothing could be checked. */
+    public int exitStatus() {
+        return pair.outcome() == RunPair.Outcome.WORSE || pair.outcome() == RunPair.Outcome.NOT_CHECKED
+                ? Exit.FAILED
+                : Exit.OK;
+    }
+
+    private Verdict.Status status() {
+        return switch (pair.outcome()) {
+            case WORSE -> Verdict.Status.BROKEN;
+            case BETTER, NO_DIFFERENCE -> Verdict.Status.HELD;
+            case DIFFERENT, UNDECIDED, NOT_CHECKED -> Verdict.Status.UNDECIDED;
+        };
+    }
+
+    public String json() {
+        return JsonTree.text(pair);
+    }
+
+    public TestSuite tests() {
+        return PairTests.of(pair);
+    }
+
+    /** Returns the answer and the tables for a terminal. */
+    public String text(TextStyle style) {
+        List<String> lines = new ArrayList<>(pair.answer().stream()
+                .map(sentence -> TextStyle.wrap(style.shown(sentence), style.width(), ""))
+                .toList());
+        lines.set(0, style.of(status(), lines.getFirst()));
+        StringBuilder text = new StringBuilder(String.join("\n", lines)).append('\n');
+        new PairSections(pair, keyMeasures::contains, MOST_PRINTED)
+                .all().stream()
+                        .filter(section -> !section.blocks().isEmpty())
+                        .forEach(section -> text.append('\n').append(BlockText.of(section.blocks(), "  ", style)));
+        return text.toString();
+    }
+
+    /**
+     * Writes the page with all measures into a folder, and returns its file.
+     *
+     * @throws InputException if it would replace a file that Drydock did not write
+     */
+    public Path writePage(Path folder) {
+        RunFolder to = RunFolder.create(folder);
+        if (Files.exists(to.file(PAGE)) && !isPage(to.file(PAGE))) {
+            throw new InputException(to.file(PAGE)
+                    + " was not written by Drydock and would be replaced; choose another folder with --out");
+        }
+        String page = BlockPage.render(
+                pair.b().scenario() + ": B against A",
+                status(),
+                pair.answer(),
+                new PairSections(pair, any -> true, Integer.MAX_VALUE).all(),
+                DrydockVersion.number());
+        to.write(PAGE, out -> out.write(page.getBytes(StandardCharsets.UTF_8)));
+        return to.file(PAGE);
+    }
+
+    private static boolean isPage(Path file) {
+        try {
+            return Files.readString(file).contains("– Drydock</title>");
+        } catch (IOException noText) {
+            return false;
+        }
+    }
+}

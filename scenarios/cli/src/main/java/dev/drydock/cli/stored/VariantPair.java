@@ -1,0 +1,143 @@
+package dev.drydock.cli.stored;
+
+import dev.drydock.record.Json;
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.Losses;
+import dev.drydock.report.wording.Variants;
+import dev.drydock.stats.MeanDifference;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A variant that two runs have in common. */
+final class VariantPair {
+    private static final List<String> LOSSES = List.of(Measures.LOST, Measures.LOST_OPERATIONS, Measures.ERRORS);
+
+    private final String label;
+    private final VariantTrials a;
+    private final VariantTrials b;
+    private final boolean sameSeeds;
+    private final List<MeasurePair> measures;
+
+    /** A compared variant. */
+    @Json(name = "variantPair", value = "A variant that both runs have.")
+    record Judged(
+            @Json("Its name; empty without a sweep.") String label,
+
+            @Json("Its values of the swept keys in the first run.")
+            Map<String, String> settings,
+
+            int trialsA,
+            int trialsB,
+
+            @Json("Whether trials with the same number have the same seed.")
+            boolean sameSeeds,
+
+            @Json("Whether the trials that both have are the same in events, measures and verdicts.")
+            boolean identical,
+
+            List<VerdictPair> verdicts,
+
+            @Json("Present if the second run loses significantly more requests.")
+            Optional<Loss> loses,
+
+            List<MeasurePair.Judged> measures) {}
+
+    /** The mean shares of requests that are lost in two runs. */
+    record Loss(String measure, double a, double b) {}
+
+    /** @param wanted names of measures; the shares of lost requests are compared in any case */
+    VariantPair(String label, VariantTrials a, VariantTrials b, Predicate<String> wanted) {
+        this.label = label;
+        this.a = a;
+        this.b = b;
+        this.sameSeeds = a.record().trials().stream()
+                .anyMatch(one -> b.record().trials().stream()
+                        .anyMatch(other -> one.number() == other.number() && one.seed() == other.seed()));
+        this.measures = shared(b.record(), a.record()).summary().stream()
+                .map(MeasureSummary::measure)
+                .filter(measure -> wanted.test(measure.name()) || isLoss(measure))
+                .sorted(Comparator.comparing(measure -> !isLoss(measure)))
+                .map(measure -> new MeasurePair(measure, a, b, sameSeeds))
+                .toList();
+    }
+
+    private static boolean isLoss(Measure measure) {
+        return LOSSES.contains(measure.plainName());
+    }
+
+    /** Returns a variant with only the measures that the other has too. */
+    private static VariantRecord shared(VariantRecord variant, VariantRecord other) {
+        return new VariantRecord(
+                variant.settings(),
+                variant.traceHash(),
+                variant.trialsDone(),
+                variant.summary().stream()
+                        .filter(summary -> Variants.summary(
+                                        other, summary.measure().name())
+                                .isPresent())
+                        .toList(),
+                variant.verdicts(),
+                variant.expectations(),
+                variant.trials(),
+                variant.latencies());
+    }
+
+    /** Returns the names of the measures that the first variant has and the second lacks. */
+    static Stream<String> onlyIn(VariantRecord variant, VariantRecord other) {
+        return variant.summary().stream()
+                .map(summary -> summary.measure().name())
+                .filter(name -> Variants.summary(other, name).isEmpty());
+    }
+
+    VariantRecord a() {
+        return a.record();
+    }
+
+    VariantRecord b() {
+        return b.record();
+    }
+
+    /** Returns the differences that can be tested. */
+    Stream<MeanDifference> differences() {
+        return measures.stream().flatMap(measure -> measure.difference().stream());
+    }
+
+    /** @param corrected from which it takes one for each of its {@link #differences} */
+    Judged judged(Iterator<MeanDifference.Corrected> corrected, double confidence, double margin) {
+        VariantRecord before = shared(a(), b());
+        VariantRecord after = shared(b(), a());
+        List<MeasurePair.Judged> judged = new ArrayList<>();
+        List<Loss> losses = new ArrayList<>();
+        for (MeasurePair pair : measures) {
+            // A loss need not be significant to discredit a lower latency, but it must be to make the run worse.
+            boolean losesMore =
+                    pair.measure().is(Traits.Kind.LATENCY) && new Losses(pair.measure()).isMore(after, before);
+            MeasurePair.Judged one =
+                    pair.judged(pair.difference().map(any -> corrected.next()), confidence, margin, losesMore);
+            judged.add(one);
+            if (isLoss(pair.measure()) && one.result() == MeasurePair.Result.WORSE) {
+                losses.add(new Loss(one.measure(), one.a(), one.b()));
+            }
+        }
+        return new Judged(
+                label,
+                a().settings(),
+                a.size(),
+                b.size(),
+                sameSeeds,
+                sameSeeds && new TrialMatch(a, b).isSame(),
+                VerdictPair.of(a(), b()),
+                losses.stream().findFirst(),
+                judged);
+    }
+}
