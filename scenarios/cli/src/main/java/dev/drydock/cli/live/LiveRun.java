@@ -28,6 +28,7 @@ import dev.drydock.scenario.live.LiveMonitor;
 import dev.drydock.scenario.live.LiveTrials;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.Records;
+import dev.drydock.scenario.run.RunInputs;
 import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
@@ -52,7 +53,11 @@ record LiveRun(
         LiveStop stop) {
 
     /** The scenario as run live and as simulated; they differ if a model file is applied. */
-    record Sides(ScenarioRun live, ScenarioRun simulated) {}
+    record Sides(ScenarioRun live, ScenarioRun simulated, RunInputs inputs) {
+        Sides(ScenarioRun live, ScenarioRun simulated) {
+            this(live, simulated, RunInputs.of(simulated));
+        }
+    }
 
     /** Runs everything and returns the exit status. */
     int run() {
@@ -168,6 +173,7 @@ record LiveRun(
         seen.record().ifPresent(live::write);
         live.write(seen.blocks(), record.warmupNanos(), record.durationNanos());
         Records.write(record, place.fingerprint(), runner.firstHistory(), files.files());
+        sides.inputs().keepIn(files.files());
         if (!seen.trace().isEmpty()) {
             try (TraceWriter trace = files.files().trace()) {
                 seen.trace().forEach(trace);

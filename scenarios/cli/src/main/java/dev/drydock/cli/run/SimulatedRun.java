@@ -4,6 +4,7 @@ import dev.drydock.cli.given.GivenOptions;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.RunNames;
+import dev.drydock.cli.given.RunPlugins;
 import dev.drydock.cli.given.Warnings;
 import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
@@ -42,6 +43,7 @@ final class SimulatedRun {
     private final RunOptions options;
     private final SearchOptions searching;
     private final RunResults results;
+    private RunOrigin origin;
 
     SimulatedRun(CommandSpec spec, RunOptions options) {
         this(spec, options, null);
@@ -67,10 +69,10 @@ final class SimulatedRun {
 
     private int run(BiFunction<GivenScenario, ScenarioRun, ScenarioRun> ranking, Interruption interruption) {
         options.check();
-        Protocols protocols = options.scenario.protocols();
         GivenScenario named = GivenScenario.named(options.file);
         Optional<SearchRun> search = Optional.ofNullable(searching).flatMap(asked -> asked.search(named, options));
         GivenScenario given = search.map(SearchRun::given).orElse(named);
+        Protocols protocols = RunPlugins.load(given, options.scenario, spec.commandLine());
         given.trialWith(options.seed, new ScenarioLoader(protocols)).ifPresent(number -> {
             throw new InputException("--seed needs the seed of a run, and " + options.seed + " is that of its trial "
                     + number + ": drydock " + spec.name() + " " + CommandLineText.quoted(options.file) + " --trial "
@@ -110,6 +112,7 @@ final class SimulatedRun {
                 .or(() -> Optional.of(Monitoring.DEFAULTS).filter(usual -> options.monitor));
         monitoring.ifPresent(wanted -> MonitorOutput.checkFree(place.home()));
         boolean again = isRepetition(given);
+        origin = new RunOrigin(given, run, again, options, results);
         List<RunFolder> others = new ArrayList<>(
                 place.related(RunNames.of(given.file(), loaded.scenario().seed(), List.of())));
         given.run().map(GivenRun::folder).ifPresent(others::add);
@@ -207,7 +210,7 @@ final class SimulatedRun {
             }
             monitor.ifPresent(output -> missing.addAll(output.write(files.files())));
             RunFolder home = place.home();
-            folder = place.keep(files, record.interrupted());
+            folder = origin.complete(record, files.files(), place).keep(files, record.interrupted());
             if (!folder.equals(home)) {
                 results.note("The complete run in " + home.path() + " was kept.");
             }
@@ -218,11 +221,11 @@ final class SimulatedRun {
         if (!record.interrupted() && missing.isEmpty()) {
             store.dropUnfinished();
         }
-        results.print(record, folder);
+        origin.print(record, folder);
         if (!missing.isEmpty()) {
             throw Records.incomplete(folder, missing);
         }
-        options.results.junit().write(() -> RunTests.of(record));
+        options.results.junit().write(() -> origin.tests(record));
         results.speed(record, runner, reused);
         if (record.interrupted()) {
             results.note("The same command goes on from here.");
@@ -233,6 +236,6 @@ final class SimulatedRun {
         if (monitor.isPresent()) {
             monitor.get().report(results, folder);
         }
-        return Exit.of(record);
+        return origin.exitStatus(record);
     }
 }
