@@ -146,7 +146,18 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- For HangGuard. -->
+        <!-- For HangGuard and TestPorts. -->
+        <dependency>
+          <groupId>dev.drydock</groupId>
+          <artifactId>drydock-live</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <dependency>
           <groupId>dev.drydock</groupId>
           <artifactId>drydock-live</artifactId>
