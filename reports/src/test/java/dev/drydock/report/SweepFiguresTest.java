@@ -145,6 +145,15 @@ class SweepFiguresTest {
     }
 
     @Test
+    void anIntervalThatIsCutOffIsNamed() {
+        SampleSweep sweep = SampleSweep.overLoad(10, 20);
+        assertThat(files(sweep).get(OVER_LOAD)).doesNotContain("beyond");
+
+        sweep.trials(2).at(LOAD, "30%").samples(P99, List.of(1e7, 3e7), List.of());
+        assertThat(files(sweep).get(OVER_LOAD)).contains("beyond");
+    }
+
+    @Test
     void aVariantThatFailedACheckIsMarked() {
         assertThat(new SweepFigures(SampleRuns.swept()).files().values())
                 .isNotEmpty()

@@ -77,7 +77,11 @@ public record LineChart(Scale x, Scale y, List<Line> lines) {
                         .map(Point::y)
                         .toList(),
                 "Hollow points:");
-        return svg.finish(title, caption);
+        boolean cut = lines.stream()
+                .flatMap(line -> line.points().stream())
+                .anyMatch(point -> point.y().mean().filter(y::cuts).isPresent()
+                        || point.x().filter(x::cuts).isPresent());
+        return svg.finish(title, caption + (cut ? " Some intervals go beyond the axes." : ""));
     }
 
     private void axes(Svg svg) {

@@ -152,6 +152,13 @@ public record Scale(
         return ofTick(value / divisor);
     }
 
+    /** Returns true if an interval does not fit. A linear axis of a measure starts at 0, below which there is nothing. */
+    boolean cuts(Estimate estimate) {
+        return estimate.low() < estimate.high()
+                && (estimate.high() / divisor > high * (1 + ROUNDING)
+                        || (log && estimate.low() / divisor < low * (1 - ROUNDING)));
+    }
+
     double ofTick(double shown) {
         if (!log) {
             return Math.max(0, Math.min(1, (shown - low) / (high - low)));
