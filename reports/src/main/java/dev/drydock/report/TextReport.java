@@ -231,17 +231,15 @@ public final class TextReport {
         int maxListed = run.comparing() == null && run.search() == null ? MAX_LISTED : 1;
         int passed = 0;
         for (int i = 0; i < labels.size(); i++) {
-            if (labels.size() > maxListed && RunOutcome.isAllWell(run.variants().get(i))) {
+            if (!RunOutcome.counts(run, i) || (labels.size() > maxListed && RunOutcome.isAllWell(run.variants().get(i)))) {
                 passed++;
             } else {
                 verdicts(i, labels.size() == 1 ? "" : labels.get(i));
             }
         }
-        if (passed > 0) {
+        if (passed > 0 && run.search() == null) {
             String who = passed == labels.size() ? "all " + passed : passed + " of " + labels.size();
-            verdict(
-                    Verdict.Status.HELD,
-                    who + " variants: " + (run.search() == null ? "every expectation met, " : "") + "every check held");
+            verdict(Verdict.Status.HELD, who + " variants: every expectation met, every check held");
             line("");
         }
     }

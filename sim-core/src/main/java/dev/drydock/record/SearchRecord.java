@@ -116,6 +116,13 @@ public record SearchRecord(
         return series.stream().allMatch(each -> each.result() == Result.BOUNDARY);
     }
 
+    /** Returns true if a variant, from 0, meets the conditions. */
+    public boolean meets(int variant) {
+        return series.stream()
+                .flatMap(each -> each.points().stream())
+                .anyMatch(point -> point.variant() == variant + 1 && point.side() == Side.MEETS);
+    }
+
     /** Returns the settings, each {@code key=value}, that make a scenario one of its points. */
     public static List<String> settings(List<String> changes, String key, String value) {
         List<String> settings = new ArrayList<>(List.of("sweep={}"));

@@ -1,5 +1,7 @@
 package dev.drydock.report.wording;
 
+import java.util.stream.IntStream;
+
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
@@ -102,11 +104,14 @@ public final class RunOutcome {
         List<Verdict.Status> expectations = expectations(run);
         List<Verdict.Status> checks = checks(run);
         List<String> parts = new ArrayList<>();
-        if (!expectations.isEmpty() && run.search() == null) {
+        if (run.search() != null) {
+            parts.add(Words.counted(run.variants().size(), "point") + (run.variants().size() == 1 ? " was" : " were") + " tried");
+        } else if (!expectations.isEmpty()) {
             parts.add(part(expectations, "expectation", "met"));
         }
         if (!checks.isEmpty()) {
-            parts.add(part(checks, "check", "held"));
+            boolean wherever = run.search() == null || checks.contains(Verdict.Status.BROKEN);
+            parts.add((wherever ? "" : "where the condition is met, ") + part(checks, "check", "held"));
         }
         return parts.isEmpty() ? "no checks." : String.join("; ", parts) + ".";
     }
@@ -174,12 +179,23 @@ public final class RunOutcome {
     }
 
     private static List<Verdict.Status> checks(RunRecord run) {
-        return run.variants().stream()
-                .map(VariantRecord::verdicts)
+        return IntStream.range(0, run.variants().size())
+                .filter(variant -> counts(run, variant))
+                .mapToObj(variant -> run.variants().get(variant).verdicts())
                 .flatMap(List::stream)
                 .filter(RunOutcome::applies)
                 .map(Verdict::status)
                 .toList();
+    }
+
+    /**
+     * Returns false for a point of a search that does not meet the conditions, unless a check fails the run there. What its
+     * checks say is of no interest: they may have had nothing to check, or have failed as expected.
+     *
+     * @param variant from 0
+     */
+    public static boolean counts(RunRecord run, int variant) {
+        return run.search() == null || run.search().meets(variant) || !isFine(run.variants().get(variant));
     }
 
     /** Returns false if nothing could have failed the check: no progress is required while a fault lasts to the end. */

@@ -100,7 +100,7 @@ class CoverageTest {
                 servers: { count: 1 }
                 balancer: { policy: random }
             """);
-        int seeds = 200;
+        int seeds = Integer.getInteger("seeds", 200);
         List<Boundary> found = new ArrayList<>();
         for (int seed = 1; seed <= seeds; seed++) {
             try (TrialStore store = new TrialStore(new RunFolder(folder.resolve("run" + seed)), "run", List.of())) {
