@@ -122,7 +122,9 @@ final class RunStore implements AutoCloseable {
     Runner run(ScenarioRun run, String stopping, StoredRun.Listener listener) {
         boolean grows = run.loaded().scenario().measure().precision().isAsked();
         try (ProgressLine line = ProgressLine.of(results.spec().commandLine().getErr(), results.quiet(), grows)) {
-            last = new StoredRun(run, store, options.store.shard().orElse(Shard.WHOLE), engine, line, listener);
+            last = last == null
+                    ? new StoredRun(run, store, options.store.shard().orElse(Shard.WHOLE), engine, line, listener)
+                    : last.next(run, line, listener);
             Runner runner = last.runner();
             interruption.stopping(stopping, runner::abandon);
             runner.run(options.jobs());

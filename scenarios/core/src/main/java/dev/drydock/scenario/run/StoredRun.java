@@ -37,6 +37,7 @@ public final class StoredRun {
     private final Optional<TrialEngine> engine;
     private final RunProgress progress;
     private final Listener listener;
+    private final String code;
     private final TrialOrders orders;
     private final Runner runner;
     private final List<Begun> rounds = new CopyOnWriteArrayList<>();
@@ -71,14 +72,34 @@ public final class StoredRun {
             Optional<TrialEngine> engine,
             RunProgress progress,
             Listener listener) {
+        this(run, store, shard, engine, progress, listener, ProviderCode.digest(run.protocols()));
+    }
+
+    private StoredRun(
+            ScenarioRun run,
+            TrialStore store,
+            Shard shard,
+            Optional<TrialEngine> engine,
+            RunProgress progress,
+            Listener listener,
+            String code) {
+        this.code = code;
         this.progress = progress;
         this.run = run;
         this.store = store;
         this.shard = shard;
         this.engine = engine;
         this.listener = listener;
-        this.orders = new TrialOrders(run, ProviderCode.digest(run.protocols()));
+        this.orders = new TrialOrders(run, code);
         this.runner = run.runner(shard, store.scratch(), new Supply(), progress);
+    }
+
+    /**
+     * Prepares a further run with the same store, engine and providers. Their files are not read again: that takes time, and
+     * a jar that has been replaced meanwhile is not the code that runs.
+     */
+    public StoredRun next(ScenarioRun other, RunProgress otherProgress, Listener otherListener) {
+        return new StoredRun(other, store, shard, engine, otherProgress, otherListener, code);
     }
 
     /** Returns its runner. Records that are made from it can be used until the store is closed. */
