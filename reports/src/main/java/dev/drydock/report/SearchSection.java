@@ -19,44 +19,46 @@ import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The boundaries that a search found, and the points that it tried. */
-final class SearchSection implements SectionProvider {
+/**
+ * A section of a search for a boundary.
+ *
+ * @param ofPoints true for the points of several series, which come after the curves; false for their boundaries, or the
+ *     points of the only series
+ */
+record SearchSection(boolean ofPoints) implements SectionProvider {
     @Override
     public String name() {
-        return "search";
+        return ofPoints ? "search-points" : "search";
     }
 
     @Override
     public String title() {
-        return "Search";
+        return ofPoints ? "Points of the search" : "Search";
     }
 
     @Override
     public int rank() {
-        return 90;
+        return ofPoints ? 140 : 90;
     }
 
     @Override
     public List<Block> blocks(RunRecord run) {
-        if (run.search() == null) {
+        List<Series> all = run.search() == null ? List.of() : run.search().series();
+        if (all.size() < (ofPoints ? 2 : 1)) {
             return List.of();
         }
         SearchWords words = new SearchWords(run);
-        List<Series> all = run.search().series();
-        List<Block> blocks = new ArrayList<>();
-        if (all.size() == 1) {
-            blocks.add(points(words, all.getFirst()));
-            blocks.addAll(notes(words));
-            return blocks;
+        if (!ofPoints && all.size() > 1) {
+            return List.of(boundaries(words));
         }
-        blocks.add(boundaries(words));
-        List<Block> details = new ArrayList<>();
-        all.forEach(series -> {
-            details.add(new Block.Heading("With " + words.label(series)));
-            details.add(points(words, series));
-        });
-        details.addAll(notes(words));
-        blocks.add(new Block.More(details));
+        List<Block> blocks = new ArrayList<>();
+        for (Series series : all) {
+            if (ofPoints) {
+                blocks.add(new Block.Heading("With " + words.label(series)));
+            }
+            blocks.add(points(words, series));
+        }
+        blocks.addAll(notes(words));
         return blocks;
     }
 
@@ -123,8 +125,9 @@ final class SearchSection implements SectionProvider {
                     + " confidence intervals. Met and broken are decided by wider ones, which allow for the repeated looks,"
                     + " after at most " + Quantities.count((long) run.search().maxTrials()) + " trials.");
         }
-        if (words.hasChecks()) {
-            notes.add("A check is met if it held in all trials of a point; more trials may find rarer failures.");
+        if (words.needsAllTrials()) {
+            notes.add(
+                    "A check or an equality is met if it held in all trials of a point; more trials may find rarer failures.");
         }
         notes.addAll(Means.notes(
                 run,

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 final class Sections {
     /** Drydock's own. They are not stored, so that stored runs get the sections of the version that reads them. */
     private static final List<SectionProvider> OWN = List.of(
-            new SearchSection(),
+            new SearchSection(false),
+            new SearchSection(true),
             new ClientPlacesSection(),
             new WorkloadsSection(),
             new MachinesSection(),
@@ -39,6 +40,6 @@ final class Sections {
 
     /** Returns those that a terminal shows: of a search only its own, because the others list every point. */
     static List<Section> ofTerminal(RunRecord run) {
-        return run.search() == null ? of(run) : List.of(Section.of(new SearchSection(), run));
+        return run.search() == null ? of(run) : List.of(Section.of(new SearchSection(false), run));
     }
 }

@@ -231,7 +231,9 @@ public final class TextReport {
         int maxListed = run.comparing() == null && run.search() == null ? MAX_LISTED : 1;
         int passed = 0;
         for (int i = 0; i < labels.size(); i++) {
-            if (!RunOutcome.counts(run, i) || (labels.size() > maxListed && RunOutcome.isAllWell(run.variants().get(i)))) {
+            if (!RunOutcome.counts(run, i)
+                    || (labels.size() > maxListed
+                            && RunOutcome.isAllWell(run.variants().get(i)))) {
                 passed++;
             } else {
                 verdicts(i, labels.size() == 1 ? "" : labels.get(i));

@@ -125,10 +125,10 @@ final class SearchAnswer {
         if (SearchWords.isExact(boundary)) {
             return side + " (" + boundary.breaks().text() + " breaks it)";
         }
-        // A check that held in all trials may still fail in another, so its end of the interval has no confidence
+        // What held in all trials may still fail in another, so its end of the interval has no confidence
         // level.
         return side
-                + (words.hasChecks()
+                + (words.needsAllTrials()
                         ? " (met in all trials at " + boundary.meets().text() + ", broken at "
                                 + boundary.breaks().text()
                         : " (" + Quantities.percent(search.confidence()) + " interval "

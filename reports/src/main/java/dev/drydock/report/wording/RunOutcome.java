@@ -1,7 +1,5 @@
 package dev.drydock.report.wording;
 
-import java.util.stream.IntStream;
-
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
@@ -11,6 +9,7 @@ import dev.drydock.record.course.ClientProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Outcome of a run in words. */
@@ -105,7 +104,8 @@ public final class RunOutcome {
         List<Verdict.Status> checks = checks(run);
         List<String> parts = new ArrayList<>();
         if (run.search() != null) {
-            parts.add(Words.counted(run.variants().size(), "point") + (run.variants().size() == 1 ? " was" : " were") + " tried");
+            parts.add(Words.counted(run.variants().size(), "point")
+                    + (run.variants().size() == 1 ? " was" : " were") + " tried");
         } else if (!expectations.isEmpty()) {
             parts.add(part(expectations, "expectation", "met"));
         }
@@ -195,7 +195,9 @@ public final class RunOutcome {
      * @param variant from 0
      */
     public static boolean counts(RunRecord run, int variant) {
-        return run.search() == null || run.search().meets(variant) || !isFine(run.variants().get(variant));
+        return run.search() == null
+                || run.search().meets(variant)
+                || !isFine(run.variants().get(variant));
     }
 
     /** Returns false if nothing could have failed the check: no progress is required while a fault lasts to the end. */

@@ -38,9 +38,9 @@ public record SearchWords(RunRecord run) {
                 .toList();
     }
 
-    /** Returns true if a condition is a check and not a bound. */
-    public boolean hasChecks() {
-        return run.search().measures().size() < run.search().conditions().size();
+    /** Returns true if a condition is a check or an equality, which a single trial can break. */
+    public boolean needsAllTrials() {
+        return run.search().conditions().stream().anyMatch(text -> !text.contains("<") && !text.contains(">"));
     }
 
     /** Returns true if the ends of a boundary are whole numbers with none between them. */

@@ -111,7 +111,7 @@ final class SimulatedRun {
                 .monitor()
                 .or(() -> Optional.of(Monitoring.DEFAULTS).filter(usual -> options.monitor));
         monitoring.ifPresent(wanted -> MonitorOutput.checkFree(place.home()));
-        boolean again = isRepetition(given);
+        boolean again = isRepetition(given) && !typed.names().contains("--find");
         origin = new RunOrigin(given, run, again, options, results);
         List<RunFolder> others = new ArrayList<>(
                 place.related(RunNames.of(given.file(), loaded.scenario().seed(), List.of())));

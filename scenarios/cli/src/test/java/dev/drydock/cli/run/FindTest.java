@@ -53,7 +53,7 @@ class FindTest {
     @Test
     void theHighestRateOfAQueueIsTheExactOneInEveryOutput() {
         Answered found = find(
-                "duration: 11s\nmeasure: { warmup: 1s, trials: 5, maxTrials: 40 }\n"
+                "duration: 11s\nmeasure: { warmup: 1s, trials: 5, maxTrials: 20 }\n"
                         + Answered.service(
                                 "20/s",
                                 "work: { exponential: 10ms }, servers: { count: 1 }, balancer: { policy: random }"),
@@ -73,7 +73,7 @@ class FindTest {
         assertThat(found.page()).contains("holds up to", "Found.");
         assertThat(found.json().at("/search/series/0/boundaries/0/meets/number").doubleValue())
                 .isEqualTo(boundary.meets().number());
-        assertThat(found.run().variants()).extracting(VariantRecord::trialsDone).contains(5, 40);
+        assertThat(found.run().variants()).extracting(VariantRecord::trialsDone).contains(5, 20);
         assertThat(found.junit()).contains("a boundary was found").doesNotContain("<failure");
     }
 
@@ -81,14 +81,15 @@ class FindTest {
     void eachOtherVariantGetsItsBoundaryWithinTheSweep() {
         Answered found = find(
                 STEADY + "sweep: { " + COUNT
-                        + ": [1, 7], services.api.work: { light: 10ms, heavy: 22ms, hopeless: 1s } }\nexpect: [lost = 0%]",
+                        + ": [1, 7], services.api.work: { light: 10ms, medium: 15ms, heavy: 22ms, hopeless: 1s } }\nexpect: [lost = 0%]",
                 "p99(sojourn) < 30ms",
                 COUNT);
 
         assertThat(found.answer())
-                .startsWith("With work = light, p99(sojourn) < 30ms holds from " + COUNT
-                        + " = 3 on (2 breaks it). With work = heavy,"
-                        + " it holds from 6 on (5 breaks it). With work = hopeless, it is broken at each of the");
+                .startsWith("With work = heavy, p99(sojourn) < 30ms holds from " + COUNT
+                        + " = 6 on (5 breaks it). With work = light,"
+                        + " it holds from 3 on (2 breaks it). These are the highest and the lowest of 3 estimates. No single boundary"
+                        + " was found in 1 of 4 searches.");
         assertThat(found.status()).isOne();
         assertThat(found.text()).contains("nowhere tried", "does not check the bounds in expect", "Not all found.");
         assertThat(found.junit()).containsOnlyOnce("<failure");
@@ -112,7 +113,8 @@ class FindTest {
         assertThat(first.err()).doesNotContain("stored");
         assertThat(second.err()).contains(" 0 new and " + (table.lines().count() - 1) + " stored trials");
         assertThat(second.out()).isEqualTo(first.out());
-        assertThat(again.out()).contains("holds from");
+        assertThat(again.status()).as(again.out()).isZero();
+        assertThat(again.out()).contains("With round-robin, sojourn.p99 < 30ms holds from", "jsq");
         assertThat(folder.resolve("again/trials.csv")).hasContent(table);
         assertThat(out.resolve("unfinished")).doesNotExist();
 
@@ -137,9 +139,9 @@ class FindTest {
     @Test
     void aLatencyIsNotMetInSilenceByFailingRequests() {
         String failing = STEADY.replace("count: 8", "count: 8, faults: [ { errors: all, share: 1% } ]");
-        String over = "services.api.servers.faults[0].share=1%..100%";
-        Answered alone = find(failing, "sojourn.p99 < 1s", over);
-        Answered both = find(failing, "sojourn.p99 < 1s", over, "--find", "errors < 10%");
+        String over = "services.api.servers.faults[0].share=";
+        Answered alone = find(failing, "sojourn.p99 < 1s", over + "30%..90%");
+        Answered both = find(failing, "sojourn.p99 < 1s", over + "29%..30%", "--find", "errors < 10%");
 
         assertThat(alone.run()
                         .search()
@@ -151,25 +153,20 @@ class FindTest {
                         .number())
                 .isBetween(0.4, 0.55);
         assertThat(alone.answer()).containsPattern("Although it holds with share = .*% of the requests failed");
-        assertThat(both.run()
-                        .search()
-                        .series()
-                        .getFirst()
-                        .boundaries()
-                        .getFirst()
-                        .estimate()
-                        .number())
-                .isBetween(0.08, 0.12);
+        assertThat(both.run().search().series().getFirst().result()).isEqualTo(Result.MET_NOWHERE);
+        assertThat(both.text()).contains("broken: errors < 10%");
     }
 
     @Test
     void withoutABoundaryItSaysWhatItSawAndFails() {
-        Answered always = find(STEADY, "sojourn.p99 < 1s", COUNT + "=4..5");
+        Answered always = find(STEADY, "sojourn.p99 < 1s", "services.api.servers.admission.limit=4..5");
         Answered missing = find(STEADY, "p99(write) < 1s", COUNT);
         Answered window = find(STEADY, "sojourn.p99 < 30ms", COUNT + "=2..6", "--find", "utilisation > 45%");
 
         assertThat(always.answer())
-                .contains("holds at each of the 2 values tried, " + COUNT + " = 4 to 5, so no boundary was found");
+                .contains(
+                        "holds at each of the 2 values tried",
+                        "4 to 5, so no boundary was found. The key has no effect");
         assertThat(missing.answer())
                 .contains("could not be checked at any of the 3 values tried", "none of 5 trials had a value");
         assertThat(window.answer())
@@ -185,7 +182,7 @@ class FindTest {
     @Test
     void aCheckCanBeSearchedForAndOtherwiseFailsTheRunWhereTheBoundHolds() {
         String late = STEADY.replace("count: 8", "count: 8, faults: [ { at: 1s, slow: all, factor: 2 } ]");
-        String over = "services.api.servers.faults[0].at=1s..3s";
+        String over = "services.api.servers.faults[0].at=1.99s..2.01s";
         Answered check = find(late, "complete", over);
         Answered bound = find(late, "sojourn.p99 < 1s", over);
 

@@ -31,7 +31,7 @@ record Scale(String unit, boolean whole) {
     }
 
     BigDecimal number(Amount amount) {
-        return BigDecimal.valueOf(amount.value() / size()).round(whole ? MathContext.UNLIMITED : EXACT);
+        return BigDecimal.valueOf(amount.value() / size()).round(EXACT);
     }
 
     String text(BigDecimal number) {

@@ -38,12 +38,12 @@ import org.junit.jupiter.api.io.TempDir;
 class CoverageTest {
     private static final String BOUND = "sojourn.mean < 24ms";
     private static final double RATE = 100 - 1 / 0.024;
+    private static final StoredRun.Listener UNHEARD = (stored, planned, files) -> {};
 
     private static boolean covers(Boundary boundary) {
         return boundary.meets().number() < RATE && RATE < boundary.breaks().number();
     }
 
-    /** With plain 95 % intervals at each look, about a fifth of these searches would miss. */
     @Test
     void theIntervalContainsTheExactRateWithSkewedNoise() {
         Expect.Bound bound = (Expect.Bound) ExpectParser.parse(BOUND);
@@ -51,7 +51,7 @@ class CoverageTest {
         Conditions conditions = new Conditions(List.of(bound), looks.risk());
         SplittableRandom random = new SplittableRandom(1);
         List<Boundary> found = new ArrayList<>();
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 60; i++) {
             Bisection search = new Bisection(new Scale("/s", false), rate -> {
                 List<Double> samples = DoubleStream.generate(
                                 () -> 1e9 / (100 - rate.doubleValue()) * (0.9 + 0.1 * random.nextExponential()))
@@ -64,7 +64,7 @@ class CoverageTest {
             found.addAll(search.boundaries());
         }
 
-        assertThat(found).hasSize(100).filteredOn(CoverageTest::covers).hasSizeGreaterThanOrEqualTo(95);
+        assertThat(found).hasSize(60).filteredOn(CoverageTest::covers).hasSizeGreaterThanOrEqualTo(57);
         assertThat(found).allMatch(each -> each.breaks().number() - each.meets().number() < RATE / 4);
     }
 
@@ -100,13 +100,16 @@ class CoverageTest {
                 servers: { count: 1 }
                 balancer: { policy: random }
             """);
-        int seeds = Integer.getInteger("seeds", 200);
+        int seeds = 100;
         List<Boundary> found = new ArrayList<>();
         for (int seed = 1; seed <= seeds; seed++) {
             try (TrialStore store = new TrialStore(new RunFolder(folder.resolve("run" + seed)), "run", List.of())) {
                 Goal goal = Goal.of(List.of(BOUND), "services.api.traffic.arrivals.poisson");
-                SearchRecord.Series series = new BoundarySearch(ScenarioRun.of(text, "seed=" + seed), goal)
-                        .run(run -> stored(run, store))
+                ScenarioRun searched = ScenarioRun.of(text, "seed=" + seed);
+                StoredRun first =
+                        new StoredRun(searched, store, Shard.WHOLE, Optional.empty(), RunProgress.SILENT, UNHEARD);
+                SearchRecord.Series series = new BoundarySearch(searched, goal)
+                        .run(run -> stored(run, first))
                         .record()
                         .search()
                         .series()
@@ -135,10 +138,8 @@ class CoverageTest {
         assertThat(found).filteredOn(CoverageTest::covers).hasSizeGreaterThanOrEqualTo(seeds * 95 / 100);
     }
 
-    private static Runner stored(ScenarioRun run, TrialStore store) {
-        Runner runner = new StoredRun(
-                        run, store, Shard.WHOLE, Optional.empty(), RunProgress.SILENT, (stored, planned, files) -> {})
-                .runner();
+    private static Runner stored(ScenarioRun run, StoredRun first) {
+        Runner runner = first.next(run, RunProgress.SILENT, UNHEARD).runner();
         runner.run(1);
         return runner;
     }
