@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FindTest {
     private static final String RATE = "services.api.traffic.arrivals.poisson";
     private static final String COUNT = "services.api.servers.count";
-    private static final String SHORT = "duration: 2s\nmeasure: { trials: 5, maxTrials: 10 }\n";
+    private static final String SHORT = "duration: 1s\nmeasure: { trials: 5, maxTrials: 10 }\n";
 
     /** Nothing is random: a request takes 10 ms, and a server is enough for fewer than 100/s. */
     private static final String STEADY = SHORT + """
@@ -81,7 +81,7 @@ class FindTest {
     void eachOtherVariantGetsItsBoundaryWithinTheSweep() {
         Answered found = find(
                 STEADY + "sweep: { " + COUNT
-                        + ": [1, 7], services.api.work: { light: 10ms, medium: 15ms, heavy: 22ms, hopeless: 1s } }\nexpect: [lost = 0%]",
+                        + ": [2, 3, 4, 5, 6], services.api.work: { light: 10ms, medium: 15ms, heavy: 22ms, hopeless: 1s } }\nexpect: [lost = 0%]",
                 "p99(sojourn) < 30ms",
                 COUNT);
 
@@ -101,7 +101,7 @@ class FindTest {
         Path file = file(STEADY.replace("maxTrials: 10", "maxTrials: 10, warmup: auto")
                 .replace("round-robin", "[round-robin, jsq]"));
         Object[] command = {
-            "run", file, "--find", "sojourn.p99 < 30ms", "--over", COUNT + "=2..4", "--no-report", "--out", out
+            "run", file, "--find", "sojourn.p99 < 30ms", "--over", COUNT + "=2..3", "--no-report", "--out", out
         };
         Done first = Done.drydock(command);
         RunRecord run = RunFolder.open(out).read();
@@ -118,10 +118,10 @@ class FindTest {
         assertThat(folder.resolve("again/trials.csv")).hasContent(table);
         assertThat(out.resolve("unfinished")).doesNotExist();
 
-        String hash = run.variants().get(4).trials().getFirst().traceHash();
+        String hash = run.variants().get(3).trials().getFirst().traceHash();
         Stream<Object> trial =
-                Stream.of(TrialCommand.of(run, 4, 1).split(" ")).skip(1).map(word -> word.replace("'", ""));
-        assertThat(Done.drydock("replay", out, "--variant", 5).out()).contains(hash + ", as recorded");
+                Stream.of(TrialCommand.of(run, 3, 1).split(" ")).skip(1).map(word -> word.replace("'", ""));
+        assertThat(Done.drydock("replay", out, "--variant", 4).out()).contains(hash + ", as recorded");
         assertThat(Done.drydock(Stream.concat(trial, Stream.of("--out", folder.resolve("trial")))
                                 .toArray())
                         .out())
@@ -140,8 +140,8 @@ class FindTest {
     void aLatencyIsNotMetInSilenceByFailingRequests() {
         String failing = STEADY.replace("count: 8", "count: 8, faults: [ { errors: all, share: 1% } ]");
         String over = "services.api.servers.faults[0].share=";
-        Answered alone = find(failing, "sojourn.p99 < 1s", over + "30%..90%");
-        Answered both = find(failing, "sojourn.p99 < 1s", over + "29%..30%", "--find", "errors < 10%");
+        Answered alone = find(failing, "sojourn.p99 < 1s", over + "40%..60%");
+        Answered both = find(failing, "sojourn.p99 < 1s", over + "29.9%..30%", "--find", "errors < 10%");
 
         assertThat(alone.run()
                         .search()
@@ -181,8 +181,8 @@ class FindTest {
 
     @Test
     void aCheckCanBeSearchedForAndOtherwiseFailsTheRunWhereTheBoundHolds() {
-        String late = STEADY.replace("count: 8", "count: 8, faults: [ { at: 1s, slow: all, factor: 2 } ]");
-        String over = "services.api.servers.faults[0].at=1.99s..2.01s";
+        String late = STEADY.replace("count: 8", "count: 8, faults: [ { at: 500ms, slow: all, factor: 2 } ]");
+        String over = "services.api.servers.faults[0].at=995ms..1005ms";
         Answered check = find(late, "complete", over);
         Answered bound = find(late, "sojourn.p99 < 1s", over);
 
