@@ -53,7 +53,7 @@ class FindTest {
     @Test
     void theHighestRateOfAQueueIsTheExactOneInEveryOutput() {
         Answered found = find(
-                "duration: 11s\nmeasure: { warmup: 1s, trials: 5, maxTrials: 20 }\n"
+                "duration: 11s\nmeasure: { warmup: 1s, interval: 11s, trials: 5, maxTrials: 20 }\n"
                         + Answered.service(
                                 "20/s",
                                 "work: { exponential: 10ms }, servers: { count: 1 }, balancer: { policy: random }"),
@@ -99,9 +99,11 @@ class FindTest {
     void itsFolderAndItsCommandsRepeatItAndNoTrialIsSimulatedTwice() throws IOException {
         Path out = folder.resolve("out");
         Path file = file(STEADY.replace("maxTrials: 10", "maxTrials: 10, warmup: auto")
+                .replace("250/s", "25/s")
+                .replace("10ms", "100ms")
                 .replace("round-robin", "[round-robin, jsq]"));
         Object[] command = {
-            "run", file, "--find", "sojourn.p99 < 30ms", "--over", COUNT + "=2..3", "--no-report", "--out", out
+            "run", file, "--find", "sojourn.p99 < 110ms", "--over", COUNT + "=2..3", "--no-report", "--out", out
         };
         Done first = Done.drydock(command);
         RunRecord run = RunFolder.open(out).read();
@@ -114,7 +116,7 @@ class FindTest {
         assertThat(second.err()).contains(" 0 new and " + (table.lines().count() - 1) + " stored trials");
         assertThat(second.out()).isEqualTo(first.out());
         assertThat(again.status()).as(again.out()).isZero();
-        assertThat(again.out()).contains("With round-robin, sojourn.p99 < 30ms holds from", "jsq");
+        assertThat(again.out()).contains("With round-robin, sojourn.p99 < 110ms holds from", "jsq");
         assertThat(folder.resolve("again/trials.csv")).hasContent(table);
         assertThat(out.resolve("unfinished")).doesNotExist();
 
