@@ -87,6 +87,16 @@ ends 0 drydock run group.yaml --out group --no-report --trials 3
 complains '^2 of 3 trials are already stored'
 [ "$(cut -d, -f2 group/trials.csv | xargs)" = 'trial 1 2 3' ] || fail "trials.csv must have each trial"
 
+ends 0 drydock run group --out repeated --no-report
+prints '^The same: all 3 trials'
+ends 0 drydock compare group repeated
+prints '^No difference: all'
+ends 0 drydock run group.yaml --out curve --set 'sweep.network.latency=[2ms, 8ms, 32ms]'
+prints 'rose from'
+grep -qs '<svg' curve/figures/sweep-*-over-latency.svg || fail "the curves must be there as SVG"
+ends 3 env -u SPARK_HOME drydock run group.yaml --engine spark --master local
+complains 'SPARK_HOME is not set'
+
 # The manual's files for batch schedulers, with a sbatch that runs each job at once.
 mkdir bin
 cat >bin/sbatch <<'SH'

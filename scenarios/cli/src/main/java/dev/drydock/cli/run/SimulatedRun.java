@@ -6,30 +6,21 @@ import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.RunNames;
 import dev.drydock.cli.given.RunPlugins;
 import dev.drydock.cli.given.Warnings;
-import dev.drydock.cli.junit.JunitOption;
-import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
-import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.record.RunRecord;
-import dev.drydock.record.files.PendingRun;
-import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.monitor.Monitoring;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
-import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.Shard;
 import dev.drydock.scenario.run.TrialEngine;
 import dev.drydock.scenario.search.BoundarySearch;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +28,12 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs a scenario in the simulator, saves its record and prints the results. */
+/** Takes a command from its scenario through the trials, which a {@link RunEnding} then saves and prints. */
 final class SimulatedRun {
     private final CommandSpec spec;
     private final RunOptions options;
     private final SearchOptions searching;
     private final RunResults results;
-    private RunOrigin origin;
 
     SimulatedRun(CommandSpec spec, RunOptions options) {
         this(spec, options, null);
@@ -112,26 +102,25 @@ final class SimulatedRun {
                 .or(() -> Optional.of(Monitoring.DEFAULTS).filter(usual -> options.monitor));
         monitoring.ifPresent(wanted -> MonitorOutput.checkFree(place.home()));
         boolean again = isRepetition(given) && !typed.names().contains("--find");
-        origin = new RunOrigin(given, run, again, options, results);
+        RunOrigin origin = new RunOrigin(given, run, again, options, results);
         List<RunFolder> others = new ArrayList<>(
                 place.related(RunNames.of(given.file(), loaded.scenario().seed(), List.of())));
         given.run().map(GivenRun::folder).ifPresent(others::add);
         Optional<TrialEngine> engine = options.engine.open(run, results::note);
         try (RunStore store =
                 new RunStore(run, place.home(), again ? null : others, engine, options, results, interruption)) {
+            RunEnding ending = new RunEnding(options, results, place, store, origin, monitoring);
             if (boundary.isPresent()) {
                 return closing(engine, () -> SearchRun.run(boundary.get(), store, results))
-                        .map(done -> keep(done.record(), done.runner(), done.reused(), store, place, monitoring))
+                        .map(done -> ending.keep(done.record(), done.runner(), done.reused()))
                         .orElse(Exit.FAILED);
             }
             Runner runner = closing(engine, () -> store.run(run));
             Optional<Shard> shard = options.store.shard();
             if (shard.isPresent()) {
-                return keep(shard.get(), runner, store, run.command(), place.home());
+                return ending.keep(shard.get(), runner, run.command());
             }
-            return runner.done() == 0
-                    ? nothing()
-                    : keep(run.record(runner), runner, store.reused(), store, place, monitoring);
+            return runner.done() == 0 ? ending.nothing() : ending.keep(run.record(runner), runner, store.reused());
         }
     }
 
@@ -162,80 +151,5 @@ final class SimulatedRun {
         List<String> parts = RunNames.ofOptions(words);
         parts.addAll(options.scenario.differences(given, protocols, options.settings()));
         return parts;
-    }
-
-    private int keep(Shard shard, Runner runner, RunStore store, String command, RunFolder home) {
-        if (runner.isInterrupted()) {
-            results.note("Shard " + shard + " is not complete; " + store.goesOn() + ".");
-            return Exit.FAILED;
-        }
-        Path file = store.write(shard);
-        store.dropUnfinished();
-        String folder = CommandLineText.quoted(home.path().toString());
-        results.print("Shard " + shard + " is complete: " + Words.counted(runner.done(), "trial") + " in " + file
-                + "\nThe results and verdicts come when all shards are merged:\n  "
-                + command + " --merge " + folder + (options.out == null ? "" : " --out " + folder) + "\n");
-        return Exit.OK;
-    }
-
-    private int nothing() {
-        String sentence = "No trial finished, so nothing was written. Let it run longer, or shorten the trials, for"
-                + " example with --set duration=10s.";
-        Console.note(spec.commandLine(), sentence);
-        JunitOption.problem(spec.commandLine(), sentence);
-        return Exit.FAILED;
-    }
-
-    private int keep(
-            RunRecord record,
-            Runner runner,
-            int reused,
-            RunStore store,
-            RunPlace place,
-            Optional<Monitoring> monitoring) {
-        Optional<MonitorOutput> monitor = monitoring.map(wanted -> new MonitorOutput(record, Optional.empty(), wanted));
-        List<RecordFileException> missing = new ArrayList<>();
-        RunFolder folder;
-        try (PendingRun files = place.begin()) {
-            missing.addAll(Records.write(
-                    record,
-                    place.fingerprint(),
-                    runner.firstHistory(),
-                    files.files(),
-                    options.results.withReport(),
-                    results::warn));
-            missing.addAll(Records.tables(record, runner, files.files()));
-            if (!record.interrupted()) {
-                store.write(files.files());
-            }
-            monitor.ifPresent(output -> missing.addAll(output.write(files.files())));
-            RunFolder home = place.home();
-            folder = origin.complete(record, files.files(), place).keep(files, record.interrupted());
-            if (!folder.equals(home)) {
-                results.note("The complete run in " + home.path() + " was kept.");
-            }
-        } catch (RecordFileException e) {
-            results.print(record, null);
-            throw new EnvironmentException(e.getMessage() + "; " + store.goesOn(), e);
-        }
-        if (!record.interrupted() && missing.isEmpty()) {
-            store.dropUnfinished();
-        }
-        origin.print(record, folder);
-        if (!missing.isEmpty()) {
-            throw Records.incomplete(folder, missing);
-        }
-        options.results.junit().write(() -> origin.tests(record));
-        results.speed(record, runner, reused);
-        if (record.interrupted()) {
-            results.note("The same command goes on from here.");
-        }
-        if (record.interrupted() && options.results.withReport()) {
-            results.withoutFigures(folder);
-        }
-        if (monitor.isPresent()) {
-            monitor.get().report(results, folder);
-        }
-        return origin.exitStatus(record);
     }
 }

@@ -34,9 +34,9 @@ final class Countdown {
         return last != null && last.left() > 0;
     }
 
-    /** Returns the time that is left; empty until the count has fallen. */
+    /** Returns the time that is left; empty while the start, which may include that of a cluster, would dominate it. */
     synchronized Optional<Duration> left() {
-        return last == null || last.left() == older.left()
+        return last == null || older.equals(first) || last.left() == older.left()
                 ? Optional.empty()
                 : Optional.of(Duration.ofNanos(
                         (long) ((double) (last.nanos() - older.nanos()) / (older.left() - last.left()) * last.left())));

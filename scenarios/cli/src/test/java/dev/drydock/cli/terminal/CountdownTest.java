@@ -11,9 +11,12 @@ class CountdownTest {
     private final Countdown countdown = new Countdown();
 
     @Test
-    void thereIsNoEstimateBeforeAnythingHasEnded() {
+    void thereIsNoEstimateFromTheStartAlone() {
         assertThat(countdown.left()).isEmpty();
         countdown.note(5 * SECOND, 100);
+        for (int done = 1; done <= 9; done++) {
+            countdown.note(20 * SECOND + done, 100 - done);
+        }
 
         assertThat(countdown.left()).isEmpty();
     }
@@ -34,8 +37,10 @@ class CountdownTest {
         countdown.note(SECOND, 0);
         assertThat(countdown.isRunning()).isFalse();
         countdown.note(SECOND, 10);
-        countdown.note(3 * SECOND, 9);
+        assertThat(countdown.left()).isEmpty();
+        countdown.note(5 * SECOND, 8);
+        countdown.note(9 * SECOND, 6);
 
-        assertThat(countdown.left()).contains(Duration.ofSeconds(18));
+        assertThat(countdown.left()).contains(Duration.ofSeconds(12));
     }
 }
