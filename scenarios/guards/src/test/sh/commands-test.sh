@@ -94,6 +94,8 @@ prints '^No difference: all'
 ends 0 drydock run group.yaml --out curve --set 'sweep.network.latency=[2ms, 8ms, 32ms]'
 prints 'rose from'
 grep -qs '<svg' curve/figures/sweep-*-over-latency.svg || fail "the curves must be there as SVG"
+ends 0 drydock run group.yaml --find 'throughput > 30/s' --over workload.arrivals.poisson=10/s..80/s --set measure.maxTrials=5 --out found --no-report --json
+holds '.search.series[0].boundaries[0] | .breaks.number < 33 and .meets.number > 30'
 ends 3 env -u SPARK_HOME drydock run group.yaml --engine spark --master local
 complains 'SPARK_HOME is not set'
 
