@@ -36,6 +36,13 @@
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-spark</artifactId>
       <version>${project.version}</version>
+      <!-- Its modules come without their libraries, and would displace the complete ones. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- For the Maven repository in the packages. -->
     <dependency>

@@ -10,7 +10,7 @@ import org.apache.commons.math3.stat.StatUtils;
 /**
  * The difference between the means of two samples, paired or not, whose interval can be had at any level.
  *
- * @param value right minus left
+ * @param value after minus before
  * @param error its standard error
  * @param freedom degrees of freedom of that
  * @param samples number of pairs, or size of the smaller sample; at least 2
@@ -27,29 +27,31 @@ public record MeanDifference(double value, double error, double freedom, int sam
     public record Corrected(Estimate estimate, double pValue) {}
 
     /** Compares at least two pairs by the paired t test; values that are all 0 or 1 by the signed rank test. */
-    public static MeanDifference paired(double[] left, double[] right) {
-        PairedDifference paired = PairedDifference.of(right, left, 0.95);
+    public static MeanDifference paired(double[] before, double[] after) {
+        PairedDifference paired = PairedDifference.of(after, before, 0.95);
         return new MeanDifference(
                 paired.mean().value(),
-                paired.deviation() / Math.sqrt(left.length),
-                left.length - 1,
-                left.length,
-                areIndicators(left, right) ? Math.max(paired.tTest(), paired.signedRank()) : paired.tTest());
+                paired.deviation() / Math.sqrt(before.length),
+                before.length - 1,
+                before.length,
+                areIndicators(before, after) ? Math.max(paired.tTest(), paired.signedRank()) : paired.tTest());
     }
 
     /**
      * Compares independent samples of at least two values by Welch's t test, which does not assume equal variances; values
      * that are all 0 or 1 by the rank sum test.
      */
-    public static MeanDifference unpaired(double[] left, double[] right) {
-        double ofLeft = StatUtils.variance(left) / left.length;
-        double ofRight = StatUtils.variance(right) / right.length;
-        double value = StatUtils.mean(right) - StatUtils.mean(left);
+    public static MeanDifference unpaired(double[] before, double[] after) {
+        double ofLeft = StatUtils.variance(before) / before.length;
+        double ofRight = StatUtils.variance(after) / after.length;
+        double value = StatUtils.mean(after) - StatUtils.mean(before);
         double variance = ofLeft + ofRight;
-        int samples = Math.min(left.length, right.length);
+        int samples = Math.min(before.length, after.length);
         double freedom = variance == 0
                 ? samples - 1
-                : variance * variance / (ofLeft * ofLeft / (left.length - 1) + ofRight * ofRight / (right.length - 1));
+                : variance
+                        * variance
+                        / (ofLeft * ofLeft / (before.length - 1) + ofRight * ofRight / (after.length - 1));
         double t = value == 0 ? 0 : Math.abs(value) / Math.sqrt(variance);
         double p = Double.isInfinite(t) ? 0 : 2 * new TDistribution(null, freedom).cumulativeProbability(-t);
         return new MeanDifference(
@@ -57,13 +59,13 @@ public record MeanDifference(double value, double error, double freedom, int sam
                 Math.sqrt(variance),
                 freedom,
                 samples,
-                areIndicators(left, right) ? Math.max(p, RankSum.pValue(left, right)) : p);
+                areIndicators(before, after) ? Math.max(p, RankSum.pValue(before, after)) : p);
     }
 
     /** Two trials that both change from 0 to 1 have no variance, but prove little. */
-    private static boolean areIndicators(double[] left, double[] right) {
-        return Arrays.stream(left).allMatch(value -> value == 0 || value == 1)
-                && Arrays.stream(right).allMatch(value -> value == 0 || value == 1);
+    private static boolean areIndicators(double[] before, double[] after) {
+        return Arrays.stream(before).allMatch(value -> value == 0 || value == 1)
+                && Arrays.stream(after).allMatch(value -> value == 0 || value == 1);
     }
 
     /** Returns true if the samples are equal, pair by pair, or all have one value. Such a difference needs no test. */
