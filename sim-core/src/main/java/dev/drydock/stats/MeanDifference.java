@@ -42,16 +42,16 @@ public record MeanDifference(double value, double error, double freedom, int sam
      * that are all 0 or 1 by the rank sum test.
      */
     public static MeanDifference unpaired(double[] before, double[] after) {
-        double ofLeft = StatUtils.variance(before) / before.length;
-        double ofRight = StatUtils.variance(after) / after.length;
+        double ofBefore = StatUtils.variance(before) / before.length;
+        double ofAfter = StatUtils.variance(after) / after.length;
         double value = StatUtils.mean(after) - StatUtils.mean(before);
-        double variance = ofLeft + ofRight;
+        double variance = ofBefore + ofAfter;
         int samples = Math.min(before.length, after.length);
         double freedom = variance == 0
                 ? samples - 1
                 : variance
                         * variance
-                        / (ofLeft * ofLeft / (before.length - 1) + ofRight * ofRight / (after.length - 1));
+                        / (ofBefore * ofBefore / (before.length - 1) + ofAfter * ofAfter / (after.length - 1));
         double t = value == 0 ? 0 : Math.abs(value) / Math.sqrt(variance);
         double p = Double.isInfinite(t) ? 0 : 2 * new TDistribution(null, freedom).cumulativeProbability(-t);
         return new MeanDifference(

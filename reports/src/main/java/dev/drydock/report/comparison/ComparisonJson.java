@@ -156,7 +156,7 @@ public record ComparisonJson(
         Comparing terms = contest.terms();
         SortedMap<String, String> shared =
                 new TreeMap<>(run.variants().get(contest.variants().get(0)).settings());
-        terms.keys().forEach(shared::remove);
+        shared.keySet().removeAll(terms.keys());
         return new ComparisonJson(
                 shared,
                 terms.key(),

@@ -126,7 +126,7 @@ public record Contest(
                 continue;
             }
             SortedMap<String, String> rest = new TreeMap<>(run.variants().get(i).settings());
-            terms.keys().forEach(rest::remove);
+            rest.keySet().removeAll(terms.keys());
             byRest.computeIfAbsent(rest, key -> new ArrayList<>()).add(i);
         }
         List<Contest> contests = new ArrayList<>();

@@ -61,6 +61,10 @@ final class KeyTable {
         owners.forEach((key, with) -> (with.size() > 1 ? common : rows)
                 .addAll(rows(prefix + key.name(), key, with.contains(key.name()), only(key, with, selectors))));
         rows.addAll(common);
+        for (Schema map : maps) {
+            map.child("additionalProperties")
+                    .ifPresent(others -> rows.addAll(rows(prefix + "NAME", new Key("NAME", others, false), false, "")));
+        }
         return rows;
     }
 

@@ -250,7 +250,8 @@ public final class ScenarioKeys {
                         Map.of(),
                         "Values to try, by the path of the key that they replace: a list, a range such as { from: 10%,"
                                 + " to: 90%, step: 10% } (or factor: 2), or a map from the names that tables show to the"
-                                + " values. Under points, a list of maps sets several keys together. Every combination is a variant.",
+                                + " values. The entry points: [{ KEY: VALUE, ... }, ...] sets several keys together. Every"
+                                + " combination is a variant.",
                         Scenario::sweep);
         protocols
                 .parts()

@@ -126,6 +126,9 @@ public record SweepForm() implements Form<Map<String, Object>> {
                         new MapForm<>("names", POINT).schema(definitions)));
         Map<String, Object> schema = new LinkedHashMap<>(KEYS.schema(definitions));
         schema.put("properties", Map.of(POINTS, points));
+        Map<String, Object> values = new LinkedHashMap<>(new SweptForm().schema(definitions));
+        values.put("description", "The values to try for the key with this path.");
+        schema.put("additionalProperties", values);
         return schema;
     }
 

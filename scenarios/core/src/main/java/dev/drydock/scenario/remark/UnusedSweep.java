@@ -61,7 +61,7 @@ final class UnusedSweep {
         boolean compared = false;
         for (Variant variant : variants) {
             SortedMap<String, String> others = new TreeMap<>(variant.settings());
-            keys.forEach(others::remove);
+            others.keySet().removeAll(keys);
             Object what = run(variant.scenario(), protocols);
             Object first = firsts.putIfAbsent(others, what);
             if (first != null && !first.equals(what)) {
