@@ -1,18 +1,12 @@
 package dev.drydock.report;
 
-import dev.drydock.record.VariantRecord;
-
-import dev.drydock.record.VariantNames;
-
-import java.util.stream.Stream;
-
 import dev.drydock.record.RunRecord;
-
-import java.util.Locale;
-
-import java.util.List;
-
+import dev.drydock.record.VariantNames;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.NumericKey;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The columns of a CSV table that say which variant a row is about. Cells are not yet quoted. */
 public final class VariantColumns {

@@ -20,9 +20,9 @@ class CsvReportTest {
                 .startsWith(
                         "variant,nodes.raft.heartbeat,nodes.raft.preVote,measure,unit,trials,mean,mean.low,mean.high,"
                                 + "mean.confidence,median,median.low,median.high,median.confidence,min,max,missing,censored,"
- + "nodes.raft.heartbeat.number,nodes.raft.heartbeat.unit")
+                                + "nodes.raft.heartbeat.number,nodes.raft.heartbeat.unit")
                 .anyMatch(line -> line.startsWith("3,200ms,true,write.p99,nanoseconds,20,39")
- && line.endsWith(",200000000,nanoseconds"))
+                        && line.endsWith(",200000000,nanoseconds"))
                 .hasSize(1 + 3 * SampleRuns.measuresOfGroups().size())
                 .allSatisfy(line -> assertThat(line.split(",", -1)).hasSize(20));
     }

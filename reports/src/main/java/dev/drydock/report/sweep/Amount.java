@@ -1,12 +1,9 @@
 package dev.drydock.report.sweep;
 
-import java.util.TreeMap;
-
-import java.util.Optional;
-
-import java.util.Map;
-
 import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
