@@ -64,7 +64,7 @@ class SeriesIntervalTest {
 
         assertThat(loaded.variants())
                 .extracting(variant -> variant.scenario().measure().intervalNanos())
-                .containsExactly(500 * MILLI, 5_000 * MILLI);
+                .containsExactly(500 * MILLI, 60_000 * MILLI);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -191,6 +192,40 @@ public final class TrialStore implements AutoCloseable {
     }
 
     /**
+     * Keeps a complete file that is about to be replaced among the unfinished ones, if it has further trials.
+     *
+     * @param highest the number of trials of each series in the file that replaces it
+     * @param always false to let it go if it has no series in common with that
+     */
+    public synchronized void spare(Path file, Map<Long, Integer> highest, boolean always) {
+        Optional<Source> known =
+                sources.stream().filter(source -> source.path.equals(file)).findFirst();
+        if (known.isEmpty() || (!always && !known.get().scanned) || isCovered(known.get(), highest)) {
+            return;
+        }
+        Path kept = files.next(attempt);
+        try {
+            Files.createDirectories(kept.getParent());
+            try {
+                Files.createLink(kept, file);
+            } catch (IOException | UnsupportedOperationException noLinks) {
+                Files.copy(file, kept);
+            }
+            add(kept);
+        } catch (NoSuchFileException replaced) {
+            return;
+        } catch (IOException problem) {
+            throw RecordFileException.writing(kept, problem);
+        }
+    }
+
+    private boolean isCovered(Source source, Map<Long, Integer> highest) {
+        scan(source);
+        return source.highest.entrySet().stream()
+                .allMatch(series -> series.getValue() <= highest.getOrDefault(series.getKey(), 0));
+    }
+
+    /**
      * Deletes its own file, and the other unfinished files of its folder that have nothing beyond a complete file.
      *
      * @param highest the number of trials of each series in the complete file
@@ -200,9 +235,7 @@ public final class TrialStore implements AutoCloseable {
         boolean left = false;
         for (Source source : sources) {
             if (files.folder().file(TrialFiles.UNFINISHED).equals(source.path.getParent())) {
-                boolean covered = source.equals(own)
-                        || source.highest.entrySet().stream()
-                                .allMatch(series -> series.getValue() <= highest.getOrDefault(series.getKey(), 0));
+                boolean covered = source.equals(own) || isCovered(source, highest);
                 if (covered) {
                     TrialFiles.delete(List.of(source.path));
                 }

@@ -169,11 +169,13 @@ final class RunStore implements AutoCloseable {
     /** Writes the trials of the last run, which is complete, among the other files of its folder. */
     void write(RunFolder files) {
         last.write(files.file(RunFolder.STORED_TRIALS));
+        last.spare(home.folder().file(RunFolder.STORED_TRIALS));
     }
 
     /** Writes the trials of the last run, which is a complete shard, and returns their file. */
     Path write(Shard shard) {
         Path file = home.shard(shard.number(), shard.count());
+        last.spare(file);
         last.write(file);
         return file;
     }
@@ -181,9 +183,9 @@ final class RunStore implements AutoCloseable {
     /** Removes the unfinished files, once their trials are in a complete one. */
     void dropUnfinished() {
         if (last.dropUnfinished()) {
-            results.note(home.folder().file(TrialFiles.UNFINISHED)
-                    + " has trials that are not part of this run: of another scenario,"
-                    + " plug-in or version, or beyond its end. Delete it if you do not need them.");
+            results.note(
+                    home.folder().file(TrialFiles.UNFINISHED)
+                            + " keeps trials that are not part of this run, for a later one. Delete it if you do not need them.");
         }
     }
 

@@ -92,6 +92,22 @@ record Change(
         return files;
     }
 
+    /** Returns the names of the services and then the queues of a run, in order. */
+    static List<String> services(RunRecord run) {
+        try {
+            YamlValue root = new ScenarioText(run.file(), run.scenario())
+                    .documents()
+                    .getFirst()
+                    .root();
+            return Stream.of("services", "queues")
+                    .flatMap(key -> root.under(key).stream())
+                    .flatMap(all -> all.entries().keySet().stream())
+                    .toList();
+        } catch (Mistakes notYaml) {
+            return List.of();
+        }
+    }
+
     /** Reads the text only, because the scenario itself may need a plug-in. */
     private static Map<String, String> keys(RunRecord run) {
         Map<String, String> keys = new TreeMap<>();
@@ -103,6 +119,7 @@ record Change(
             keys.put("text of the scenario", run.digest());
         }
         WORDS.forEach(keys::remove);
+        keys.remove("sweep", "{}");
         return keys;
     }
 

@@ -66,7 +66,12 @@ final class MeasurePair {
             Result result,
 
             @Json(value = "Why the means may mislead.", omitEmpty = true)
-            String caveat) {}
+            String caveat) {
+        /** Returns it as a difference that makes neither run the worse one. */
+        Judged excused(String why) {
+            return new Judged(measure, unit, a, b, paired, trials, difference, p, Result.DIFFERENT, why);
+        }
+    }
 
     /** @param sameSeeds true if trials with the same number have the same seed */
     MeasurePair(Measure measure, VariantTrials a, VariantTrials b, boolean sameSeeds) {

@@ -27,6 +27,7 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
                                 + ", against " + Quantities.format(loss.a(), Measure.Unit.SHARE)));
         verdicts(all, "Fails only in A: ", VerdictPair::isBetter);
         verdicts(all, "Fails in both: ", VerdictPair::failsBoth);
+        verdicts(all, "Fails in A, and was not checked in B: ", VerdictPair::isDropped);
         measures(all, "Worse in B: ", Result.WORSE);
         measures(all, "Better in B: ", Result.BETTER);
         measures(all, "Different in B: ", Result.DIFFERENT);

@@ -76,6 +76,7 @@ public record RunPair(
      */
     static RunPair of(GivenRun a, GivenRun b, List<String> measures, double margin) {
         checkMeasures(measures, a.record(), b.record());
+        checkFirstService(a, b);
         Predicate<String> wanted = name -> measures.isEmpty() || measures.contains(name);
         List<VariantPair> pairs = matched(a, b, wanted);
         double confidence = Math.max(Variants.confidence(a.record()), Variants.confidence(b.record()));
@@ -109,6 +110,19 @@ public record RunPair(
                 throw new InputException(
                         "--measure must name a measure of these runs, not '" + name + "'" + Nearest.hint(name, known));
             }
+        }
+    }
+
+    /** The measures of the first service have no prefix, so they would be compared with those of another service. */
+    private static void checkFirstService(GivenRun a, GivenRun b) {
+        List<String> ofA = Change.services(a.record());
+        List<String> ofB = Change.services(b.record());
+        if (!ofA.isEmpty() && !ofB.isEmpty() && (ofA.indexOf(ofB.getFirst()) > 0 || ofB.indexOf(ofA.getFirst()) > 0)) {
+            throw new InputException(
+                    "both runs must list the same service first, because measures such as sojourn.p99 are that"
+                            + " one's, but " + a.folder().path() + " begins with " + ofA.getFirst() + " and "
+                            + b.folder().path() + " with "
+                            + ofB.getFirst() + ": change the order in one scenario, and run it again");
         }
     }
 

@@ -112,6 +112,11 @@ final class VariantPair {
         return measures.stream().flatMap(measure -> measure.difference().stream());
     }
 
+    private static boolean losesLess(MeasurePair.Judged loss, Measure latency) {
+        return loss.result() == MeasurePair.Result.BETTER
+                && LOSSES.stream().map(latency::sibling).anyMatch(loss.measure()::equals);
+    }
+
     /** @param corrected from which it takes one for each of its {@link #differences} */
     Judged judged(Iterator<MeanDifference.Corrected> corrected, double confidence, double margin) {
         VariantRecord before = shared(a(), b());
@@ -124,6 +129,12 @@ final class VariantPair {
                     pair.measure().is(Traits.Kind.LATENCY) && new Losses(pair.measure()).isMore(after, before);
             MeasurePair.Judged one =
                     pair.judged(pair.difference().map(any -> corrected.next()), confidence, margin, losesMore);
+            // The losses come first, so it is known by now whether the first run had significantly more.
+            if (pair.measure().is(Traits.Kind.LATENCY)
+                    && one.result() == MeasurePair.Result.WORSE
+                    && judged.stream().anyMatch(each -> losesLess(each, pair.measure()))) {
+                one = one.excused("A lost more requests in these trials");
+            }
             judged.add(one);
             if (isLoss(pair.measure()) && one.result() == MeasurePair.Result.WORSE) {
                 losses.add(new Loss(one.measure(), one.a(), one.b()));

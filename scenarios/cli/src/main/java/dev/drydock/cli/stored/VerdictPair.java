@@ -67,6 +67,11 @@ record VerdictPair(
         return fails(a) && b.equals(Optional.of(Verdict.Status.HELD));
     }
 
+    /** Returns true if it failed the first run, and the second says nothing about it. */
+    boolean isDropped() {
+        return fails(a) && !fails(b) && !isBetter();
+    }
+
     boolean failsBoth() {
         return fails(a) && fails(b);
     }

@@ -82,9 +82,30 @@ class StoredTrialsTest {
         run("a", "--plugin", plugin);
         assertThat(run("a", "--plugin", plugin).err()).contains("already stored");
 
-        Files.writeString(plugin.resolve("Helper.class"), "changed");
+        for (String changed : List.of("Helper.class", "settings.txt")) {
+            Files.writeString(plugin.resolve(changed), "changed");
+            assertThat(run("a", "--plugin", plugin).err()).doesNotContain("trials");
+        }
+    }
 
-        assertThat(run("a", "--plugin", plugin).err()).doesNotContain("stored");
+    @Test
+    void aSmallerRunKeepsTheTrialsOfTheLargerOneForLater() throws IOException {
+        run("a");
+        assertThat(run("a", "--trials", 1).err()).contains("keeps trials that are not part of this run");
+        assertThat(run("a", "--seed", 2).err()).contains("keeps trials");
+
+        assertThat(run("a").err()).contains("All 8 trials are already stored").doesNotContain("keeps");
+
+        run("b");
+        RunFiles.assertSame(folder.resolve("a"), folder.resolve("b"));
+    }
+
+    @Test
+    void aShardKeepsTheTrialsOfAnotherRunThatItReplaces() {
+        shards(2, 1);
+        assertThat(run("study", "--shard", "1/2", "--seed", 2).err()).contains("keeps trials");
+
+        assertThat(run("study", "--shard", "1/2").err()).contains("All 4 trials are already stored");
     }
 
     @Test

@@ -74,6 +74,33 @@ class PairedRunsTest {
         assertThat(done.json().at("/answer/1").asString()).startsWith("B loses more requests");
         assertThat(measure(done, "sojourn.p99").path("result").asString()).isEqualTo("different");
         assertThat(done.status()).isEqualTo(1);
+
+        Done mended = drydock("compare", after, before, "--json", "--measure", "sojourn.p99");
+
+        assertThat(measure(mended, "sojourn.p99").path("result").asString()).isEqualTo("different");
+        assertThat(mended.status()).isZero();
+    }
+
+    @Test
+    void measuresOfDifferentServicesAreNotCompared() throws IOException {
+        String service = "{ traffic: { load: 50% }, work: 10ms, balancer: { policy: mine }, servers: { count: 2 } }";
+        Path one = lab.run("one", Even.class, "--trials", 2, "--set", "services={ a: S, b: S }".replace("S", service));
+        Path other =
+                lab.run("other", Even.class, "--trials", 2, "--set", "services={ b: S, a: S }".replace("S", service));
+
+        Done done = drydock("compare", one, other);
+
+        assertThat(done.err()).contains("must list the same service first");
+        assertThat(done.status()).isEqualTo(2);
+    }
+
+    @Test
+    void aFailedExpectationThatWasRemovedIsNamed() throws IOException {
+        Path failed = lab.run("failed", Even.class, "--trials", 2, "--set", "expect=[sojourn.mean < 1ms]");
+
+        assertThat(flat(drydock("compare", failed, lab.run("without", Even.class, "--trials", 2))
+                        .out()))
+                .contains("Fails in A, and was not checked in B: sojourn.mean < 1ms");
     }
 
     @Test

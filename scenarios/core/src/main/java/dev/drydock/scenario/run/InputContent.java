@@ -12,7 +12,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.LocalDateTime;
 import java.util.HexFormat;
-import java.util.stream.Stream;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -46,19 +46,14 @@ final class InputContent {
         return new InputContent(null, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Packs only classes and {@code META-INF}, because a folder such as the current one also has the results of runs. */
     private static byte[] packed(Path folder) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (Stream<Path> files = Files.walk(folder);
-                ZipOutputStream jar = new ZipOutputStream(bytes)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                String name = NotedFiles.listed(folder.relativize(file));
-                if (name.endsWith(".class") || name.startsWith("META-INF/")) {
-                    ZipEntry entry = new ZipEntry(name);
-                    entry.setTimeLocal(PACKED);
-                    jar.putNextEntry(entry);
-                    Files.copy(file, jar);
-                }
+        try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, Path> file : CodeFolder.files(folder).entrySet()) {
+                ZipEntry entry = new ZipEntry(file.getKey());
+                entry.setTimeLocal(PACKED);
+                jar.putNextEntry(entry);
+                Files.copy(file.getValue(), jar);
             }
         }
         return bytes.toByteArray();

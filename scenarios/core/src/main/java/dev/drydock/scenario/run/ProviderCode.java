@@ -3,12 +3,14 @@ package dev.drydock.scenario.run;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.scenario.Protocols;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -30,7 +32,12 @@ final class ProviderCode {
             }
         }
         Digest digest = new Digest();
-        entries.stream().filter(entry -> !entry.startsWith("META-INF/")).forEach(digest::add);
+        // The rest of META-INF says when and how a jar was packed.
+        entries.stream()
+                .filter(entry -> !entry.startsWith("META-INF/")
+                        || entry.startsWith("META-INF/services/")
+                        || entry.startsWith("META-INF/versions/"))
+                .forEach(digest::add);
         return digest.brief();
     }
 
@@ -44,21 +51,32 @@ final class ProviderCode {
                         protocols.measureProviders(),
                         List.of(protocols))
                 .flatMap(Collection::stream)
-                .flatMap(provider -> Stream.ofNullable(
-                        provider.getClass().getProtectionDomain().getCodeSource()))
-                .flatMap(ProviderCode::file);
+                .map(Object::getClass)
+                .distinct()
+                .flatMap(ProviderCode::place);
         return Stream.concat(found, protocols.jars().stream()).distinct().toList();
     }
 
-    /** Returns nothing for code that is not in a file, such as that of a jar inside a jar. */
-    private static Stream<Path> file(CodeSource source) {
+    /**
+     * Returns the jar or folder of a class; nothing if it is in neither, such as in a jar inside a jar. A class from an
+     * archive of loaded classes has no code source once the installation has been moved, so this asks its loader.
+     */
+    private static Stream<Path> place(Class<?> type) {
+        String name = type.getName().replace('.', '/') + ".class";
+        URL found = type.getResource("/" + name);
+        String address = found == null ? "" : found.toString();
         try {
-            return source.getLocation() != null
-                            && source.getLocation().getProtocol().equals("file")
-                    ? Stream.of(Path.of(source.getLocation().toURI()))
-                    : Stream.empty();
+            if (address.startsWith("jar:file:") && address.indexOf("!/") == address.lastIndexOf("!/")) {
+                return Stream.of(Path.of(new URI(address.substring("jar:".length(), address.indexOf("!/")))));
+            }
+            if (address.startsWith("file:")) {
+                return Stream.iterate(Path.of(found.toURI()), Path::getParent)
+                        .skip(name.split("/", -1).length)
+                        .limit(1);
+            }
+            return Stream.empty();
         } catch (URISyntaxException e) {
-            return Stream.of(Path.of(source.getLocation().getPath()));
+            throw new EnvironmentException("cannot read " + address + ", which has code of this run", e);
         }
     }
 
@@ -71,14 +89,10 @@ final class ProviderCode {
             }
             return;
         }
-        try (Stream<Path> files = Files.walk(place)) {
-            // Only classes, because a folder such as the current one also has the results of runs.
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".class")).toList()) {
-                CRC32 sum = new CRC32();
-                sum.update(Files.readAllBytes(file));
-                entries.add(entry(place.relativize(file).toString().replace('\\', '/'), sum.getValue()));
-            }
+        for (Map.Entry<String, Path> file : CodeFolder.files(place).entrySet()) {
+            CRC32 sum = new CRC32();
+            sum.update(Files.readAllBytes(file.getValue()));
+            entries.add(entry(file.getKey(), sum.getValue()));
         }
     }
 

@@ -248,6 +248,14 @@ public final class StoredRun {
     }
 
     /**
+     * Keeps the further trials of a file that this run's is about to replace: that of a larger run of the same study, or of
+     * any other shard, which may not have been merged yet.
+     */
+    public void spare(Path file) {
+        store.spare(file, highest(), shard.count() > 1);
+    }
+
+    /**
      * Deletes the unfinished files that {@link #write} has made needless.
      *
      * @return true if some with other trials are left
