@@ -83,8 +83,11 @@ final class KeyNumbersSection {
         return section(
                 h2(run.comparing() == null ? "Comparison" : "Key figures"),
                 p("Means over the trials with " + Quantities.percent(Variants.confidence(run))
-                                + " confidence intervals. ★ marks the best variant if its interval does not"
-                                + " overlap with any other and it loses no more requests.")
+                                + " confidence intervals."
+                                + (Variants.areRivals(run)
+                                        ? " ★ marks the best variant if its interval does not"
+                                                + " overlap with any other and it loses no more requests."
+                                        : ""))
                         .withClass("note"),
                 div(table(
                                 thead(tr(
@@ -102,7 +105,8 @@ final class KeyNumbersSection {
                                                 th(labels.get(i)).attr("scope", "row"),
                                                 each(measures, measure -> cell(run, i, measure, best.get(measure))))))))
                         .withClass("scroll")
-                        .attr("tabindex", "0"));
+                        .attr("tabindex", "0"),
+                each(Means.notesOfAll(run, measures), note -> p(note).withClass("note")));
     }
 
     private static TdTag cell(RunRecord run, int variant, Measure measure, OptionalInt best) {

@@ -148,14 +148,13 @@ public final class TextReport {
         shown.forEach(summary -> table.add(row(variant, summary)));
         table.fit(style.width(), SPARE);
         text.append(table.render());
-        notes(shown);
+        notes(Means.notes(run, shown));
         line("");
     }
 
     /** Explains the symbols in a table. */
-    private void notes(List<MeasureSummary> shown) {
-        Means.notes(run, shown)
-                .forEach(note -> line(style.faint(TextStyle.wrap(style.shown(note), style.width() - 2, "  "))));
+    private void notes(List<String> notes) {
+        notes.forEach(note -> line(style.faint(TextStyle.wrap(style.shown(note), style.width() - 2, "  "))));
     }
 
     private List<Cell> row(VariantRecord variant, MeasureSummary summary) {
@@ -183,13 +182,13 @@ public final class TextReport {
             text.append(new VariantsText(run, style).render());
         }
         String note = "Means with " + Quantities.percent(Variants.confidence(run))
-                + " confidence intervals; ★ marks the best if its interval does not overlap with any other"
-                + " and it loses no more requests.";
+                + " confidence intervals"
+                + (Variants.areRivals(run)
+                        ? "; ★ marks the best if its interval does not overlap with any other"
+                                + " and it loses no more requests."
+                        : ".");
         line(style.faint(TextStyle.wrap(style.shown(note), style.width() - 2, "  ")));
-        notes(SweepMeasures.headlines(run).stream()
-                .flatMap(measure ->
-                        run.variants().stream().flatMap(variant -> Variants.summary(variant, measure.name()).stream()))
-                .toList());
+        notes(Means.notesOfAll(run, SweepMeasures.headlines(run)));
         line("");
     }
 

@@ -106,6 +106,25 @@ class CurveAnswerTest {
     }
 
     @Test
+    void aRangeOverTwoKeysEndsWhereThereIsASteadyState() {
+        SampleSweep sweep = new SampleSweep();
+        sweep.at(LOAD, "10%", COUNT, "2").p99(10).at(LOAD, "20%", COUNT, "2").p99(20);
+        sweep.at(LOAD, "10%", COUNT, "1")
+                .p99(30)
+                .at(LOAD, "20%", COUNT, "1")
+                .p99(900)
+                .overloaded();
+
+        assertThat(answer(sweep))
+                .contains(
+                        "where there was a steady state",
+                        "ranged from 10.0 ms",
+                        "to 30.0 ms",
+                        "the backlog kept growing")
+                .doesNotContain("900");
+    }
+
+    @Test
     void lowerBoundsAndMissingValuesAreNoPartOfACurve() {
         SampleSweep sweep = SampleSweep.overLoad(10, 20, 30);
         sweep.at(LOAD, "40%").samples(P99, List.of(1e6, 1e6, 1e6, 1e6, 2e6), List.of(4));

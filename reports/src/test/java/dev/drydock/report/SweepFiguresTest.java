@@ -3,10 +3,13 @@ package dev.drydock.report;
 import static dev.drydock.report.SampleSweep.COUNT;
 import static dev.drydock.report.SampleSweep.LOAD;
 import static dev.drydock.report.SampleSweep.P99;
+import static dev.drydock.report.SampleSweep.POLICY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunRecordBuilder;
+import dev.drydock.record.SearchRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.sweep.SweepFigures;
@@ -16,8 +19,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,7 +69,7 @@ class SweepFiguresTest {
         String svg = files.get(OVER_LOAD);
 
         assertThat(files).containsKeys("sweep-sojourn.mean-over-load.svg", "sweep-goodput-over-load.svg");
-        assertThat(texts(svg)).contains("load (%)", "Sojourn time, p99 (ms)", "a<& b", "jsq");
+        assertThat(texts(svg)).contains("load (%)", "Sojourn time, p99 (ms)", "policy = a<& b", "policy = jsq");
         assertThat(found("(" + BAND + ")", svg)).hasSize(2);
         assertThat(found("dasharray='([^']*)'", svg)).hasSize(2).doesNotHaveDuplicates();
         assertThat(svg).doesNotContain(HOLLOW);
@@ -142,6 +147,53 @@ class SweepFiguresTest {
         assertThat(found("text-anchor='end' font-weight='bold'[^>]*>([^<]*)", svg))
                 .containsExactly("↑", "!", "≥", "*", "1");
         assertThat(svg).contains(HOLLOW).doesNotContain(BAND, "dasharray");
+    }
+
+    @Test
+    void signsAvoidTheAxisAndEachOther() {
+        SampleSweep sweep = new SampleSweep();
+        for (String policy : List.of("a", "b")) {
+            sweep.at(LOAD, "10%", POLICY, policy).p99(10).overloaded().with(Measures.LOST, 0.1);
+            sweep.at(LOAD, "20%", POLICY, policy).p99(20);
+        }
+
+        assertThat(found("x='([^']*)'[^>]*>↑!<", files(sweep).get(OVER_LOAD)))
+                .singleElement()
+                .satisfies(end -> assertThat(Double.parseDouble(end) - 20).isGreaterThan(76));
+    }
+
+    @Test
+    void aSearchShowsItsBoundItsBoundaryAndEveryValueThatItTried() throws Exception {
+        SampleSweep sweep = new SampleSweep();
+        List<SearchRecord.Point> points = new ArrayList<>();
+        for (int load : List.of(10, 50, 51, 52, 90)) {
+            sweep.at(LOAD, load + "%").p99(load);
+            points.add(new SearchRecord.Point(
+                    new SearchRecord.Value(load + "%", load / 100.0),
+                    points.size() + 1,
+                    load < 52 ? SearchRecord.Side.MEETS : SearchRecord.Side.BREAKS,
+                    ""));
+        }
+        SearchRecord.Boundary boundary = new SearchRecord.Boundary(
+                points.get(1).value(), points.get(2).value(), points.get(3).value());
+        SearchRecord.Series series = new SearchRecord.Series(
+                new TreeMap<>(), List.of(), SearchRecord.Result.BOUNDARY, List.of(boundary), points);
+        SortedMap<String, String> files = new SweepFigures(RunRecordBuilder.builder(sweep.run())
+                        .search(new SearchRecord(
+                                List.of(P99 + " < 51ms"), List.of(P99), LOAD, "", 0.95, 5, "", List.of(series)))
+                        .build())
+                .files();
+        String svg = files.get(OVER_LOAD);
+        List<String> markers = found("M([\\d.]+ [\\d.]+)m-4 0a", svg);
+        String[] crossing = markers.get(2).split(" ", -1);
+
+        assertThat(markers).hasSize(5);
+        assertThat(texts(svg)).contains("bound: less than 51 ms", "boundary with its interval");
+        assertThat(svg).contains("M76 " + crossing[1] + "L624", "M" + crossing[0] + " 22L");
+        assertThat(files.get("sweep-sojourn.mean-over-load.svg"))
+                .contains("boundary with")
+                .doesNotContain("bound:");
+        assertThat(files(sweep).get(OVER_LOAD)).doesNotContain("bound");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.Overload;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Variants;
@@ -108,10 +109,19 @@ final class SweepAnswer {
                 .toList();
     }
 
+    /** Returns the variants with a mean; those without a steady state only if there are no others. */
+    private List<VariantRecord> counted() {
+        List<VariantRecord> ended = where(summary -> !Findings.isUnended(summary));
+        List<VariantRecord> steady = ended.stream()
+                .filter(variant -> !Overload.affects(measure, variant))
+                .toList();
+        return steady.isEmpty() ? ended : steady;
+    }
+
     /** Returns the different results, in the order of the sweep. */
     private List<Result> results() {
         Map<List<Double>, Result> bySamples = new LinkedHashMap<>();
-        for (VariantRecord variant : where(summary -> !Findings.isUnended(summary))) {
+        for (VariantRecord variant : counted()) {
             MeasureSummary summary = summary(variant);
             bySamples
                     .computeIfAbsent(summary.samples(), some -> new Result(summary, new ArrayList<>()))
@@ -129,7 +139,9 @@ final class SweepAnswer {
         List<Result> ascending = results.stream()
                 .sorted(Comparator.comparingDouble(Result::mean))
                 .toList();
-        return subject + " ranged from "
+        boolean some = counted().size()
+                < where(summary -> !Findings.isUnended(summary)).size();
+        return (some ? "where there was a steady state, " : "") + subject + " ranged from "
                 + String.join(" to ", stated(List.of(ascending.getFirst(), ascending.getLast())));
     }
 

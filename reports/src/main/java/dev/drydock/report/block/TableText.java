@@ -5,7 +5,6 @@ import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
-import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,7 +12,7 @@ import java.util.stream.IntStream;
 
 /**
  * Fits a table into a terminal. As long as it is too wide, it leaves out spare columns, wraps a last column of words,
- * shortens the names of the rows, and at last continues the table below.
+ * wraps the names of the rows, and at last continues the table below.
  */
 final class TableText {
     private static final int GAP = 3;
@@ -138,25 +137,21 @@ final class TableText {
 
     private TextTable part(List<Integer> columns) {
         TextTable part = new TextTable(at -> !isText(columns.get(at)));
-        part.add(columns.stream()
-                .map(column ->
-                        new TextTable.Cell(shortened(table.columns().get(column).heading(), column), style::faint))
-                .toList());
+        part.add(
+                columns.stream()
+                        .map(column ->
+                                style.faintCell(table.columns().get(column).heading()))
+                        .toList(),
+                widths[0],
+                style);
         table.rows()
-                .forEach(row -> part.add(columns.stream()
-                        .map(column -> cell(row.get(column), column))
-                        .toList()));
+                .forEach(row -> part.add(
+                        columns.stream().map(column -> cell(row.get(column))).toList(), widths[0], style));
         return part;
     }
 
-    private TextTable.Cell cell(Cell cell, int column) {
-        String text = shortened(Cells.text(cell), column);
+    private TextTable.Cell cell(Cell cell) {
+        String text = style.shown(Cells.text(cell));
         return cell.marked() ? new TextTable.Cell(text, style::bold) : TextTable.Cell.of(text);
-    }
-
-    private String shortened(String text, int column) {
-        // An ellipsis takes three characters in ASCII.
-        int longest = widths[column] - (style.unicode() ? 0 : 2);
-        return style.shown(length(text) > widths[column] ? Variants.shortened(text, longest) : text);
     }
 }

@@ -82,7 +82,8 @@ public final class MatrixSection {
                                                 .withTitle(measure.about()),
                                         grid(
                                                 matrix,
-                                                variant -> value(run.variants().get(variant), measure)))));
+                                                variant -> value(run.variants().get(variant), measure)))),
+                        each(Means.notesOfAll(run, measures), note -> p(note).withClass("note")));
     }
 
     private static TdTag result(Optional<FailedCheck.Cell> result) {

@@ -1,7 +1,6 @@
 package dev.drydock.report.matrix;
 
 import dev.drydock.record.Measure;
-import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.SweepMeasures;
@@ -44,11 +43,7 @@ public final class MatrixText {
             text.append(table(
                     measure.title(), variant -> value(measure, run.variants().get(variant))));
         }
-        List<MeasureSummary> shown = SweepMeasures.inMatrices(run).stream()
-                .flatMap(measure ->
-                        run.variants().stream().flatMap(variant -> Variants.summary(variant, measure.name()).stream()))
-                .toList();
-        Means.notes(run, shown)
+        Means.notesOfAll(run, SweepMeasures.inMatrices(run))
                 .forEach(note -> text.append(style.faint(TextStyle.wrap(style.shown(note), style.width() - 2, "  ")))
                         .append("\n\n"));
         return text.toString();

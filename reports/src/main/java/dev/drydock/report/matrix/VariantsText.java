@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Table of many variants for a terminal: one row each, with as many measures as fit on the line. */
 public final class VariantsText {
@@ -25,22 +27,42 @@ public final class VariantsText {
 
     private final RunRecord run;
     private final TextStyle style;
+    private final int labelWidth;
+
+    /** The keys, if there is no room to repeat them in each label; otherwise empty. */
+    private final String heading;
+
     private final List<String> labels;
     private final Map<String, OptionalInt> bests = new TreeMap<>();
 
     public VariantsText(RunRecord run, TextStyle style) {
         this.run = run;
         this.style = style;
-        this.labels = VariantNames.labels(run).stream()
-                .map(label -> Variants.shortened(label, Math.max(SHORTEST_LABEL, style.width() / 3)))
-                .toList();
+        int room = Math.max(SHORTEST_LABEL, style.width() / 3);
+        List<String> whole = VariantNames.labels(run);
+        boolean fit = whole.stream().allMatch(label -> label.length() <= room);
+        List<String> keys = new ArrayList<>(VariantNames.keys(run));
+        keys.removeAll(VariantNames.impliedByPoint(run));
+        this.heading = fit ? "" : joined(keys, key -> VariantNames.shortKey(run, key));
+        this.labels = fit
+                ? whole
+                : run.variants().stream()
+                        .map(variant -> joined(
+                                keys,
+                                key -> VariantNames.shown(variant.settings().getOrDefault(key, "–"))))
+                        .toList();
+        this.labelWidth =
+                Math.min(room, labels.stream().mapToInt(String::length).reduce(heading.length(), Math::max));
+    }
+
+    private static String joined(List<String> keys, UnaryOperator<String> text) {
+        return keys.stream().map(text).collect(Collectors.joining(", "));
     }
 
     /** Returns the tables, which end with an empty line. */
     public String render() {
         StringBuilder text = new StringBuilder();
         List<Measure> block = new ArrayList<>();
-        int labelWidth = labels.stream().mapToInt(String::length).max().orElse(0);
         int width = labelWidth;
         for (Measure measure : SweepMeasures.headlines(run)) {
             int column = GAP + width(measure);
@@ -65,7 +87,7 @@ public final class VariantsText {
                 cells.add(new Cell(
                         style.shown((best ? "★ " : "") + value(i, measure)), best ? style::good : cell -> cell));
             }
-            table.add(cells);
+            table.add(cells, labelWidth, style);
         }
         return table.render();
     }
@@ -75,12 +97,12 @@ public final class VariantsText {
         List<List<String>> titles = measures.stream().map(this::title).toList();
         int height = titles.stream().mapToInt(List::size).max().orElse(0);
         for (int line = 0; line < height; line++) {
-            List<Cell> cells = new ArrayList<>(List.of(Cell.of("")));
+            List<Cell> cells = new ArrayList<>(List.of(style.faintCell(line == height - 1 ? heading : "")));
             for (List<String> title : titles) {
                 int above = height - title.size();
                 cells.add(new Cell(line < above ? "" : style.shown(title.get(line - above)), style::faint));
             }
-            table.add(cells);
+            table.add(cells, labelWidth, style);
         }
     }
 

@@ -81,8 +81,9 @@ public record HeatMap(Side x, Side y, Scale colour, Measure.Unit unit, List<Valu
             double middle = left(i) + width() / 2;
             double level = top(i) + height() / 2;
             if (!cell.isSound()) {
-                double backing = Svg.width(shown.get(i), Svg.SMALL) + 2;
-                fill(svg, Svg.box(middle - backing / 2, level - 7, backing, 14), shade(cell));
+                double backing = Math.min(width(), Svg.width(shown.get(i), Svg.SMALL) + 16);
+                double tall = Math.min(height() - 6, 22);
+                fill(svg, Svg.box(middle - backing / 2, level - tall / 2, backing, tall), shade(cell));
             }
             String ink = shade(cell) < 0.6 * SHADES ? "#000" : "#fff";
             svg.text(middle, level + 4, shown.get(i), "font-size='" + Svg.SMALL + "' fill='" + ink + "'");

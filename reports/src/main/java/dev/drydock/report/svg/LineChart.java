@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
  * white too. Only sound values are joined by the curve and its band; one with marks is hollow and hangs on a thin line.
  *
  * @param lines {@link #MOST_LINES} at most
+ * @param levels values to compare the curves with
  */
-public record LineChart(Scale x, Scale y, List<Line> lines) {
+public record LineChart(Scale x, Scale y, List<Line> lines, List<Level> levels) {
     /** Number of curves that can be told apart. */
     public static final int MOST_LINES = 8;
 
@@ -38,8 +39,10 @@ public record LineChart(Scale x, Scale y, List<Line> lines) {
     private static final double BOTTOM = 330;
     private static final double PADDING = 16;
 
-    /** Markers that would be closer to the one before them are left out, unless their marks differ. */
+    /** On a curve of many points, markers that would be closer to the one before them are left out, unless their marks differ. */
     private static final double CLOSEST = 15;
+
+    private static final int MANY_POINTS = 36;
 
     /**
      * A point of a curve.
@@ -56,8 +59,15 @@ public record LineChart(Scale x, Scale y, List<Line> lines) {
         }
     }
 
-    /** A curve through points in their order; the only one of a chart needs no name. */
-    public record Line(String name, List<Point> points) {}
+    /**
+     * A curve through points in their order; the only one of a chart needs no name.
+     *
+     * @param boundaries the values of x at which a search found its conditions to stop holding
+     */
+    public record Line(String name, List<Point> points, List<Estimate> boundaries) {}
+
+    /** A horizontal line. */
+    public record Level(String name, double y) {}
 
     /** Returns the document. */
     public String svg(String title, String caption) {
@@ -66,10 +76,13 @@ public record LineChart(Scale x, Scale y, List<Line> lines) {
         for (int i = 0; i < lines.size(); i++) {
             intervals(svg, lines.get(i).points(), COLOURS.get(i));
         }
+        Signs signs = new Signs(LEFT, Svg.WIDTH, BOTTOM);
         for (int i = 0; i < lines.size(); i++) {
             curve(svg, i);
-            markers(svg, i);
+            markers(svg, i, signs);
         }
+        signs.draw(svg);
+        guides(svg);
         Mark.explain(
                 svg,
                 lines.stream()
@@ -106,6 +119,48 @@ public record LineChart(Scale x, Scale y, List<Line> lines) {
         svg.stroke(frame, Svg.INK, 1);
         svg.title((LEFT + RIGHT) / 2, BOTTOM + 40, x.title(), RIGHT - LEFT, false);
         svg.title(17, (TOP + BOTTOM) / 2, y.title(), TOP + BOTTOM, true);
+    }
+
+    /** Draws the levels, and each boundary as an upright line in a strip that is its interval. */
+    private void guides(Svg svg) {
+        svg.endLine();
+        for (Level level : levels) {
+            double at = down(y.of(level.y()));
+            double sample = svg.entry(level.name(), 30, Svg.SMALL);
+            svg.path(
+                    Svg.segment(LEFT, at, RIGHT, at)
+                            + Svg.segment(sample, svg.entryMiddle(), sample + 24, svg.entryMiddle()),
+                    "fill='none' stroke='" + Svg.INK + "' stroke-dasharray='6 3'");
+        }
+        for (int i = 0; i < lines.size(); i++) {
+            for (Estimate boundary : lines.get(i).boundaries()) {
+                strip(
+                        svg,
+                        across(x.of(boundary.low())),
+                        across(x.of(boundary.value())),
+                        across(x.of(boundary.high())),
+                        TOP,
+                        BOTTOM,
+                        COLOURS.get(i));
+            }
+        }
+        if (lines.stream().anyMatch(line -> !line.boundaries().isEmpty())) {
+            double at = svg.entry("boundary with its interval", 18, Svg.SMALL);
+            strip(
+                    svg,
+                    at,
+                    at + 6,
+                    at + 12,
+                    svg.entryMiddle() - 7,
+                    svg.entryMiddle() + 7,
+                    lines.size() == 1 ? COLOURS.getFirst() : Svg.INK);
+        }
+    }
+
+    private static void strip(
+            Svg svg, double left, double middle, double right, double top, double bottom, String colour) {
+        svg.path(Svg.box(left, top, right - left, bottom - top), "fill='" + colour + "' fill-opacity='0.12'");
+        svg.stroke(Svg.segment(middle, top, middle, bottom), colour, 1);
     }
 
     /** Draws a band along each stretch of sound points whose x is exact, and whiskers for all other points. */
@@ -190,27 +245,22 @@ public record LineChart(Scale x, Scale y, List<Line> lines) {
                         + DASHES.get(index) + "'");
     }
 
-    private void markers(Svg svg, int index) {
+    private void markers(Svg svg, int index, Signs signs) {
         StringBuilder filled = new StringBuilder();
         StringBuilder hollow = new StringBuilder();
         StringBuilder crosses = new StringBuilder();
         String colour = COLOURS.get(index);
         Point last = null;
-        for (Point point : lines.get(index).points()) {
+        List<Point> points = lines.get(index).points();
+        for (Point point : points) {
             if (!point.isDrawn()) {
                 // Stacked above the axis, so that the crosses of several curves do not hide each other.
                 crosses.append(point.x().isEmpty() ? "" : Svg.cross(xOf(point), BOTTOM - 8 - 10 * index));
                 last = null;
-            } else if (last == null || !isCrowded(last, point)) {
+            } else if (last == null || points.size() < MANY_POINTS || !isCrowded(last, point)) {
                 (point.isSound() ? filled : hollow)
                         .append("M" + Svg.point(xOf(point), yOf(point)) + MARKERS.get(index));
-                if (!point.isSound()) {
-                    svg.text(
-                            xOf(point) - 5,
-                            yOf(point) - 4,
-                            Mark.signs(point.y().marks()),
-                            "text-anchor='end' font-weight='bold' fill='" + colour + "'");
-                }
+                signs.add(xOf(point), yOf(point), Mark.signs(point.y().marks()), colour);
                 last = point;
             }
         }

@@ -22,7 +22,7 @@ import java.util.Optional;
 final class Marks {
     private static final Mark LOWER_BOUND = new Mark("≥", "lower bound");
     private static final Mark OVERLOADED = new Mark(Overload.SIGN.strip(), "no steady state");
-    private static final Mark LOSSES = new Mark("!", "leaves out lost requests");
+    private static final Mark LOSSES = new Mark(LeftOut.SIGN.strip(), "leaves out lost requests");
     private static final Mark PARTIAL = new Mark("*", "no value in some trials");
     private static final Mark SINGLE = new Mark("1", "one trial, no interval");
     private static final Mark BROKEN = new Mark("†", "a check failed");

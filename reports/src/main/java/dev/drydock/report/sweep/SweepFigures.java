@@ -5,6 +5,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.SearchRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
@@ -12,7 +13,9 @@ import dev.drydock.report.svg.HeatMap;
 import dev.drydock.report.svg.LineChart;
 import dev.drydock.report.svg.Scale;
 import dev.drydock.report.svg.Value;
+import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,7 +120,8 @@ public final class SweepFigures {
     }
 
     private Optional<String> overKey(SweptAxis axis, Panel panel, Measure measure, String title) {
-        List<LineChart.Line> lines = lines(panel, measure, variant -> Optional.of(exact(axis.at(variant))));
+        List<LineChart.Line> lines = lines(
+                panel, measure, variant -> Optional.of(exact(axis.at(variant))), curve -> boundaries(axis, curve));
         return chart(Scale.swept(axis.title(), axis.unit(), axis.values()), measure, lines)
                 .map(chart -> chart.svg(title, caption(panel.shared(), axis) + marks.caption(true)));
     }
@@ -150,30 +154,69 @@ public final class SweepFigures {
                         lines(
                                 panel,
                                 latency,
-                                variant -> Variants.summary(variant, name).map(MeasureSummary::mean)))
+                                variant -> Variants.summary(variant, name).map(MeasureSummary::mean),
+                                curve -> List.of()))
                 .map(chart -> chart.svg(
                         title,
                         "One point for each value of " + axis.name() + ". " + caption(panel.shared(), axis)
                                 + marks.caption(true)));
     }
 
-    private List<LineChart.Line> lines(Panel panel, Measure measure, Function<VariantRecord, Optional<Estimate>> x) {
+    private List<LineChart.Line> lines(
+            Panel panel,
+            Measure measure,
+            Function<VariantRecord, Optional<Estimate>> x,
+            Function<List<VariantRecord>, List<Estimate>> boundaries) {
         return panel.curves().entrySet().stream()
                 .map(curve -> new LineChart.Line(
                         curve.getKey(),
                         curve.getValue().stream()
                                 .map(variant -> new LineChart.Point(x.apply(variant), marks.value(variant, measure)))
-                                .toList()))
+                                .toList(),
+                        boundaries.apply(curve.getValue())))
                 .toList();
     }
 
-    private static Optional<LineChart> chart(Scale x, Measure measure, List<LineChart.Line> lines) {
-        return scale(
-                        measure,
-                        lines.stream()
-                                .flatMap(line -> line.points().stream())
-                                .flatMap(point -> point.y().mean().stream()))
-                .map(y -> new LineChart(x, y, lines));
+    /** Returns what a search found along a curve; nothing unless the axis is that of the searched key. */
+    private List<Estimate> boundaries(SweptAxis axis, List<VariantRecord> curve) {
+        SearchRecord search = run.search();
+        if (search == null || !search.key().equals(axis.key().key())) {
+            return List.of();
+        }
+        return search.series().stream()
+                .filter(series -> series.points().stream()
+                        .map(new SearchWords(run)::variant)
+                        .anyMatch(curve::contains))
+                .flatMap(series -> series.boundaries().stream())
+                .map(found -> new Estimate(
+                        found.estimate().number(),
+                        Math.min(found.meets().number(), found.breaks().number()),
+                        Math.max(found.meets().number(), found.breaks().number()),
+                        search.confidence(),
+                        0))
+                .toList();
+    }
+
+    /** Returns the bounds that a search puts on a measure. */
+    private List<LineChart.Level> bounds(Measure measure) {
+        return Stream.ofNullable(run.search())
+                .flatMap(search -> search.conditions().stream())
+                .flatMap(condition -> run.variants().stream()
+                        .flatMap(variant -> Bound.of(condition, variant).stream())
+                        .limit(1)
+                        .filter(bound -> bound.measure().name().equals(measure.name()))
+                        .map(bound -> new LineChart.Level("bound: " + bound.words(), bound.value())))
+                .toList();
+    }
+
+    private Optional<LineChart> chart(Scale x, Measure measure, List<LineChart.Line> lines) {
+        List<Estimate> means = lines.stream()
+                .flatMap(line -> line.points().stream())
+                .flatMap(point -> point.y().mean().stream())
+                .toList();
+        List<LineChart.Level> bounds = means.isEmpty() ? List.of() : bounds(measure);
+        return scale(measure, Stream.concat(means.stream(), bounds.stream().map(bound -> exact(bound.y()))))
+                .map(y -> new LineChart(x, y, lines, bounds));
     }
 
     private static Optional<Scale> scale(Measure measure, Stream<Estimate> means) {
@@ -238,7 +281,7 @@ public final class SweepFigures {
 
     private String named(SortedMap<String, String> settings) {
         return settings.entrySet().stream()
-                .map(each -> names.computeIfAbsent(each.getKey(), key -> VariantNames.named(run, key, ""))
+                .map(each -> names.computeIfAbsent(each.getKey(), key -> VariantNames.shortKey(run, key) + " = ")
                         + VariantNames.shown(each.getValue()))
                 .collect(Collectors.joining(", "));
     }

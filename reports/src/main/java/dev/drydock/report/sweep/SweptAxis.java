@@ -5,6 +5,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Variants;
 import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,8 +35,6 @@ public record SweptAxis(
     private static final List<String> VAGUE =
             List.of("count", "at", "for", "every", "interval", "most", "poisson", "constant", "exponential");
 
-    private static final Pattern LOAD = Pattern.compile("(.*\\.)?(load|arrivals|publish)(\\..*)?");
-
     /**
      * The variants of one curve.
      *
@@ -52,7 +50,7 @@ public record SweptAxis(
         numeric.stream()
                 .flatMap(key -> of(run, key, numeric).stream())
                 .sorted(Comparator.comparingInt((SweptAxis axis) -> -axis.values.size())
-                        .thenComparing(axis -> !LOAD.matcher(axis.key.key()).matches()))
+                        .thenComparing(axis -> !Variants.isLoad(axis.key.key())))
                 .toList()
                 .forEach(axis -> {
                     if (axes.stream().noneMatch(earlier -> earlier.along.contains(axis.key.key()))) {
@@ -151,8 +149,7 @@ public record SweptAxis(
 
     /** Returns true if the key, or one that changes with it, sets how much the clients ask for. */
     boolean isLoad() {
-        return Stream.concat(Stream.of(key.key()), along.stream())
-                .anyMatch(each -> LOAD.matcher(each).matches());
+        return Stream.concat(Stream.of(key.key()), along.stream()).anyMatch(Variants::isLoad);
     }
 
     /** Returns a variant's number on this axis. */

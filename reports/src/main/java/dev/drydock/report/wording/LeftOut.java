@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * @param summary of the measure that says best what became of them
  */
 public record LeftOut(MeasureSummary summary) {
+    /** Follows a value that leaves out enough to be affected, in tables. */
+    public static final String SIGN = " !";
+
     /** A share is named if it is above this fraction of the requests that are slower than the quantile. */
     private static final double NOTABLE = 0.1;
 

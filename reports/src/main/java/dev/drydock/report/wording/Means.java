@@ -45,6 +45,7 @@ public final class Means {
         return (summary.hasLowerBounds() ? AT_LEAST : "")
                 + mean
                 + (Overload.affects(summary.measure(), variant) ? Overload.SIGN : "")
+                + (LeftOut.of(summary.measure(), variant).isPresent() ? LeftOut.SIGN : "")
                 + (values < variant.trialsDone() ? " (" + of(values, variant.trialsDone()) + ")" : "");
     }
 
@@ -78,6 +79,16 @@ public final class Means {
                 : count;
     }
 
+    /** Explains the symbols in a table that has these measures of all variants. */
+    public static List<String> notesOfAll(RunRecord run, List<Measure> measures) {
+        return notes(
+                run,
+                measures.stream()
+                        .flatMap(measure -> run.variants().stream()
+                                .flatMap(variant -> Variants.summary(variant, measure.name()).stream()))
+                        .toList());
+    }
+
     /** Explains the symbols in a table of these measures, in sentences; empty if there are none. */
     public static List<String> notes(RunRecord run, List<MeasureSummary> shown) {
         if (run.variants().size() == 1) {
@@ -92,6 +103,12 @@ public final class Means {
         if (run.variants().stream()
                 .anyMatch(variant -> measures.stream().anyMatch(measure -> Overload.affects(measure, variant)))) {
             notes.add(Overload.SIGN.strip() + " " + RunOutcome.capital(Overload.REASON));
+        }
+        if (run.variants().stream()
+                .anyMatch(variant -> measures.stream()
+                        .anyMatch(measure -> LeftOut.of(measure, variant).isPresent()
+                                && Variants.summary(variant, measure.name()).isPresent()))) {
+            notes.add(LeftOut.SIGN.strip() + " This leaves out enough lost requests to be affected.");
         }
         boolean missing = run.variants().stream()
                 .anyMatch(variant -> variant.summary().stream()

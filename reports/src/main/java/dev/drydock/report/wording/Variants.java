@@ -6,6 +6,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
+import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.QueueMeasures;
 import java.util.ArrayList;
@@ -36,7 +37,27 @@ public final class Variants {
     /** Such as {@code p99(write) < 400ms}, which is about the measure {@code write.p99}. */
     private static final Pattern FIGURE_OF = Pattern.compile("^(\\w+)\\(([^()]+)\\)");
 
+    private static final Pattern LOAD = Pattern.compile("(.*\\.)?(load|arrivals|publish)(\\..*)?");
+
     private Variants() {}
+
+    /** Returns true if a key sets how much the clients ask for. */
+    public static boolean isLoad(String key) {
+        return LOAD.matcher(key).matches();
+    }
+
+    /** Returns false if the variants differ in their load or duration, unless the run was asked to compare just that. */
+    public static boolean areRivals(RunRecord run) {
+        return VariantNames.keys(run).stream()
+                .filter(key -> isLoad(key) || key.equals("duration"))
+                .filter(key ->
+                        run.comparing() == null || !run.comparing().keys().contains(key))
+                .allMatch(key -> run.variants().stream()
+                                .map(variant -> variant.settings().getOrDefault(key, ""))
+                                .distinct()
+                                .count()
+                        == 1);
+    }
 
     /** Shortens a long name in the middle, because options differ at its beginning or end. */
     public static String shortened(String name, int longest) {
@@ -242,7 +263,7 @@ public final class Variants {
     /**
      * Finds the variant whose mean is significantly the best: its interval lies on the better side of every other
      * interval. Empty if intervals overlap, if a variant lacks the measure in some trial or has only one trial, if
-     * neither direction is better, or if the best value is not earned.
+     * neither direction is better, if the best value is not earned, or unless the variants {@link #areRivals}.
      */
     public static OptionalInt best(RunRecord run, Measure measure) {
         List<Estimate> means = new ArrayList<>();
@@ -255,7 +276,9 @@ public final class Variants {
         }
         for (int i = 0; i < means.size() && means.size() > 1; i++) {
             if (beatsAll(i, means, measure.better())) {
-                return isEarned(run, run.variants().get(i), measure) ? OptionalInt.of(i) : OptionalInt.empty();
+                return areRivals(run) && isEarned(run, run.variants().get(i), measure)
+                        ? OptionalInt.of(i)
+                        : OptionalInt.empty();
             }
         }
         return OptionalInt.empty();
