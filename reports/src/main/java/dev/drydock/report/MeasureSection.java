@@ -20,6 +20,7 @@ import static j2html.TagCreator.tr;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
@@ -28,6 +29,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Means;
+import dev.drydock.report.wording.Overload;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
 import j2html.tags.DomContent;
@@ -103,7 +105,8 @@ final class MeasureSection {
         List<TrTag> rows = new ArrayList<>();
         String group = "";
         for (MeasureSummary summary : listed(variant).toList()) {
-            String next = summary.measure().heading();
+            boolean ofGroup = summary.measure().name().equals(Measures.OVERLOADED) && Overload.isOfGroup(variant);
+            String next = ofGroup ? "Steady state" : summary.measure().heading();
             if (!next.equals(group)) {
                 group = next;
                 rows.add(tr(th(group).attr("scope", "colgroup").attr("colspan", COLUMNS))

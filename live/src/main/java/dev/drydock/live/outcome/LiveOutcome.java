@@ -116,6 +116,9 @@ public final class LiveOutcome {
             measures.putAll(lists.measures());
         });
         replay.operations.ifPresent(operations -> operations.measure(window.endNanos(), measures));
+        replay.operations
+                .filter(operations -> !data.layout().closedLoop())
+                .ifPresent(operations -> operations.measureOverload(replay.course.bands(window.endNanos()), measures));
         services.forEach(service -> service.measure(measures));
         return measures;
     }

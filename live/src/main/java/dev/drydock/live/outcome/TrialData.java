@@ -92,14 +92,15 @@ public record TrialData(
     }
 
     /**
-     * The places of a group's clients and of its leader.
+     * The clients of a group, and the place of its leader.
      *
      * @param clientPlaces as in {@link dev.drydock.record.History#places}
      * @param leaders the nodes that are asked to lead; empty if any may
+     * @param closedLoop true if clients wait for an answer before their next operation
      */
-    public record Layout(List<String> clientPlaces, List<NodeId> leaders) {
+    public record Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop) {
         /** All clients at one place, and any leader. */
-        public static final Layout NONE = new Layout(List.of(), List.of());
+        public static final Layout NONE = new Layout(List.of(), List.of(), false);
     }
 
     /**

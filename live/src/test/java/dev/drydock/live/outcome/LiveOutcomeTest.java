@@ -71,7 +71,7 @@ class LiveOutcomeTest {
                 List.of(),
                 data.operationsOffered(),
                 Optional.empty(),
-                new TrialData.Layout(List.of("eu", "us"), List.of(new NodeId(leader))));
+                new TrialData.Layout(List.of("eu", "us"), List.of(new NodeId(leader)), false));
     }
 
     @Test

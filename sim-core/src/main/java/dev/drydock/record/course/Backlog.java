@@ -1,10 +1,11 @@
 package dev.drydock.record.course;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides whether a service has no steady state: the number of its requests in flight grows in each quarter of the second
- * half of the load, by more than chance explains, and faster than the arrivals do.
+ * Decides whether a service or a group has no steady state: the number of its requests in flight grows in each quarter of
+ * the second half of the load, by more than chance explains, and faster than the arrivals do.
  */
 final class Backlog {
     private static final int PARTS = 4;
@@ -39,9 +40,25 @@ final class Backlog {
     /** @param overdue number of requests that will never be answered; they are in flight, but in no queue that moves */
     boolean grows(long overdue) {
         List<Double> means = inFlight.means();
-        if (means.size() < PARTS) {
-            return false;
+        return means.size() >= PARTS && grows(means) && 2 * overdue < means.getLast();
+    }
+
+    /**
+     * Returns true if the operations of a group piled up until a time, although it still answered some. Works from what
+     * is recorded anyway, so it adds nothing to the cost of an operation while the trial runs.
+     */
+    static boolean grows(Waiting operations, long end) {
+        Backlog backlog = new Backlog(end);
+        List<Double> means = new ArrayList<>();
+        for (int i = 0; i < PARTS; i++) {
+            long from = backlog.start + i * backlog.part;
+            means.add(operations.meanNumber(from, from + backlog.part));
+            backlog.arrivals[i] = operations.begunAfter(from) - operations.begunAfter(from + backlog.part);
         }
+        return backlog.grows(means) && operations.answeredAfter(end - backlog.part) > operations.answeredAfter(end);
+    }
+
+    private boolean grows(List<Double> means) {
         long all = arrivals[0];
         for (int i = 1; i < PARTS; i++) {
             if (means.get(i) <= means.get(i - 1)) {
@@ -53,7 +70,6 @@ final class Backlog {
         double last = means.getLast();
         // By Little's law, the time in the system is the number in flight divided by the rate of arrivals.
         return last - first > Math.max(LEAST_GROWTH, Math.sqrt((double) all))
-                && last * arrivals[0] > SLOWER * first * arrivals[PARTS - 1]
-                && 2 * overdue < last;
+                && last * arrivals[0] > SLOWER * first * arrivals[PARTS - 1];
     }
 }

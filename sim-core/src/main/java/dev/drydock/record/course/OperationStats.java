@@ -1,6 +1,7 @@
 package dev.drydock.record.course;
 
 import dev.drydock.record.Action;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
@@ -233,6 +234,24 @@ public final class OperationStats {
         if (places != null) {
             places.measure(measures);
         }
+    }
+
+    /**
+     * Adds whether the backlog of an open loop kept growing, after {@link #measure}. If a fault reaches into the second
+     * half of the load, the backlog must have been growing before that fault too.
+     */
+    public void measureOverload(List<FaultBand> faults, Map<String, Double> measures) {
+        if (ok + failed + unknown == 0) {
+            return;
+        }
+        long undisturbed = end;
+        for (FaultBand fault : faults) {
+            if (fault.untilNanos() > end / 2) {
+                undisturbed = Math.min(undisturbed, fault.fromNanos());
+            }
+        }
+        boolean grows = Backlog.grows(waiting, end) && Backlog.grows(waiting, undisturbed);
+        measures.put(Measures.OVERLOADED, grows ? 1.0 : 0.0);
     }
 
     /**

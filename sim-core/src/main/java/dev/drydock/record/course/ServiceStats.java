@@ -179,6 +179,9 @@ public final class ServiceStats {
             measures.put(prefix + Measures.UNFINISHED, (measured - failed - ok) / (double) measured);
             measures.put(prefix + Measures.LOST, (measured - ok) / (double) measured);
             measures.put(prefix + Measures.OVERLOADED, backlog.grows(unanswered.overdue(sojourn)) ? 1.0 : 0.0);
+        } else {
+            // The name is the service's even then, not that of a group beside it.
+            measures.remove(prefix + Measures.OVERLOADED);
         }
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
@@ -254,8 +257,9 @@ public final class ServiceStats {
                 Measure.indicator(
                                 Measures.OVERLOADED,
                                 "Trials with a growing backlog",
-                                "1 if the number of requests in flight kept growing in the second half of the load, so"
-                                        + " that latencies depend on its length; otherwise 0.")
+                                "1 if the number of requests in flight kept growing in the second half of the load, or"
+                                        + " must grow because the load is at least the capacity; otherwise 0. Without"
+                                        + " services, it is about the operations of a group with open-loop clients.")
                         .phrased("share of trials with a growing backlog")
                         .ranked(74)
                         .with(traits -> traits.ifOne("the backlog kept growing")),

@@ -48,6 +48,15 @@ final class Waiting {
         return longest;
     }
 
+    /** Returns the mean number of operations that were waiting between two times. */
+    double meanNumber(long from, long until) {
+        double area = 0;
+        for (int i = size - 1; i >= 0 && ends[i] > from; i--) {
+            area += Math.max(0, Math.min(ends[i], until) - Math.max(starts[i], from));
+        }
+        return area / (until - from);
+    }
+
     /** Returns the number of operations that were answered after a time. */
     long answeredAfter(long time) {
         long count = 0;

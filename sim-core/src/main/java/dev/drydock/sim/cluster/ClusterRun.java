@@ -20,6 +20,8 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.trace.Tracing;
+import dev.drydock.sim.workload.ArrivalSpec;
+import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,7 +159,32 @@ public final class ClusterRun<S, M extends Message> implements Part {
         }
         if (cluster.recorder.operations != null) {
             cluster.recorder.operations.measure(end, measures);
+            if (!isOver()) {
+                measureOverload(spec.workload().orElseThrow().arrivals(), measures);
+            }
         }
+    }
+
+    private void measureOverload(ArrivalSpec arrivals, Map<String, Double> measures) {
+        if (arrivals instanceof ArrivalSpec.Closed) {
+            return;
+        }
+        List<FaultBand> faults = bands();
+        cluster.recorder.operations.measureOverload(faults, measures);
+        boolean oneNodeDidAll =
+                cluster.clients.answeringNodes() == 1 && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
+        if (oneNodeDidAll && faults.isEmpty() && !runsInContainers() && saturatesOneNode(arrivals)) {
+            measures.put(Measures.OVERLOADED, 1.0);
+        }
+    }
+
+    /** Returns true if the requests alone use up the processor of one node. */
+    private boolean saturatesOneNode(ArrivalSpec arrivals) {
+        double perNano = arrivals.meanPerSecond().orElse(0.0) / 1e9;
+        return spec.cpu()
+                .perRequest()
+                .filter(work -> Saturation.isCertain(arrivals, work, perNano * work.mean()))
+                .isPresent();
     }
 
     /** Does not count an immediate first election as leaderless time: it represents one held before the trial. */

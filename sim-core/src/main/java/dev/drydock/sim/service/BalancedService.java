@@ -1,6 +1,7 @@
 package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.record.Measures;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.course.CallStats;
 import dev.drydock.record.course.ListStats;
@@ -21,8 +22,11 @@ import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.SpeedChanges;
+import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.service.traffic.RequestTarget;
 import dev.drydock.sim.trace.Tracing;
+import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +156,10 @@ final class BalancedService extends Service implements ServerPool.Users {
     @Override
     void measure(String prefix, Map<String, Double> measures) {
         super.measure(prefix, measures);
+        // A policy may shed load too, which only its errors show.
+        if (measures.getOrDefault(prefix + Measures.ERRORS, 1.0) == 0 && isSaturated()) {
+            measures.put(prefix + Measures.OVERLOADED, 1.0);
+        }
         if (balancers.callStats() != null) {
             balancers.callStats().measure(prefix, measures);
             stats.measureRecovery(prefix, measures);
@@ -186,5 +194,33 @@ final class BalancedService extends Service implements ServerPool.Users {
             timeline.addAll(lists.timeline(server -> prefix + ServerSpec.name(server)));
         }
         return timeline;
+    }
+
+    /** Returns true if its traffic alone uses up the capacity of its servers. */
+    private boolean isSaturated() {
+        if (spec.traffic().isEmpty() || !mustDoAllWork() || !hasFixedCapacity()) {
+            return false;
+        }
+        TrafficSpec traffic = spec.traffic().get();
+        double load = traffic.load().or(spec::offeredLoad).orElse(0.0);
+        return Saturation.isCertain(traffic.arrivals(), spec.work(), load);
+    }
+
+    /** Returns true if nothing can reject, cancel or stop waiting for the work of a request. */
+    private boolean mustDoAllWork() {
+        return !spec.withdraws()
+                && spec.fanOut().filter(each -> each.needed() < each.count()).isEmpty()
+                && spec.servers().queue().isEmpty()
+                && spec.servers().admission().isEmpty()
+                && spec.balancer().health().isEmpty()
+                && spec.balancer().discovery().isEmpty()
+                && spec.balancer().connections().isEmpty();
+    }
+
+    private boolean hasFixedCapacity() {
+        return pool == null
+                && spec.servers().faults().isEmpty()
+                && spec.servers().servers().stream()
+                        .allMatch(server -> server.changes().equals(SpeedChanges.NONE));
     }
 }

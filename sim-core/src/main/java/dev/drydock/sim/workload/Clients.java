@@ -17,6 +17,7 @@ import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -50,6 +51,7 @@ public final class Clients extends Entity implements Network.Receiver {
     private final List<ClientProcess> processes = new ArrayList<>();
     private final IdleClients<ClientProcess> idle;
     private final List<Operation> history = new ArrayList<>();
+    private final BitSet answering = new BitSet();
     private int outstanding;
 
     /**
@@ -106,6 +108,11 @@ public final class Clients extends Entity implements Network.Receiver {
         return history.size();
     }
 
+    /** Returns the number of nodes that have answered an operation. */
+    public int answeringNodes() {
+        return answering.cardinality();
+    }
+
     /** Returns all operations so far; those in progress have an unknown outcome. */
     public History history() {
         return new History(history);
@@ -137,6 +144,9 @@ public final class Clients extends Entity implements Network.Receiver {
 
     /** Called when a process receives a node's reply. */
     void heard(ClientProcess process, int from, Reply reply) {
+        if (!(reply instanceof Reply.NotLeader)) {
+            answering.set(from);
+        }
         if (tracing.on()) {
             tracing.tell(What.REPLY, name(process), "n" + (from + 1), reply);
         }

@@ -3,10 +3,12 @@ package dev.drydock.record.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Action;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.SeriesPoint;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,27 @@ class OperationStatsTest {
                 .containsEntry(Measures.UNAVAILABILITY, 800.0);
         ok(stats, 400);
         assertThat(censored(stats)).isEmpty();
+    }
+
+    @Test
+    void aGrowingBacklogIsAnOverloadOnlyWithAnswersAndWithoutAFaultThatExplainsIt() {
+        assertThat(overloaded(0, Outcome.OK, List.of())).isOne();
+        assertThat(overloaded(0, Outcome.INFO, List.of())).isZero();
+        assertThat(overloaded(400, Outcome.OK, List.of())).isOne();
+        assertThat(overloaded(400, Outcome.OK, List.of(new FaultBand("slow", 400, 1_000))))
+                .isZero();
+    }
+
+    /** From a time on, operations end at half the rate at which they begin. */
+    private static double overloaded(long slowFrom, Outcome outcome, List<FaultBand> faults) {
+        OperationStats stats = new OperationStats(new Window(0, 1_000, 100));
+        for (long start = 0; start < 1_000; start++) {
+            long latency = 1 + Math.max(0, start - slowFrom);
+            end(stats, start + latency, latency, outcome);
+        }
+        Map<String, Double> measures = measured(stats);
+        stats.measureOverload(faults, measures);
+        return measures.get(Measures.OVERLOADED);
     }
 
     private static Map<String, Double> censored(OperationStats stats) {

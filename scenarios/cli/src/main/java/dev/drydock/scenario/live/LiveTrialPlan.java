@@ -23,6 +23,7 @@ import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.RandomStreams;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.trial.PartSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
@@ -195,7 +196,11 @@ final class LiveTrialPlan {
                 services.stream().findFirst().flatMap(service -> service.lists(collected, window)),
                 spec.cluster()
                         .map(cluster -> new TrialData.Layout(
-                                cluster.clientPlaces(), cluster.group().leaders()))
+                                cluster.clientPlaces(),
+                                cluster.group().leaders(),
+                                cluster.workload()
+                                        .filter(load -> load.arrivals() instanceof ArrivalSpec.Closed)
+                                        .isPresent()))
                         .orElse(TrialData.Layout.NONE));
     }
 

@@ -4,12 +4,12 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
-import dev.drydock.record.Measures;
 import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.Overload;
 import dev.drydock.report.wording.Variants;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Expect.Comparison;
@@ -107,10 +107,7 @@ record Conditions(List<Expect> all, double risk) {
     /** Looks at what makes a latency meaningless. */
     private List<Look> guards(Measure latency, Expectation judged, VariantRecord point) {
         List<Look> looks = new ArrayList<>();
-        if (latency.traits().ownable()) {
-            Variants.summary(point, latency.sibling(Measures.OVERLOADED))
-                    .ifPresent(share -> looks.add(atMostHalf(share, "no steady state")));
-        }
+        Overload.share(latency, point).ifPresent(share -> looks.add(atMostHalf(share, "no steady state")));
         if (judged.status() == Status.UNDECIDED) {
             LeftOut.all(latency, name -> Variants.summary(point, name))
                     .ifPresent(out -> looks.add(atMostHalf(out.summary(), out.clause())));

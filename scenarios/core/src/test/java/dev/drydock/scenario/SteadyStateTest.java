@@ -1,0 +1,79 @@
+package dev.drydock.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SteadyStateTest {
+    private static final String GROUP = """
+        duration: 4s
+        network: { latency: 1ms }
+        nodes: { cpu: { %s }, group: { protocol: raft, count: 3, leader: n1 } }
+        workload: { arrivals: { %s }, operations: { write: 100%% } }
+        faults: [ %s ]
+        """;
+
+    /** The trials are so short that no backlog can be seen to grow. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | arrivals: { poisson: 100/s }              | work: 10ms
+            1 | load: 100%                                | work: 7ms, servers: { count: 3 }
+            1 | arrivals: { constant: 100/s }             | work: { exponential: 10ms }
+            1 | arrivals: { constant: 101/s }             | work: 10ms
+            1 | load: 100%                                | work: 10ms, servers: { count: 2 }, fanOut: { count: 2 }
+            0 | arrivals: { constant: 100/s }             | work: 10ms
+            0 | load: 99%                                 | work: 10ms
+            0 | arrivals: { closed: { clients: 5 } }      | work: 10ms
+            0 | arrivals: { profile: [ { at: 0s, rate: 200/s }, { at: 1s, rate: 0/s } ] } | work: 10ms
+            0 | load: 100%                                | work: 10ms, servers: { queue: 1000 }
+            0 | load: 100%                                | work: 10ms, caller: { timeout: 10s }
+            0 | load: 100%                                | work: 10ms, servers: { drift: [ { at: 1s, speed: 2 } ] }
+            0 | load: 100%                                | work: 10ms, servers: { count: 2 }, fanOut: { count: 2, need: 1 }
+            """)
+    void aServiceAtItsCapacityHasNoneUnlessSomethingCanRelieveIt(double overloaded, String traffic, String rest) {
+        String scenario = "duration: 200ms\nservices: { api: { traffic: { %s }, balancer: { policy: random }, %s } }";
+
+        assertThat(InlineTrials.trial(scenario.formatted(traffic, rest)).measures())
+                .containsEntry("overloaded", overloaded);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | perRequest: 10ms                  | poisson: 100/s  | ''
+            0 | perRequest: 10ms                  | constant: 100/s | ''
+            0 | perRequest: 10ms                  | poisson: 80/s   | ''
+            1 | perRequest: 9ms, perMessage: 3ms  | poisson: 100/s  | ''
+            1 | perRequest: 10ms                  | poisson: 150/s  | { at: 3s, crash: n3 }
+            1 | perRequest: 10ms                  | poisson: 150/s  | { at: 100ms, crash: n3, for: 100ms }
+            0 | perRequest: 1ms                   | poisson: 100/s  | { at: 1s, crash: [n2, n3] }
+            0 | perRequest: 1ms                   | poisson: 100/s  | { at: 2s, crash: [n2, n3], for: 1900ms }
+            0 | perRequest: 1ms                   | poisson: 100/s  | { at: 3800ms, crash: leader }
+            """)
+    void aGroupHasNoneIfItsLoadRatherThanAFaultPilesOperationsUp(
+            double overloaded, String cpu, String arrivals, String fault) {
+        assertThat(group(cpu, arrivals, fault, "")).containsEntry("overloaded", overloaded);
+    }
+
+    @Test
+    void aClosedLoopIsNotJudged() {
+        assertThat(group("perRequest: 10ms", "closed: { clients: 20 }", "", "")).doesNotContainKey("overloaded");
+    }
+
+    @Test
+    void besideAGroupTheMeasureIsThatOfTheService() {
+        String service =
+                "services: { api: { traffic: { arrivals: { %s } }, work: 1ms, balancer: { policy: random } } }";
+
+        assertThat(group("perRequest: 10ms", "poisson: 110/s", "", service.formatted("poisson: 10/s")))
+                .containsEntry("overloaded", 0.0);
+        assertThat(group("perRequest: 10ms", "poisson: 110/s", "", service.formatted("poisson: 0.0001/s")))
+                .doesNotContainKey("overloaded");
+    }
+
+    private static Map<String, Double> group(String cpu, String arrivals, String fault, String more) {
+        return InlineTrials.trial(GROUP.formatted(cpu, arrivals, fault) + more).measures();
+    }
+}
