@@ -8,14 +8,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SteadyStateTest {
-    private static final String GROUP = """
-        duration: 4s
-        network: { latency: 1ms }
-        nodes: { cpu: { %s }, group: { protocol: raft, count: 3, leader: n1 } }
-        workload: { arrivals: { %s }, operations: { write: 100%% } }
-        faults: [ %s ]
-        """;
-
     /** The trials are so short that no backlog can be seen to grow. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -34,10 +26,10 @@ class SteadyStateTest {
             0 | load: 100%                                | work: 10ms, servers: { count: 2 }, fanOut: { count: 2, need: 1 }
             """)
     void aServiceAtItsCapacityHasNoneUnlessSomethingCanRelieveIt(double overloaded, String traffic, String rest) {
-        String scenario = "duration: 200ms\nservices: { api: { traffic: { %s }, balancer: { policy: random }, %s } }";
+        String scenario = "duration: 200ms\nservices: { api: { traffic: { %s }, balancer: { policy: random }, %s } }"
+                .formatted(traffic, rest);
 
-        assertThat(InlineTrials.trial(scenario.formatted(traffic, rest)).measures())
-                .containsEntry("overloaded", overloaded);
+        assertThat(InlineTrials.trial(scenario).measures()).containsEntry("overloaded", overloaded);
     }
 
     @ParameterizedTest
@@ -74,6 +66,13 @@ class SteadyStateTest {
     }
 
     private static Map<String, Double> group(String cpu, String arrivals, String fault, String more) {
-        return InlineTrials.trial(GROUP.formatted(cpu, arrivals, fault) + more).measures();
+        String group = """
+            duration: 4s
+            network: { latency: 1ms }
+            nodes: { cpu: { %s }, group: { protocol: raft, count: 3, leader: n1 } }
+            workload: { arrivals: { %s }, operations: { write: 100%% } }
+            faults: [ %s ]
+            """.formatted(cpu, arrivals, fault);
+        return InlineTrials.trial(group + more).measures();
     }
 }
