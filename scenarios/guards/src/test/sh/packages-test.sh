@@ -131,6 +131,10 @@ as_user JAVA_HOME=/nowhere "$work/drydock" --version >"$work/out" 2>"$work/err" 
 grep -q "^drydock $version" "$work/out" || fail "--version: $(cat "$work/out")"
 [ ! -s "$work/err" ] || fail "the first start has nothing to prepare, but said: $(cat "$work/err")"
 for_projects "$work/own/drydock-$version" "$work/drydock"
+# Its classes come from a ready-made archive, and must count as the same build all the same.
+study=(run leader-crash-five-regions --trials 1 --no-report --out study)
+as_user "$work/drydock" "${study[@]}" --shard 1/1 >"$work/out" 2>&1 || fail "a shard: $(cat "$work/out")"
+as_user "$drydock" "${study[@]}" --merge study >"$work/out" 2>&1 || fail "a merge with another Java: $(cat "$work/out")"
 
 echo "the Debian package"
 if command -v dpkg-deb >/dev/null; then

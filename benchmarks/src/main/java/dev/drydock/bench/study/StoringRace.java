@@ -1,0 +1,90 @@
+package dev.drydock.bench.study;
+
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.FileTree;
+import dev.drydock.record.files.RunFolder;
+import dev.drydock.record.files.TrialStore;
+import dev.drydock.scenario.run.Records;
+import dev.drydock.scenario.run.RunProgress;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.run.Shard;
+import dev.drydock.scenario.run.StoredRun;
+import dev.drydock.scenario.text.ScenarioText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Compares the speed of a run that stores its trials with that of the same run without a store, in turns in one process.
+ *
+ * <pre>
+ *   java -cp benchmarks/target/benchmarks.jar dev.drydock.bench.study.StoringRace 3 my.yaml measure.trials=1000
+ * </pre>
+ *
+ * <p>The arguments are the number of turns, the scenario, and its settings. Both sides write the record; the one that
+ * stores also writes the tables and the file of all trials. A shorter turn of each warms up first.
+ */
+public final class StoringRace {
+    private static final int WARM_UP_SHARE = 10;
+
+    private StoringRace() {}
+
+    /** Runs both. */
+    public static void main(String... arguments) throws IOException {
+        int turns = Integer.parseInt(arguments[0]);
+        ScenarioRun run = ScenarioRun.of(
+                ScenarioText.read(Path.of(arguments[1])), Arrays.copyOfRange(arguments, 2, arguments.length));
+        ScenarioRun shorter = run.withTrials(
+                Collections.nCopies(run.loaded().variants().size(), Math.ceilDiv(run.trials(), WARM_UP_SHARE)));
+        seconds(shorter, true);
+        seconds(shorter, false);
+        for (int turn = 0; turn < turns; turn++) {
+            boolean storesFirst = turn % 2 == 0;
+            double first = seconds(run, storesFirst);
+            double second = seconds(run, !storesFirst);
+            double stored = storesFirst ? first : second;
+            double plain = storesFirst ? second : first;
+            System.out.println(String.format(
+                    Locale.ROOT,
+                    "without storing %.1f s, with %.1f s: %.2f of the speed",
+                    plain,
+                    stored,
+                    plain / stored));
+        }
+    }
+
+    private static double seconds(ScenarioRun run, boolean stores) throws IOException {
+        RunFolder folder = new RunFolder(Files.createTempDirectory("drydock-race"));
+        try {
+            long start = System.nanoTime();
+            if (stores) {
+                runStored(run, folder);
+            } else {
+                folder.write(run.run());
+            }
+            return (System.nanoTime() - start) / 1e9;
+        } finally {
+            FileTree.remove(folder.path());
+        }
+    }
+
+    private static void runStored(ScenarioRun run, RunFolder folder) {
+        try (TrialStore store = new TrialStore(folder, "run", List.of())) {
+            StoredRun stored = new StoredRun(
+                    run, store, Shard.WHOLE, Optional.empty(), RunProgress.SILENT, (some, all, files) -> {});
+            stored.runner().run();
+            RunRecord record = run.record(stored.runner());
+            folder.write(record);
+            Records.tables(record, stored.runner(), folder).forEach(problem -> {
+                throw problem;
+            });
+            stored.write(folder.file(RunFolder.STORED_TRIALS));
+            stored.dropUnfinished();
+        }
+    }
+}

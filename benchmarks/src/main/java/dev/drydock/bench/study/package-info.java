@@ -1,0 +1,2 @@
+/** What large studies cost beyond their trials. */
+package dev.drydock.bench.study;
