@@ -98,12 +98,13 @@ final class Stopping {
         List<Integer> counts = tallies.stream().map(VariantTally::trials).toList();
         int fewest = Collections.min(counts);
         int most = Collections.max(counts);
-        String known =
-                "After " + (fewest == most ? "" : fewest + " to ") + most + " trials " + measure + " is known to "
-                        + Quantities.percent(rounded(widest)) + (tallies.size() > 1 ? " in every variant" : "");
+        String known = "After " + (fewest == most ? "" : fewest + " to ") + most + " trials " + measure
+                + " is known to " + Quantities.percent(rounded(widest))
+                + (tallies.size() > 1 ? " or better in every variant" : "");
         return widest <= bound
                 ? known + "; " + Quantities.percent(bound) + " was asked for."
-                : known + " only: too few trials for the " + Quantities.percent(bound) + " that was asked for.";
+                : known + ": too few trials for the " + Quantities.percent(bound)
+                        + " that was asked for. Raise measure.maxTrials.";
     }
 
     /** Rounds up to a tenth of a per cent. */
