@@ -52,7 +52,11 @@ public final class Answer {
         List<Failure> failures = Failure.of(run);
         if (!failures.isEmpty()) {
             String failed = withLosses(run, run.variants(), FailureAnswer.of(run, failures));
-            return Optional.of(followed(failed, Caveats.otherLosses(run, failed)));
+            return Optional.of(followed(
+                    failed,
+                    Stream.concat(
+                            Caveats.otherLosses(run, failed),
+                            Caveats.percentile(run, run.variants(), List.of()).stream())));
         }
         String answer = beside.flatMap(comparison -> LiveAnswer.of(run, comparison))
                 .map(text -> followed(withLosses(run, run.variants(), text), Caveats.overload(run).stream()))
@@ -69,10 +73,19 @@ public final class Answer {
                         Caveats.causes(run, answer),
                         Caveats.leaderElsewhere(run, answer).stream(),
                         Caveats.otherOverload(run),
+                        Caveats.percentile(run, run.variants(), beside.isPresent() ? List.of() : stated(run)).stream(),
                         Caveats.warmup(run, ofOutages).stream(),
                         Caveats.notChecked(run).stream())
                 .flatMap(each -> each);
         return Optional.of(followed(answer, caveats)).filter(text -> !text.isEmpty());
+    }
+
+    private static List<Measure> stated(RunRecord run) {
+        return run.comparing() == null
+                ? measures(run)
+                : Variants.measures(run).stream()
+                        .filter(measure -> measure.name().equals(run.comparing().measure()))
+                        .toList();
     }
 
     private static String withLosses(RunRecord run, List<VariantRecord> variants, String text) {

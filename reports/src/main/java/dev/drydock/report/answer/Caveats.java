@@ -8,14 +8,18 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.QueueMeasures;
+import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.ClientTimeout;
 import dev.drydock.report.wording.LeftOut;
 import dev.drydock.report.wording.Overload;
+import dev.drydock.report.wording.PooledPercentile;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.Words;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -203,6 +207,50 @@ final class Caveats {
 
     private static boolean isMostlyTimeout(VariantRecord variant) {
         return mean(variant, Measures.OUTAGE) > 1.5 * mean(variant, Measures.LEADERLESS_LONGEST);
+    }
+
+    /**
+     * Names the percentile that misleads most, of those that the answer states or whose bound would come out differently
+     * over all trials together.
+     */
+    static Optional<String> percentile(RunRecord run, List<VariantRecord> variants, List<Measure> stated) {
+        return variants.stream()
+                .flatMap(variant -> Stream.concat(stated.stream(), overturned(variant))
+                        .filter(measure -> !Overload.affects(measure, variant))
+                        .flatMap(measure -> PooledPercentile.of(measure, variant).stream())
+                        .filter(PooledPercentile::matters)
+                        .map(pooled -> Map.entry(variant, pooled)))
+                .max(Comparator.comparingDouble(each -> each.getValue().ratio()))
+                .map(most -> with(run, List.of(most.getKey())) + percentile(most.getKey(), most.getValue()));
+    }
+
+    private static Stream<Measure> overturned(VariantRecord variant) {
+        return variant.expectations().stream()
+                .flatMap(expectation -> Bound.of(expectation.text(), variant).stream())
+                .filter(bound -> PooledPercentile.of(bound.measure(), variant)
+                        .filter(pooled -> bound.isMetBy(pooled.nanos())
+                                != bound.isMetBy(pooled.summary().mean().value()))
+                        .isPresent())
+                .map(Bound::measure);
+    }
+
+    /** Longer trials are no remedy beside faults or changes of containers, because they would dilute what those do. */
+    private static String percentile(VariantRecord variant, PooledPercentile pooled) {
+        Measure measure = pooled.summary().measure();
+        int trials = pooled.summary().samples().size();
+        boolean disturbed = variant.trials().stream()
+                .anyMatch(
+                        trial -> !trial.faults().isEmpty() || !trial.replicas().isEmpty());
+        String cause = disturbed ? "the trials differ in " : "the trials are too short for ";
+        if (pooled.hasTooFew()) {
+            long each = Math.round((double) pooled.requests() / trials);
+            cause = "a trial measures about "
+                    + Words.counted(each, measure.traits().ownable() ? "request" : "operation") + ", too few for ";
+        }
+        return cause
+                + measure.name()
+                + (trials == 1 ? "" : ", which is " + pooled.words())
+                + (disturbed ? "" : ": run longer trials, not more");
     }
 
     /** Names the expectations that were neither met nor broken. */

@@ -99,27 +99,68 @@ final class SearchAnswer {
                 ? "the only value tried, " + key + SearchWords.span(points)
                 : "the " + points.size() + " values tried, " + key + SearchWords.span(points);
         return switch (series.result()) {
-            case BOUNDARY -> "holds " + boundary(series.boundaries().getFirst(), key);
+            case BOUNDARY -> "holds " + boundary(series, 0, key);
             case SEVERAL_BOUNDARIES ->
                 "is not monotonic, so there is no single boundary: it holds "
                         + Words.listed(
                                 IntStream.range(0, series.boundaries().size())
-                                        .mapToObj(i ->
-                                                boundary(series.boundaries().get(i), i == 0 ? key : ""))
+                                        .mapToObj(i -> boundary(series, i, i == 0 ? key : ""))
                                         .toList(),
                                 "and");
             case MET_EVERYWHERE ->
                 "holds at " + (points.size() == 1 ? "" : "each of ") + tried + ", so no boundary was found";
             case MET_NOWHERE ->
-                "is broken at " + (points.size() == 1 ? "" : "each of ") + tried + ", so no boundary was found";
+                "is broken at " + (points.size() == 1 ? "" : "each of ") + tried + onlyGuards(series, " because of ")
+                        + ", so no boundary was found";
             case NOT_CHECKED ->
                 "could not be checked at " + (points.size() == 1 ? "" : "any of ") + tried + ": "
                         + points.getFirst().reason();
-            case UNDECIDED -> "has no boundary that could be shown among " + tried + ": " + SearchWords.sides(series);
+            case UNDECIDED ->
+                "has no boundary that could be shown among " + tried + ": " + SearchWords.sides(series)
+                        + onlyGuards(series, "; where it is broken, that is because of ");
         };
     }
 
-    private String boundary(Boundary boundary, String key) {
+    private String boundary(Series series, int index, String key) {
+        Boundary boundary = series.boundaries().get(index);
+        return range(boundary, key)
+                + guard(point(series, boundary.breaks()))
+                        .map(cause -> ", limited by " + cause)
+                        .orElse("");
+    }
+
+    private static Point point(Series series, SearchRecord.Value value) {
+        return series.points().stream()
+                .filter(point -> point.value().equals(value))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Names what breaks a point, if that is not a bound but what makes a latency meaningless. */
+    private Optional<String> guard(Point broken) {
+        String evidence = " (" + broken.reason() + " at " + broken.value().text() + ")";
+        if (broken.reason().equals(SearchWords.NO_STEADY_STATE)) {
+            return Optional.of("a growing backlog" + evidence);
+        }
+        return words.measures().stream()
+                .flatMap(measure -> LeftOut.of(measure, words.variant(broken)).stream())
+                .filter(out -> out.clause().equals(broken.reason()))
+                .findFirst()
+                .map(out -> "lost requests" + evidence);
+    }
+
+    /** Gives an example of what breaks the points of a series, if no bound does. */
+    private String onlyGuards(Series series, String before) {
+        List<Optional<String>> causes = series.points().stream()
+                .filter(point -> point.side() == Side.BREAKS)
+                .map(this::guard)
+                .toList();
+        return causes.isEmpty() || causes.contains(Optional.<String>empty())
+                ? ""
+                : before + causes.getFirst().orElseThrow();
+    }
+
+    private String range(Boundary boundary, String key) {
         String value = key + boundary.estimate().text();
         String side = boundary.limitsFromAbove() ? "up to " + value : "from " + value + " on";
         if (SearchWords.isExact(boundary)) {
@@ -154,7 +195,13 @@ final class SearchAnswer {
                 .map(variant -> where(variant) + "the backlog kept growing");
         Optional<String> idle = Optional.of("the key has no effect: all its values gave the same trials")
                 .filter(any -> search.series().stream().allMatch(this::isUnmoved));
-        return Stream.of(losses, overload, idle, Caveats.warmup(run, false)).flatMap(Optional::stream);
+        List<VariantRecord> lastMet = search.series().stream()
+                .flatMap(series -> series.boundaries().stream().map(each -> point(series, each.meets())))
+                .map(words::variant)
+                .toList();
+        Optional<String> percentile = Caveats.percentile(run, lastMet.isEmpty() ? met : lastMet, words.measures());
+        return Stream.of(losses, overload, percentile, idle, Caveats.warmup(run, false))
+                .flatMap(Optional::stream);
     }
 
     /** Returns what a bounded measure leaves out, or else many lost requests. */

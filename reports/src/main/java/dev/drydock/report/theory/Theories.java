@@ -7,6 +7,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.PooledPercentile;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
 import java.util.ArrayList;
@@ -28,6 +29,14 @@ final class Theories {
     record Line(String variant, KnownValue known, Measure measure, Estimate simulated) {
         String exact() {
             return (known.limit() ? "→ " : "") + Quantities.format(known.exact(), measure.unit());
+        }
+
+        /** Returns true for a percentile from too few requests that is well below the exact value. */
+        boolean isBiased() {
+            return PooledPercentile.isPercentile(measure)
+                    && known.z().isEmpty()
+                    && simulated.samples() > 1
+                    && known.exact() > Math.max(simulated.high(), PooledPercentile.MATERIAL * simulated.value());
         }
 
         /** Standard score, such as {@code +1.2}; a dash if the standard error is unknown. */
@@ -75,6 +84,10 @@ final class Theories {
             notes.add((far == 1 ? "One value is" : far + " values are")
                     + " further from theory than chance explains (|z| > 4): the warm-up or the run may be too"
                     + " short, or there is an error.");
+        }
+        if (lines.stream().anyMatch(Line::isBiased)) {
+            notes.add(
+                    "A percentile without z has too few requests in a trial, and comes out too low: run longer trials, not more.");
         }
         if (lines.stream().anyMatch(line -> line.known().limit())) {
             notes.add("→ marks the limit for infinitely many servers; with fewer, times are longer.");

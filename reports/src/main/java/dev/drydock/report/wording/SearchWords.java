@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * @param run a search
  */
 public record SearchWords(RunRecord run) {
+    /** The reason of a point whose backlog kept growing. */
+    public static final String NO_STEADY_STATE = "no steady state";
+
     /** Returns the values of the other swept keys, such as {@code protocol = raft}; empty if there are none. */
     public String label(Series series) {
         List<String> implied = VariantNames.impliedByPoint(run);

@@ -134,7 +134,8 @@ class FindTest {
     void aGrowingBacklogBreaksALatencyThatLooksFine() {
         Answered found = find(STEADY, "sojourn.p50 < 1h", COUNT + "=2..3", "--trials", 20);
 
-        assertThat(found.answer()).contains("holds from " + COUNT + " = 3 on");
+        assertThat(found.answer())
+                .contains("holds from " + COUNT + " = 3 on", "limited by a growing backlog (no steady state at 2).");
         assertThat(found.text()).contains("broken: no steady state");
     }
 
@@ -142,7 +143,7 @@ class FindTest {
     void aLatencyIsNotMetInSilenceByFailingRequests() {
         String failing = STEADY.replace("count: 8", "count: 8, faults: [ { errors: all, share: 1% } ]");
         String over = "services.api.servers.faults[0].share=";
-        Answered alone = find(failing, "sojourn.p99 < 1s", over + "40%..60%");
+        Answered alone = find(failing, "sojourn.p50 < 1s", over + "40%..60%");
         Answered both = find(failing, "sojourn.p99 < 1s", over + "29.9%..30%", "--find", "errors < 10%");
 
         assertThat(alone.run()
@@ -154,7 +155,9 @@ class FindTest {
                         .meets()
                         .number())
                 .isBetween(0.4, 0.55);
-        assertThat(alone.answer()).containsPattern("Although it holds with share = .*% of the requests failed");
+        assertThat(alone.answer())
+                .containsPattern("^[^A]*, limited by lost requests \\(.* % of the requests failed at ")
+                .containsPattern("Although it holds with share = .*% of the requests failed");
         assertThat(both.run().search().series().getFirst().result()).isEqualTo(Result.MET_NOWHERE);
         assertThat(both.text()).contains("broken: errors < 10%");
     }

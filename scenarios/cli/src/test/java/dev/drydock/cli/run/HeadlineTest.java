@@ -210,7 +210,7 @@ class HeadlineTest {
 
         assertThat(run.mean("unavailability")).isGreaterThan(2e9);
         assertThat(run.mean("outage")).isLessThan(1e7);
-        assertThat(run.answer()).endsWith("; there was always a leader.").doesNotContain("outage");
+        assertThat(run.answer()).contains("; there was always a leader.").doesNotContain("outage");
         assertThat(run.mean("operations.refused")).isPositive().isEqualTo(run.mean("operations.failed"));
         assertThat(run.mean("lost.operations")).isZero();
         assertThat(run.text()).doesNotContain("Failed");

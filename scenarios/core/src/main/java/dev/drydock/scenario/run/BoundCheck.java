@@ -11,12 +11,15 @@ import dev.drydock.record.Traits;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.PooledPercentile;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Expect.Comparison;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.HdrHistogram.Histogram;
 
 /**
  * Checks a bound on a measure, which holds if the mean over the trials satisfies it. If the confidence interval of the
@@ -29,14 +32,18 @@ import java.util.function.Function;
  * <p>Requests that were never answered count against an upper bound on a latency with their age, and against one on
  * errors once they are overdue.
  *
+ * <p>If a percentile of all trials together is on the other side of the bound than the mean, the detail says so.
+ *
  * @param expects all expectations of the variant
  * @param summaries of measures by name
  * @param withUnanswered the same, with the requests that were never answered
+ * @param latencies of all trials together, by kind
  */
 record BoundCheck(
         List<Expect> expects,
         Function<String, Optional<MeasureSummary>> summaries,
         Function<String, Optional<MeasureSummary>> withUnanswered,
+        Map<String, Histogram> latencies,
         int trials) {
     /** If a latency leaves out more than this share of the requests, it says too little about the service. */
     private static final double MOST_LEFT_OUT = 0.5;
@@ -89,14 +96,14 @@ record BoundCheck(
         Measure measure = bound.measure();
         return LeftOut.all(measure, summaries)
                 .filter(out -> measure.is(Traits.Kind.LATENCY)
-                        ? out.share() > MOST_LEFT_OUT && !isLossBounded(measure)
+                        ? out.share() > MOST_LEFT_OUT && !isLossBounded(expects, measure)
                         : exceeds(measured.mean().value() + out.share(), bound))
                 .map(out -> Verdict.notChecked(
                         bound.text(), seen(measured.mean(), measure.unit()) + ", but " + out.clause()));
     }
 
     /** Returns true if the scenario says how many requests it accepts to lose. */
-    private boolean isLossBounded(Measure latency) {
+    static boolean isLossBounded(List<Expect> expects, Measure latency) {
         return expects.stream()
                 .anyMatch(expect -> expect instanceof Expect.Bound other
                         && other.measure().owner().equals(latency.owner())
@@ -113,7 +120,7 @@ record BoundCheck(
                     values + " of " + trials + " trials had a value; "
                             + seen(found.mean(), bound.measure().unit()));
         }
-        return found.hasLowerBounds() ? atLeast(bound, found) : plain(bound, found.mean());
+        return found.hasLowerBounds() ? atLeast(bound, found) : plain(bound, found);
     }
 
     private Verdict decided(Expect.Bound bound, double value, String detail) {
@@ -122,17 +129,19 @@ record BoundCheck(
                 : Verdict.broken(bound.text(), detail);
     }
 
-    private Verdict plain(Expect.Bound bound, Estimate mean) {
+    private Verdict plain(Expect.Bound bound, MeasureSummary found) {
+        Estimate mean = found.mean();
         Comparison comparison = bound.comparison();
         boolean straddles = mean.samples() > 1
                 && comparison != Comparison.EQUAL
                 && comparison != Comparison.OTHER
                 && comparison.holds(mean.low(), bound.bound()) != comparison.holds(mean.high(), bound.bound());
-        String detail = seen(mean, bound.measure().unit());
-        return decided(
-                bound,
-                mean.value(),
-                straddles ? detail + "; the interval reaches across the bound, run more trials to be sure" : detail);
+        boolean held = comparison.holds(mean.value(), bound.bound());
+        String doubt = PooledPercentile.of(found, latencies)
+                .filter(pooled -> comparison.holds(pooled.nanos(), bound.bound()) != held)
+                .map(pooled -> ", but " + pooled.words() + ", which would " + (held ? "break" : "meet") + " the bound")
+                .orElse(straddles ? "; the interval reaches across the bound, run more trials to be sure" : "");
+        return decided(bound, mean.value(), seen(mean, bound.measure().unit()) + doubt);
     }
 
     private Verdict atLeast(Expect.Bound bound, MeasureSummary found) {

@@ -1,7 +1,9 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
+import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.keys.ScenarioKeys;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -62,6 +64,11 @@ public final class PointRuns {
     /** Summarises a measure that the last variant of a run bounds, with the requests that were never answered. */
     public static Optional<MeasureSummary> withUnanswered(Run run, String measure) {
         return run.withUnanswered(measure);
+    }
+
+    /** Returns true if some expectations say how many of the requests of a latency may be lost. */
+    public static boolean isLossBounded(List<Expect> expects, Measure latency) {
+        return BoundCheck.isLossBounded(expects, latency);
     }
 
     /** Returns the record of a run whose trials began earlier than it did. */

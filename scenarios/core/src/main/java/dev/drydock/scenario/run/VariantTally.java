@@ -178,7 +178,7 @@ final class VariantTally {
                         ? unjudged()
                         : Judgement.of(
                                 expects,
-                                new BoundCheck(expects, samples::summary, withUnanswered::summary, trials),
+                                new BoundCheck(expects, samples::summary, withUnanswered::summary, latencies, trials),
                                 all,
                                 trials),
                 kept,

@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the values to try. It first looks for two on different sides, and then halves the gap between them. Values that
- * stay undecided are enclosed from both sides.
+ * stay undecided are enclosed from both sides. A gap between values that break different conditions is halved too.
  */
 final class Bisection {
     /** Max number of values that are tried. */
@@ -48,7 +49,7 @@ final class Bisection {
     private final Function<BigDecimal, Look> trying;
     private final NavigableMap<BigDecimal, Look> points = new TreeMap<>();
 
-    /** Two values on different sides, between which none is decided. */
+    /** Two values, between which none is decided. */
     private record Bracket(BigDecimal low, BigDecimal high) {
         double width() {
             return high.subtract(low).doubleValue();
@@ -120,7 +121,7 @@ final class Bisection {
             return outwards.lastEntry().getValue();
         }
 
-        /** Returns false at the limit, and where the last step made things worse or had nothing to check. */
+        /** Returns false at the limit, and where things are worse than at another value or there was nothing to check. */
         boolean isOpen() {
             if (stepsLeft == 0 || stepsLeft == MAX_DOUBLINGS) {
                 return stepsLeft > 0;
@@ -128,7 +129,10 @@ final class Bisection {
             Look inner = outwards.lowerEntry(outwards.lastKey()).getValue();
             return switch (end().side()) {
                 case MEETS, UNDECIDED -> true;
-                case BREAKS -> inner.side() == Side.BREAKS && !end().isFurtherThan(inner);
+                case BREAKS ->
+                    inner.side() == Side.BREAKS
+                            && points.values().stream()
+                                    .noneMatch(other -> other.side() == Side.BREAKS && end().isFurtherThan(other));
                 case NOT_CHECKED -> inner.side() != Side.NOT_CHECKED;
             };
         }
@@ -167,10 +171,11 @@ final class Bisection {
 
     private void narrow() {
         while (points.size() < MAX_POINTS) {
-            List<BigDecimal> next = brackets().stream()
-                    .flatMap(each -> next(each).stream())
-                    .limit(MAX_POINTS - points.size())
-                    .toList();
+            List<BigDecimal> next =
+                    neighbours((low, high) -> low.side() != high.side() || low.breaksOtherThan(high)).stream()
+                            .flatMap(each -> next(each).stream())
+                            .limit(MAX_POINTS - points.size())
+                            .toList();
             if (next.isEmpty()) {
                 return;
             }
@@ -196,13 +201,16 @@ final class Bisection {
     }
 
     private List<Bracket> brackets() {
+        return neighbours((low, high) -> low.side() != high.side());
+    }
+
+    private List<Bracket> neighbours(BiPredicate<Look, Look> which) {
         List<BigDecimal> decided = points.keySet().stream()
                 .filter(value -> points.get(value).isDecided())
                 .toList();
         return IntStream.range(1, decided.size())
                 .mapToObj(i -> new Bracket(decided.get(i - 1), decided.get(i)))
-                .filter(pair ->
-                        points.get(pair.low()).side() != points.get(pair.high()).side())
+                .filter(pair -> which.test(points.get(pair.low()), points.get(pair.high())))
                 .toList();
     }
 

@@ -93,6 +93,25 @@ class BisectionTest {
     }
 
     @Test
+    void aBrokenLoadIsNotDoubledAlongAPlateauIfHalvingHelped() {
+        assertThat(tried(around(FINE, noisy(0.1, x -> Math.min(x, 500)), 5_000, 0, 1_000_000)))
+                .last()
+                .isEqualTo(10_000.0);
+    }
+
+    @Test
+    void aWindowIsFoundBetweenValuesThatBreakDifferentConditions() {
+        Look broken = Look.of(Side.BREAKS, "");
+        DoubleFunction<Look> window = x -> x < 60
+                ? broken.breaking(List.of("low"))
+                : x > 64 ? broken.breaking(List.of("high")) : Look.of(Side.MEETS, "");
+        DoubleFunction<Look> none = x -> broken.breaking(x < 60 ? List.of("low") : List.of("low", "high"));
+
+        assertThat(within(FINE, window, 10, 200).boundaries()).hasSize(2);
+        assertThat(tried(within(FINE, none, 10, 200))).hasSize(5);
+    }
+
+    @Test
     void doublingEndsAtItsLimitAndAtTheLastLegalValue() {
         Bisection unlimited = around(FINE, noisy(0, x -> -1), 64, 0, 1_000_000);
         Bisection share = around(FINE, noisy(0, x -> -1), 70, 20, 100);

@@ -1,0 +1,52 @@
+package dev.drydock.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ShortTrialsTest {
+    private static final String RANDOM = "work: { exponential: 10ms }, servers: { count: 1 }";
+
+    @TempDir
+    Path folder;
+
+    private Answered run(String rate, String service, String more) {
+        return Answered.by(
+                folder,
+                "run",
+                "duration: 1s\nmeasure: { trials: 20 }\n" + more + "\n"
+                        + Answered.service(rate, service + ", balancer: { policy: random }"));
+    }
+
+    @Test
+    void aBiasedPercentileIsNamedBesideTheAnswerAndTheBoundThatItMeets() {
+        Answered run = run("70/s", RANDOM, "answer: goodput\nexpect: [sojourn.p99 < 100ms]");
+
+        assertThat(run.status()).isZero();
+        assertThat(run.answer())
+                .matches(
+                        ".*\\. The trials are too short for sojourn.p99, which is 1\\d\\d ms over all trials together: run longer trials, not more\\.");
+        assertThat(run.expectations()).singleElement().asString().endsWith("which would break the bound");
+        assertThat(run.text()).contains("comes out too low");
+    }
+
+    @Test
+    void tooFewRequestsAreCountedAndLongerTrialsAreNoRemedyBesideFaults() {
+        String faulty = RANDOM.replace("count: 1", "count: 1, faults: [ { at: 500ms, slow: all, factor: 2 } ]");
+
+        assertThat(run("10/s", faulty, "answer: sojourn.p99").answer())
+                .contains("requests, too few for sojourn.p99, which is")
+                .doesNotContain("longer");
+    }
+
+    @Test
+    void itIsQuietWhereItDoesNotMatter() {
+        Answered loose = run("10/s", RANDOM, "answer: sojourn.p50\nexpect: [sojourn.p99 < 1s]");
+        Answered constant = run("10/s", "work: 10ms, servers: { count: 1, cores: 8 }", "answer: sojourn.p99");
+
+        assertThat(loose.answer() + constant.answer()).doesNotContain("too few", "together");
+        assertThat(loose.expectations()).noneMatch(detail -> detail.contains("together"));
+    }
+}
