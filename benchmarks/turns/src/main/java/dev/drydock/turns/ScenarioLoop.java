@@ -2,8 +2,11 @@ package dev.drydock.turns;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Runs a scenario repeatedly in one process, in turns. The class path can contain any version of Drydock, which is
@@ -12,6 +15,8 @@ import java.util.Collections;
 public final class ScenarioLoop {
     /** Exit status of a run with a failed expectation. Higher ones mean that there was no run. */
     private static final int EXPECTATION_FAILED = 1;
+
+    private static final String RESTART = "--restart";
 
     private final Object commandLine;
     private final Method execute;
@@ -23,7 +28,19 @@ public final class ScenarioLoop {
                 .getMethod("commandLine")
                 .invoke(null);
         this.execute = commandLine.getClass().getMethod("execute", String[].class);
-        this.command = command;
+        List<String> words = new ArrayList<>(Arrays.asList(command));
+        if (storesTrials(commandLine, command[0])) {
+            words.add(RESTART);
+        }
+        this.command = words.toArray(new String[0]);
+    }
+
+    /** Returns true for a version whose command would read the trial of the turn before instead of simulating it. */
+    private static boolean storesTrials(Object commandLine, String name) throws ReflectiveOperationException {
+        Class<?> type = commandLine.getClass();
+        Object command = ((Map<?, ?>) type.getMethod("getSubcommands").invoke(commandLine)).get(name);
+        Object spec = type.getMethod("getCommandSpec").invoke(command);
+        return spec.getClass().getMethod("findOption", String.class).invoke(spec, RESTART) != null;
     }
 
     /**

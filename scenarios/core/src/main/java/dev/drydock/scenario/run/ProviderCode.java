@@ -11,25 +11,44 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 
 /** Identifies the code that simulates a trial: the plug-ins, this module, and every jar or folder that has a provider, Drydock's own too. */
 final class ProviderCode {
+    /** The digests of jars that are not plug-ins: a process goes on running the code that it has started with. */
+    private static final Map<Path, String> CLASS_PATH = new ConcurrentHashMap<>();
+
     private ProviderCode() {}
 
     /** Returns a digest of these files as they are now; it does not depend on their names or dates. */
     static String digest(Protocols protocols) {
-        SortedSet<String> entries = new TreeSet<>();
+        SortedSet<String> digests = new TreeSet<>();
         for (Path place : places(protocols)) {
-            try {
-                add(place, entries);
-            } catch (IOException e) {
-                throw new EnvironmentException("cannot read " + place + ", which has code of this run", e);
-            }
+            boolean mayChange =
+                    Files.isDirectory(place) || protocols.jars().stream().anyMatch(jar -> isNamed(jar, place));
+            digests.add(mayChange ? digest(place) : CLASS_PATH.computeIfAbsent(place, ProviderCode::digest));
+        }
+        Digest digest = new Digest();
+        digests.forEach(digest::add);
+        return digest.brief();
+    }
+
+    private static boolean isNamed(Path jar, Path place) {
+        return Objects.equals(jar.getFileName(), place.getFileName());
+    }
+
+    private static String digest(Path place) {
+        SortedSet<String> entries = new TreeSet<>();
+        try {
+            add(place, entries);
+        } catch (IOException e) {
+            throw new EnvironmentException("cannot read " + place + ", which has code of this run", e);
         }
         Digest digest = new Digest();
         // The rest of META-INF says when and how a jar was packed.
