@@ -83,13 +83,14 @@ holds '(.answer | startswith("my-choice has the lowest")) and all(.variants[]; .
 ends 0 drydock run mine/scenario.yaml --plugin target/mine.jar --trials 1 --out plugged --no-report --json
 holds 'all(.variants[]; .measures.throughput.min > 40)'
 
-ends 0 drydock run group.yaml --out group --no-report --trials 3
+cp -R group grown
+ends 0 drydock run group.yaml --out grown --no-report --trials 3
 complains '^2 of 3 trials are already stored'
-[ "$(cut -d, -f2 group/trials.csv | xargs)" = 'trial 1 2 3' ] || fail "trials.csv must have each trial"
+[ "$(cut -d, -f2 grown/trials.csv | xargs)" = 'trial 1 2 3' ] || fail "trials.csv must have each trial"
 
-ends 0 drydock run group --out repeated --no-report
+ends 0 drydock run grown --out repeated --no-report
 prints '^The same: all 3 trials'
-ends 0 drydock compare group repeated
+ends 0 drydock compare grown repeated
 prints '^No difference: all'
 ends 0 drydock run group.yaml --out curve --set 'sweep.network.latency=[2ms, 8ms, 32ms]'
 prints 'rose from'
@@ -119,7 +120,7 @@ echo '7;cluster'
 SH
 chmod +x bin/sbatch
 PATH=$PWD/bin:$PATH ends 0 "$package/docs/batch/slurm.sh" 2 'my study' group.yaml --trials 3 --no-report
-cmp group/trials.csv 'my study/trials.csv' || fail "merged shards must equal one run"
+cmp grown/trials.csv 'my study/trials.csv' || fail "merged shards must equal one run"
 # job_words FILE: the arguments of its container, as the pod with index 0 gets them.
 job_words() {
   sed -n 's/^ *args: \[\(.*\)\]/\1/p' "$package/docs/batch/$1" | sed 's/,//g; s/[$](INDEX)/0/; s/my.yaml/group.yaml/'

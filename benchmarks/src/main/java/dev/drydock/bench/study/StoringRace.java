@@ -32,6 +32,9 @@ import java.util.Optional;
 public final class StoringRace {
     private static final int WARM_UP_SHARE = 10;
 
+    /** Seconds. */
+    private record Cost(double wall, double processor) {}
+
     private StoringRace() {}
 
     /** Runs both. */
@@ -41,33 +44,44 @@ public final class StoringRace {
                 ScenarioText.read(Path.of(arguments[1])), Arrays.copyOfRange(arguments, 2, arguments.length));
         ScenarioRun shorter = run.withTrials(
                 Collections.nCopies(run.loaded().variants().size(), Math.ceilDiv(run.trials(), WARM_UP_SHARE)));
-        seconds(shorter, true);
-        seconds(shorter, false);
+        cost(shorter, true);
+        cost(shorter, false);
         for (int turn = 0; turn < turns; turn++) {
             boolean storesFirst = turn % 2 == 0;
-            double first = seconds(run, storesFirst);
-            double second = seconds(run, !storesFirst);
-            double stored = storesFirst ? first : second;
-            double plain = storesFirst ? second : first;
-            System.out.println(String.format(
-                    Locale.ROOT,
-                    "without storing %.1f s, with %.1f s: %.2f of the speed",
-                    plain,
-                    stored,
-                    plain / stored));
+            Cost first = cost(run, storesFirst);
+            Cost second = cost(run, !storesFirst);
+            Cost stored = storesFirst ? first : second;
+            Cost plain = storesFirst ? second : first;
+            print("wall time", plain.wall(), stored.wall());
+            print("processor time", plain.processor(), stored.processor());
         }
     }
 
-    private static double seconds(ScenarioRun run, boolean stores) throws IOException {
+    private static void print(String what, double plain, double stored) {
+        System.out.println(String.format(
+                Locale.ROOT,
+                "%s: %.1f s without storing, %.1f s with it: %.2f of the speed",
+                what,
+                plain,
+                stored,
+                plain / stored));
+    }
+
+    private static double processorSeconds() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
+    }
+
+    private static Cost cost(ScenarioRun run, boolean stores) throws IOException {
         RunFolder folder = new RunFolder(Files.createTempDirectory("drydock-race"));
         try {
             long start = System.nanoTime();
+            double used = processorSeconds();
             if (stores) {
                 runStored(run, folder);
             } else {
                 folder.write(run.run());
             }
-            return (System.nanoTime() - start) / 1e9;
+            return new Cost((System.nanoTime() - start) / 1e9, processorSeconds() - used);
         } finally {
             FileTree.remove(folder.path());
         }

@@ -233,4 +233,12 @@ class FindTest {
         assertThat(done.err().replaceAll("\\s+", " ")).contains(message);
         assertThat(out).doesNotExist();
     }
+
+    @Test
+    void aBoundThatOnlyLostRequestsBreakSaysSo() {
+        Answered found = find(STEADY, "sojourn.p99 < 1s", COUNT + "=1..2", "--set", "services.api.caller.timeout=50ms");
+
+        assertThat(found.answer()).contains("because of lost requests", "no boundary was found");
+        assertThat(found.status()).isEqualTo(1);
+    }
 }
