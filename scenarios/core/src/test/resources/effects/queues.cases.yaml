@@ -66,7 +66,7 @@
     - queues.jobs.rabbitmq.consumer_timeout: -> 1s
 
 - given:
-    queues.dead: { rabbitmq: {} }
+    queues.dead: { rabbitmq: {}, publish: { poisson: 1/s } }
     queues.jobs: &kafka { kafka: { partitions: 6 }, publish: { poisson: 60/s }, consumers: { count: 3, work: 30ms } }
     queues.jobs.consumers.faults: [{ errors: s1, share: 50% }, { at: 100ms, crash: s2 }, { at: 100ms, drain: s3 }]
     queues.jobs.outages: *outages
