@@ -4,7 +4,8 @@ import java.util.Optional;
 
 /**
  * A property that must hold in every run of a protocol, checked after each step that changed a node's state. An
- * instance watches a single run; it sees every state of every node in order and may remember what it needs.
+ * instance watches a single run; it sees every state of every node in order, unless it {@linkplain #watches watches}
+ * only some parts, and may remember what it needs.
  *
  * @param <S> the state of one node
  */
@@ -12,6 +13,15 @@ public interface Invariant<S> {
 
     /** Returns its name in the paper, such as {@code Election Safety}. */
     String name();
+
+    /**
+     * Returns the parts of the state that it watches; empty, the default, if it must see every step. For a step that
+     * changes none of these parts, {@link #stepped} must neither find a new violation nor have anything to remember,
+     * because it may not be called. Asked once, before the run.
+     */
+    default Optional<Watch<S>> watches() {
+        return Optional.empty();
+    }
 
     /**
      * Checks the state of a node that booted or recovered. Returns a sentence that describes the violation; empty if

@@ -2,19 +2,23 @@ package dev.drydock.check.schedule;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watchers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Checks the laws of a protocol and those of clients, and collects the violations. */
 final class Violations<S> {
-    private final List<Invariant<S>> invariants;
+    private final Watchers<S> watchers;
     private final List<String> all = new ArrayList<>();
     private final List<String> ofClients = new ArrayList<>();
     private final ClientLaws clientLaws = new ClientLaws(ofClients::add);
 
     Violations(List<Invariant<S>> invariants) {
-        this.invariants = List.copyOf(invariants);
+        List<Invariant<S>> laws = List.copyOf(invariants);
+        this.watchers = new Watchers<>(laws, (place, node, sentence) -> {
+            all.add(laws.get(place).name() + ": " + sentence);
+            return true;
+        });
     }
 
     ClientLaws clientLaws() {
@@ -30,15 +34,11 @@ final class Violations<S> {
     }
 
     void started(NodeId node, S state) {
-        invariants.forEach(law -> add(law, law.started(node, state)));
+        watchers.started(node, state);
     }
 
     void stepped(NodeId node, S before, S after) {
-        invariants.forEach(law -> add(law, law.stepped(node, before, after)));
-    }
-
-    private void add(Invariant<S> law, Optional<String> violation) {
-        violation.ifPresent(sentence -> all.add(law.name() + ": " + sentence));
+        watchers.stepped(node, before, after);
     }
 
     /** Adds the violations of clients' laws in an event, after those of the protocol. */

@@ -293,6 +293,10 @@ public final class LongMap<V> {
         if (before == after) {
             return;
         }
+        if (before != null && after != null && before.first == after.first && before.shift == after.shift) {
+            compareChildren(before, after, difference);
+            return;
+        }
         int shift = commonShift(before, after);
         int old = before == null ? 0 : before.digits(shift);
         int now = after == null ? 0 : after.digits(shift);
@@ -304,6 +308,26 @@ public final class LongMap<V> {
                 compare((Node) one, (Node) other, difference);
             } else if (!Objects.equals(one, other)) {
                 difference.visit((before == null ? after : before).first + digit, (V) one, (V) other);
+            }
+        }
+    }
+
+    /** Compares two nodes that span the same numbers. */
+    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // only values are stored; what is shared is alike
+    private static <V> void compareChildren(Node before, Node after, Difference<V> difference) {
+        int old = 0;
+        int now = 0;
+        for (int digits = before.bitmap | after.bitmap; digits != 0; digits &= digits - 1) {
+            int bit = digits & -digits;
+            Object one = (before.bitmap & bit) == 0 ? null : before.children[old++];
+            Object other = (after.bitmap & bit) == 0 ? null : after.children[now++];
+            if (one == other) {
+                continue;
+            }
+            if (after.shift > 0) {
+                compare((Node) one, (Node) other, difference);
+            } else if (!Objects.equals(one, other)) {
+                difference.visit(after.first + Integer.numberOfTrailingZeros(bit), (V) one, (V) other);
             }
         }
     }

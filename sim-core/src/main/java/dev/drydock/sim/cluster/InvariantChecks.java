@@ -3,12 +3,12 @@ package dev.drydock.sim.cluster;
 import dev.drydock.engine.node.Witness;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watchers;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * Checks a protocol's invariants after each step that changed a node's state, so that other events cost nothing. An
@@ -18,7 +18,11 @@ final class InvariantChecks<S> {
     private final List<NodeId> nodes;
     private final Witness witness;
     private final List<Checked<S>> all = new ArrayList<>();
+    private final Watchers<S> watchers;
     private long steps;
+
+    /** The time of the state that is being checked, in nanoseconds. */
+    private long now;
 
     private static final class Checked<S> {
         private final Invariant<S> invariant;
@@ -34,23 +38,18 @@ final class InvariantChecks<S> {
         this.nodes = nodes;
         this.witness = witness;
         invariants.forEach(invariant -> all.add(new Checked<>(invariant)));
+        this.watchers = new Watchers<>(invariants, this::note);
     }
 
-    void started(long now, int node, S state) {
-        for (Checked<S> each : all) {
-            if (each.violation == null) {
-                note(each, now, node, each.invariant.started(nodes.get(node), state));
-            }
-        }
+    void started(long nanos, int node, S state) {
+        now = nanos;
+        watchers.started(nodes.get(node), state);
     }
 
-    void stepped(long now, int node, S before, S after) {
+    void stepped(long nanos, int node, S before, S after) {
         steps++;
-        for (Checked<S> each : all) {
-            if (each.violation == null) {
-                note(each, now, node, each.invariant.stepped(nodes.get(node), before, after));
-            }
-        }
+        now = nanos;
+        watchers.stepped(nodes.get(node), before, after);
     }
 
     /** Returns the invariants that no node has violated yet. */
@@ -73,12 +72,12 @@ final class InvariantChecks<S> {
         return verdicts;
     }
 
-    private void note(Checked<S> each, long now, int node, Optional<String> broken) {
-        if (broken.isPresent()) {
-            each.violation = String.format(Locale.ROOT, "at %.6f s, %s: %s", now / 1e9, nodes.get(node), broken.get());
-            if (witness != null) {
-                witness.broken(now, each.invariant.name(), nodes.get(node) + ": " + broken.get());
-            }
+    private boolean note(int place, NodeId node, String sentence) {
+        Checked<S> broken = all.get(place);
+        broken.violation = String.format(Locale.ROOT, "at %.6f s, %s: %s", now / 1e9, node, sentence);
+        if (witness != null) {
+            witness.broken(now, broken.invariant.name(), node + ": " + sentence);
         }
+        return false;
     }
 }

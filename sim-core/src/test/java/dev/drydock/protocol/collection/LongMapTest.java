@@ -129,6 +129,29 @@ class LongMapTest {
         assertThat(map.keys()).isSortedAccordingTo(Long::compareUnsigned).hasSameElementsAs(model.keySet());
     }
 
+    @Property(tries = 200)
+    void findsTheDifferencesThatLookingUpEveryNumberFinds(
+            @ForAll @Size(max = 80) List<@IntRange(min = 0, max = 1_100) Integer> numbers,
+            @ForAll @Size(max = 40) List<@IntRange(min = -1_100, max = 1_100) Integer> changes) {
+        LongMap<Integer> before = LongMap.empty();
+        for (int number : numbers) {
+            before = before.with(number, 0);
+        }
+        LongMap<Integer> after = before;
+        for (int number : changes) {
+            after = number < 0 ? after.without(-number) : after.with(number, number % 2);
+        }
+        List<String> expected = new ArrayList<>();
+        for (long key = 0; key <= 1_100; key++) {
+            if (!before.get(key).equals(after.get(key))) {
+                expected.add(key + " " + before.find(key) + " " + after.find(key));
+            }
+        }
+        List<String> told = new ArrayList<>();
+        after.forEachDifference(before, (key, then, now) -> told.add(key + " " + then + " " + now));
+        assertThat(told).isEqualTo(expected);
+    }
+
     private static Map<Long, String> entries(LongMap<String> map) {
         Map<Long, String> entries = new TreeMap<>();
         map.forEach(entries::put);
