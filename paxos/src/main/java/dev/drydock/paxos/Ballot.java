@@ -33,6 +33,17 @@ public record Ballot(long round, int proposer) implements Comparable<Ballot> {
         return byRound != 0 ? byRound : Integer.compare(proposer, other.proposer);
     }
 
+    /** Written out, because nearly every step of every protocol compares ballots. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Ballot ballot && round == ballot.round && proposer == ballot.proposer;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(round) + proposer;
+    }
+
     @Override
     public String toString() {
         return round + "." + proposer;

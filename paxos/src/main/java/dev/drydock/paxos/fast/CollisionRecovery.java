@@ -24,7 +24,7 @@ final class CollisionRecovery {
 
     /** Phase 2a of a classic round: asks all acceptors, its own included, to accept a value. */
     FastState propose(FastState state, long slot, Round round, Value value, Effects<FastMessage> effects) {
-        state.group().peers().forEach(peer -> effects.send(peer, new Accept(slot, round, value)));
+        state.group().broadcast(new Accept(slot, round, value), effects);
         Leading leading = (Leading) state.coordinator();
         FastState proposing = state.with(leading.with(leading.proposals().with(slot, new Proposal(round, value))));
         if (!proposing.acceptor().mayAccept(slot, round)) {
@@ -43,21 +43,26 @@ final class CollisionRecovery {
         Round fast = Round.fast(leading.ballot());
         Tally tally = state.tally(slot);
         if (leading.proposals().contains(slot)
-                || tally.in(fast).size() < state.quorums().classic()) {
+                || tally.casts().size() < state.quorums().classic()) {
             return state;
         }
-        int mayFollow = 0;
-        for (NodeId member : state.group().members()) {
-            mayFollow += leading.up().get(member).orElse(false) && !tally.has(member, fast) ? 1 : 0;
+        int voted = 0;
+        int mayFollow = leading.up().count(up -> up);
+        for (Tally.Cast cast : tally.casts()) {
+            if (cast.vote().round().equals(fast)) {
+                voted++;
+                mayFollow -= leading.up().get(cast.acceptor()).orElse(false) ? 1 : 0;
+            }
         }
-        return tally.agreement(fast) + mayFollow < state.quorums().fast()
+        return voted >= state.quorums().classic()
+                        && tally.agreement(fast) + mayFollow < state.quorums().fast()
                 ? recover(state, leading, slot, effects)
                 : state;
     }
 
     private FastState recover(FastState state, Leading leading, long slot, Effects<FastMessage> effects) {
         List<Vote> votes = state.tally(slot).in(Round.fast(leading.ballot()));
-        Value value = state.quorums().pick(votes.size(), votes).orElse(NO_OP);
+        Value value = state.quorums().pick(votes).orElse(NO_OP);
         effects.explain(() -> FastReasons.recovers(slot, value, state.tally(slot), state.quorums()));
         return propose(state, slot, Round.recovery(leading.ballot()), value, effects);
     }
@@ -93,7 +98,7 @@ final class CollisionRecovery {
         // Too few votes are known, and the proposer may have failed. The coordinator's own proposal may collide, but
         // makes all acceptors report what they have accepted.
         Value value = votes.isEmpty() ? NO_OP : votes.get(0).value();
-        state.group().peers().forEach(peer -> effects.send(peer, new Propose(slot, value)));
+        state.group().broadcast(new Propose(slot, value), effects);
         return voting.acceptOwn(state, slot, value, effects);
     }
 

@@ -51,7 +51,7 @@ final class Coordinating {
                 .next(self);
         long firstUndecided = state.log().decided().firstUndecided();
         effects.explain(() -> FastReasons.starts(ballot, firstUndecided));
-        state.group().peers().forEach(peer -> effects.send(peer, new Prepare(ballot, firstUndecided)));
+        state.group().broadcast(new Prepare(ballot, firstUndecided), effects);
         // The node's own promise must be durable before anything is proposed in the ballot, so that the ballot is never
         // used twice.
         effects.persist(new PromisedBallot(ballot));
@@ -128,7 +128,7 @@ final class Coordinating {
         }
         long from = last + 1;
         effects.explain(() -> FastReasons.leads(preparing, from));
-        state.group().peers().forEach(peer -> effects.send(peer, new Any(ballot, from)));
+        state.group().broadcast(new Any(ballot, from), effects);
         FastState leading = state.with(
                         Leading.opened(ballot, from, state.group().members()))
                 .with(state.acceptor().open(from));
@@ -137,7 +137,7 @@ final class Coordinating {
                 long open = slot;
                 int answers = preparing.promises().size();
                 List<Vote> votes = votes(preparing, slot);
-                Value value = state.quorums().pick(answers, votes).orElse(NO_OP);
+                Value value = state.quorums().pick(votes).orElse(NO_OP);
                 effects.explain(() -> FastReasons.picks(open, value, answers, votes, state.quorums()));
                 leading = collisionRecovery.propose(leading, slot, Round.classic(ballot), value, effects);
             }
@@ -166,7 +166,7 @@ final class Coordinating {
             return state;
         }
         effects.explain(() -> FastReasons.heartbeat(leading));
-        state.group().peers().forEach(peer -> effects.send(peer, new Any(leading.ballot(), leading.anyFrom())));
+        state.group().broadcast(new Any(leading.ballot(), leading.anyFrom()), effects);
         setHeartbeat(effects);
         FastState completed = collisionRecovery.completeSlots(state, leading, effects);
         Leading after = (Leading) completed.coordinator();

@@ -1,12 +1,12 @@
 package dev.drydock.paxos.fast;
 
 import dev.drydock.paxos.Ballot;
+import dev.drydock.paxos.Lists;
 import dev.drydock.paxos.fast.FastMessage.SlotVote;
 import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.collection.LongMap;
 import dev.drydock.protocol.collection.NodeMap;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The node's role as a coordinator, besides those of acceptor, proposer and learner. */
@@ -23,9 +23,7 @@ public sealed interface Coordinator {
             if (has(promise.acceptor())) {
                 return this;
             }
-            List<Promised> more = new ArrayList<>(promises);
-            more.add(promise);
-            return new Preparing(ballot, List.copyOf(more));
+            return new Preparing(ballot, Lists.plus(promises, promise));
         }
 
         List<NodeId> promisers() {

@@ -1,43 +1,37 @@
 package dev.drydock.paxos.fast;
 
-import dev.drydock.paxos.invariant.QuorumEvidence;
+import dev.drydock.paxos.invariant.Evidence;
+import dev.drydock.paxos.invariant.News;
 import dev.drydock.paxos.log.LogEvidence;
 import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.ClientRequest;
-import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.collection.LongMap;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 
 /** Shows the invariants what they need from a node. */
-final class FastEvidence implements QuorumEvidence<FastState, Round, Value> {
-    private static final long ALL_SLOTS = 0;
+final class FastEvidence implements Evidence<FastState, Round, Value> {
 
     @Override
-    public List<Promised<Round>> promised(Optional<FastState> before, FastState after) {
-        List<Promised<Round>> promised = new ArrayList<>();
-        promised.add(new Promised<>(ALL_SLOTS, Round.classic(after.acceptor().promisedBallot())));
-        after.acceptor()
-                .votes()
-                .forEachChange(votes(before), (slot, vote) -> promised.add(new Promised<>(slot, vote.round())));
-        return promised;
+    public void started(FastState state, News<Round, Value> news) {
+        news.promise(News.ALL_SLOTS, Round.classic(state.acceptor().promisedBallot()));
+        compare(LongMap.empty(), state.acceptor().votes(), news);
+        LogEvidence.started(state.log(), news);
     }
 
     @Override
-    public List<Accepted<Round, Value>> accepted(Optional<FastState> before, FastState after) {
-        List<Accepted<Round, Value>> accepted = new ArrayList<>();
-        after.acceptor()
-                .votes()
-                .forEachChange(
-                        votes(before), (slot, vote) -> accepted.add(new Accepted<>(slot, vote.round(), vote.value())));
-        return accepted;
+    public void stepped(FastState before, FastState after, News<Round, Value> news) {
+        if (!after.acceptor().promisedBallot().equals(before.acceptor().promisedBallot())) {
+            news.promise(News.ALL_SLOTS, Round.classic(after.acceptor().promisedBallot()));
+        }
+        compare(before.acceptor().votes(), after.acceptor().votes(), news);
+        LogEvidence.stepped(before.log(), after.log(), news);
     }
 
-    @Override
-    public List<Learned<Value>> learned(Optional<FastState> before, FastState after) {
-        return LogEvidence.learned(before.map(FastState::log), after.log());
+    private static void compare(LongMap<Vote> before, LongMap<Vote> after, News<Round, Value> news) {
+        after.forEachChange(before, (slot, vote) -> {
+            news.promise(slot, vote.round());
+            news.accept(slot, vote.round(), vote.value());
+        });
     }
 
     @Override
@@ -46,26 +40,12 @@ final class FastEvidence implements QuorumEvidence<FastState, Round, Value> {
     }
 
     @Override
-    public List<ClientRequest> asked(Optional<FastState> before, FastState after) {
-        return LogEvidence.asked(before.map(FastState::log), after.log());
-    }
-
-    @Override
-    public List<ClientRequest> requests(Value value) {
-        return LogEvidence.requests(value);
-    }
-
-    @Override
-    public boolean isQuorum(FastState node, long slot, Round round, SortedSet<NodeId> acceptors) {
-        return acceptors.size() >= node.quorums().of(round);
+    public Optional<ClientRequest> request(Value value) {
+        return LogEvidence.request(value);
     }
 
     @Override
     public boolean isFast(Round round) {
         return round.isFast();
-    }
-
-    private static LongMap<Vote> votes(Optional<FastState> state) {
-        return state.map(node -> node.acceptor().votes()).orElse(LongMap.empty());
     }
 }

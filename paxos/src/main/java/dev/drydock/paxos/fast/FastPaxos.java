@@ -64,7 +64,7 @@ public final class FastPaxos implements Protocol<FastState, FastMessage> {
     public FastState step(FastState state, Input<FastMessage> input, Effects<FastMessage> effects) {
         FastState next = switch (input) {
             case Input.Receive<FastMessage> receive ->
-                state.group().peers().contains(receive.from())
+                state.group().isPeer(receive.from())
                         ? onMessage(hear(state, receive.from()), receive.from(), receive.message(), effects)
                         : state;
             case Input.Timeout<FastMessage> timeout ->

@@ -1,11 +1,13 @@
 package dev.drydock.paxos.fast;
 
 import dev.drydock.paxos.invariant.Agreement;
+import dev.drydock.paxos.invariant.Changes;
 import dev.drydock.paxos.invariant.OneValuePerBallot;
 import dev.drydock.paxos.invariant.OnlyChosenIsLearned;
 import dev.drydock.paxos.invariant.PromisesKept;
 import dev.drydock.paxos.invariant.Validity;
 import dev.drydock.paxos.log.LogRecord;
+import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
@@ -53,13 +55,14 @@ public final class FastProvider implements ProtocolProvider<FastState, FastMessa
 
     @Override
     public List<Invariant<FastState>> invariants() {
-        FastEvidence evidence = new FastEvidence();
+        Changes<FastState, Round, Value> changes = new Changes<>(new FastEvidence());
         return List.of(
-                new Agreement<>(evidence),
-                new Validity<>(evidence),
-                new OneValuePerBallot<>(evidence),
-                new PromisesKept<>(evidence),
-                new OnlyChosenIsLearned<>(evidence));
+                new Agreement<>(changes),
+                new Validity<>(changes),
+                new OneValuePerBallot<>(changes),
+                new PromisesKept<>(changes),
+                new OnlyChosenIsLearned<>(
+                        changes, (node, round) -> node.quorums().of(round)));
     }
 
     @Override

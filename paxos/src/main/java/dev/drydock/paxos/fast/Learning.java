@@ -37,8 +37,8 @@ final class Learning {
         }
         Tally tally = state.tally(slot).with(from, vote);
         FastState counted = state.withTallies(state.tallies().with(slot, tally));
-        Value chosen = tally.chosen(state.quorums()).orElse(null);
-        if (chosen != null) {
+        if (tally.chooses(vote, state.quorums())) {
+            Value chosen = vote.value();
             effects.explain(() -> FastReasons.isChosen(slot, tally, chosen));
             return decide(counted, new Decision(slot, chosen), effects);
         }
@@ -50,7 +50,7 @@ final class Learning {
 
     private FastState decide(FastState state, Decision decision, Effects<FastMessage> effects) {
         if (state.coordinator() instanceof Leading) {
-            state.group().peers().forEach(peer -> keeper.sendDecision(peer, decision, effects));
+            state.group().broadcast(keeper.message(decision), effects);
         }
         return state.with(keeper.decide(state.log(), decision, effects));
     }

@@ -26,7 +26,7 @@ final class Proposing {
             long slot = nextSlot(now);
             Value value = new Value.Asked(request);
             effects.explain(() -> FastReasons.proposes(slot, value));
-            now.group().peers().forEach(peer -> effects.send(peer, new Propose(slot, value)));
+            now.group().broadcast(new Propose(slot, value), effects);
             now = now.with(now.log().with(now.log().pending().firstProposed()))
                     .withProposed(now.proposed().with(slot, request));
             now = voting.acceptOwn(now, slot, value, effects);
@@ -47,7 +47,7 @@ final class Proposing {
         FastState now = state;
         for (long slot : state.proposed().keys()) {
             Value value = new Value.Asked(state.proposed().get(slot).orElseThrow());
-            state.group().peers().forEach(peer -> effects.send(peer, new Propose(slot, value)));
+            state.group().broadcast(new Propose(slot, value), effects);
             now = voting.acceptOwn(now, slot, value, effects);
         }
         return now;

@@ -3,11 +3,10 @@ package dev.drydock.paxos.fast;
 import static dev.drydock.protocol.OptionChecks.require;
 
 import dev.drydock.paxos.log.Value;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -63,24 +62,31 @@ public record Quorums(int members, int fast, int classic) {
      * Applies the rule by which a coordinator picks a value ("Fast Paxos", section 2.2, figure 2; here for quorums
      * defined by their size).
      *
-     * @param answers number of acceptors that have replied in phase 1: at least a classic quorum, Q
-     * @param votes the votes reported by those that had accepted anything
+     * @param votes the votes reported in phase 1 by at least a classic quorum, Q, as far as they had accepted anything
      * @return empty if the coordinator may pick any value
      */
-    public Optional<Value> pick(int answers, Collection<Vote> votes) {
+    public Optional<Value> pick(Collection<Vote> votes) {
         // Let k be the largest vr(a) of all acceptors a in Q, and V the set of all vv(a) with vr(a) = k.
-        Round k = votes.stream().map(Vote::round).max(Round::compareTo).orElse(Round.NONE);
-        Map<Value, Integer> counts = new LinkedHashMap<>();
-        votes.stream()
-                .filter(vote -> vote.round().equals(k))
-                .forEach(vote -> counts.merge(vote.value(), 1, Integer::sum));
         // If k = 0 then v can be any proposed value; if V contains a single element then v is that.
         // Else if some v in V satisfies O4(v) then v is that; else v can be any value, here the most frequent.
-        List<Value> values = List.copyOf(counts.keySet());
-        Optional<Value> obliged = values.stream()
-                .filter(value -> satisfiesO4(counts.get(value), answers))
-                .findFirst();
-        return obliged.or(() -> values.stream().reduce((a, b) -> counts.get(b) > counts.get(a) ? b : a));
+        // By the quorum requirement, a v that satisfies O4(v) has more than half of the votes, so it is that one too.
+        return Vote.mostFrequent(latest(votes)).map(Vote::value);
+    }
+
+    /** Returns the votes of the highest round among them. */
+    private static List<Vote> latest(Collection<Vote> votes) {
+        List<Vote> latest = new ArrayList<>(votes.size());
+        for (Vote vote : votes) {
+            int order =
+                    latest.isEmpty() ? 0 : vote.round().compareTo(latest.get(0).round());
+            if (order > 0) {
+                latest.clear();
+            }
+            if (order >= 0) {
+                latest.add(vote);
+            }
+        }
+        return latest;
     }
 
     /**
@@ -90,12 +96,9 @@ public record Quorums(int members, int fast, int classic) {
      * @param votes the votes reported by those that had accepted anything
      */
     boolean mayBeChosen(Value value, int answers, Collection<Vote> votes) {
-        Round k = votes.stream().map(Vote::round).max(Round::compareTo).orElse(Round.NONE);
-        List<Value> latest = votes.stream()
-                .filter(vote -> vote.round().equals(k))
-                .map(Vote::value)
-                .toList();
-        int accepted = Collections.frequency(latest, value);
+        List<Vote> latest = latest(votes);
+        Round k = latest.isEmpty() ? Round.NONE : latest.get(0).round();
+        int accepted = Collections.frequency(latest, new Vote(k, value));
         return k.isFast() ? satisfiesO4(accepted, answers) : accepted > 0;
     }
 

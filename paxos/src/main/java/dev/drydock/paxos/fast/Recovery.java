@@ -64,10 +64,6 @@ final class Recovery {
                 acceptor = acceptor.mayPromise(higher) ? acceptor.promise(higher) : acceptor;
             }
         }
-        LongMap<Vote> open = acceptor.votes().above(log.decided().lastApplied());
-        for (long slot : open.keys()) {
-            open = log.decided().isDecided(slot) ? open.without(slot) : open;
-        }
-        return acceptor.with(open);
+        return acceptor.with(log.decided().undecided(acceptor.votes()));
     }
 }

@@ -1,7 +1,6 @@
 package dev.drydock.paxos.fast;
 
 import dev.drydock.paxos.Ballot;
-import java.util.Comparator;
 
 /**
  * The number of a round ("Fast Paxos", section 2.1). Each ballot has three consecutive rounds: a classic one, for the
@@ -29,9 +28,6 @@ public record Round(Ballot ballot, Kind kind) implements Comparable<Round> {
         RECOVERY
     }
 
-    private static final Comparator<Round> ORDER =
-            Comparator.comparing(Round::ballot).thenComparing(Round::kind);
-
     static Round classic(Ballot ballot) {
         return new Round(ballot, Kind.CLASSIC);
     }
@@ -51,7 +47,8 @@ public record Round(Ballot ballot, Kind kind) implements Comparable<Round> {
 
     @Override
     public int compareTo(Round other) {
-        return ORDER.compare(this, other);
+        int byBallot = ballot.compareTo(other.ballot);
+        return byBallot != 0 ? byBallot : kind.compareTo(other.kind);
     }
 
     @Override

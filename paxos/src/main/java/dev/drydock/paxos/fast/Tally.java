@@ -1,12 +1,9 @@
 package dev.drydock.paxos.fast;
 
-import dev.drydock.paxos.log.Value;
+import dev.drydock.paxos.Lists;
 import dev.drydock.protocol.NodeId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** The learner of one slot ("Fast Paxos", section 2.1): the latest known vote of each acceptor. */
 public record Tally(List<Cast> casts) {
@@ -18,56 +15,62 @@ public record Tally(List<Cast> casts) {
 
     /** Returns this with an acceptor's vote, unless a vote of a later round is known. */
     public Tally with(NodeId acceptor, Vote vote) {
-        List<Cast> others = new ArrayList<>();
-        for (Cast cast : casts) {
-            if (!cast.acceptor().equals(acceptor)) {
-                others.add(cast);
-            } else if (cast.vote().round().compareTo(vote.round()) >= 0) {
-                return this;
+        int place = placeOf(acceptor);
+        if (place < 0) {
+            return new Tally(Lists.plus(casts, new Cast(acceptor, vote)));
+        }
+        if (casts.get(place).vote().round().compareTo(vote.round()) >= 0) {
+            return this;
+        }
+        List<Cast> others = new ArrayList<>(casts);
+        others.remove(place);
+        return new Tally(Lists.plus(others, new Cast(acceptor, vote)));
+    }
+
+    private int placeOf(NodeId acceptor) {
+        for (int place = 0; place < casts.size(); place++) {
+            if (casts.get(place).acceptor().equals(acceptor)) {
+                return place;
             }
         }
-        others.add(new Cast(acceptor, vote));
-        return new Tally(List.copyOf(others));
+        return -1;
     }
 
     /** Returns the votes of a round. */
     public List<Vote> in(Round round) {
-        return casts.stream()
-                .map(Cast::vote)
-                .filter(vote -> vote.round().equals(round))
-                .toList();
+        List<Vote> votes = new ArrayList<>(casts.size());
+        for (int place = 0; place < casts.size(); place++) {
+            Vote vote = casts.get(place).vote();
+            if (vote.round().equals(round)) {
+                votes.add(vote);
+            }
+        }
+        return votes;
     }
 
     /** Whether an acceptor has voted in a round. */
     public boolean has(NodeId acceptor, Round round) {
-        return casts.stream()
-                .anyMatch(cast ->
-                        cast.acceptor().equals(acceptor) && cast.vote().round().equals(round));
+        int place = placeOf(acceptor);
+        return place >= 0 && casts.get(place).vote().round().equals(round);
     }
 
     /** Returns the number of acceptors with this vote. */
     int count(Vote vote) {
         int count = 0;
-        for (Cast cast : casts) {
-            count += cast.vote().equals(vote) ? 1 : 0;
+        for (int place = 0; place < casts.size(); place++) {
+            count += casts.get(place).vote().equals(vote) ? 1 : 0;
         }
         return count;
     }
 
     /** Returns the largest number of votes for one value in a round. */
     public int agreement(Round round) {
-        Map<Value, Integer> counts = new LinkedHashMap<>();
-        in(round).forEach(vote -> counts.merge(vote.value(), 1, Integer::sum));
-        return counts.values().stream().mapToInt(Integer::intValue).max().orElse(0);
+        return Vote.mostFrequent(in(round)).map(this::count).orElse(0);
     }
 
-    /** A value is chosen when all acceptors of a quorum of a round have accepted it in that round. */
-    public Optional<Value> chosen(Quorums quorums) {
-        Map<Vote, Integer> counts = new LinkedHashMap<>();
-        casts.forEach(cast -> counts.merge(cast.vote(), 1, Integer::sum));
-        return counts.entrySet().stream()
-                .filter(votes -> votes.getValue() >= quorums.of(votes.getKey().round()))
-                .map(votes -> votes.getKey().value())
-                .findFirst();
+    /** Whether the value of a vote is chosen: all acceptors of a quorum of its round have accepted it in that round. */
+    public boolean chooses(Vote vote, Quorums quorums) {
+        int quorum = quorums.of(vote.round());
+        return casts.size() >= quorum && count(vote) >= quorum;
     }
 }

@@ -4,7 +4,6 @@ import dev.drydock.paxos.fast.Coordinator.Leading;
 import dev.drydock.paxos.fast.FastRecord.AcceptedVote;
 import dev.drydock.paxos.fast.FastRecord.PromisedBallot;
 import dev.drydock.paxos.log.DecidedLog;
-import dev.drydock.paxos.log.Decision;
 import dev.drydock.paxos.log.LogKeeper;
 import dev.drydock.paxos.log.ReplicatedLog;
 import dev.drydock.paxos.log.Value;
@@ -36,9 +35,7 @@ final class Upkeep {
         if (after == before) {
             return after;
         }
-        FastState state = after.log().decided() == before.log().decided()
-                ? after
-                : forgetDecided(after, before.log().decided(), effects);
+        FastState state = after.log().decided() == before.log().decided() ? after : forgetDecided(after, effects);
         state = coordinating.leadIfPrepared(state, effects);
         state = proposing.proposeWaiting(state, effects);
         state = watch(state, effects);
@@ -50,22 +47,21 @@ final class Upkeep {
     }
 
     /** Drops everything about decided slots. Requests that lost their slot are queued for another one. */
-    private static FastState forgetDecided(FastState state, DecidedLog before, Effects<FastMessage> effects) {
+    private static FastState forgetDecided(FastState state, Effects<FastMessage> effects) {
         DecidedLog decided = state.log().decided();
-        long applied = decided.lastApplied();
-        LongMap<Vote> votes = state.acceptor().votes().above(applied);
-        LongMap<Tally> tallies = state.tallies().above(applied);
-        for (Decision decision : decided.since(before)) {
-            votes = votes.without(decision.slot());
-            tallies = tallies.without(decision.slot());
-        }
-        FastState rest = state.with(state.acceptor().with(votes)).withTallies(tallies);
-        for (long slot : state.proposed().keys()) {
+        Acceptor acceptor = state.acceptor();
+        FastState rest = state.with(acceptor.with(decided.undecided(acceptor.votes())))
+                .withTallies(decided.undecided(state.tallies()));
+        LongMap<ClientRequest> proposed = state.proposed();
+        long last = decided.lastDecided();
+        for (long slot = proposed.keyAbove(0); slot > 0 && slot <= last; slot = proposed.keyAbove(slot)) {
             if (decided.isDecided(slot)) {
-                rest = forgetProposed(rest, slot, state.proposed().get(slot).orElseThrow(), effects);
+                rest = forgetProposed(rest, slot, proposed.find(slot), effects);
             }
         }
-        return rest.coordinator() instanceof Leading leading ? rest.with(forgetProposals(leading, decided)) : rest;
+        return rest.coordinator() instanceof Leading leading
+                ? rest.with(leading.with(decided.undecided(leading.proposals())))
+                : rest;
     }
 
     private static FastState forgetProposed(
@@ -80,14 +76,6 @@ final class Upkeep {
         }
         return state.withProposed(state.proposed().without(slot))
                 .with(won ? log : log.with(log.pending().lost(request)));
-    }
-
-    private static Leading forgetProposals(Leading leading, DecidedLog decided) {
-        LongMap<Coordinator.Proposal> rest = leading.proposals();
-        for (long slot : leading.proposals().keys()) {
-            rest = decided.isDecided(slot) ? rest.without(slot) : rest;
-        }
-        return leading.with(rest);
     }
 
     private FastState watch(FastState state, Effects<FastMessage> effects) {

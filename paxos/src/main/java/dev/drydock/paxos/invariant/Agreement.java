@@ -1,38 +1,43 @@
 package dev.drydock.paxos.invariant;
 
-import dev.drydock.paxos.invariant.Evidence.Learned;
+import dev.drydock.paxos.invariant.News.Learned;
 import dev.drydock.protocol.NodeId;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Agreement: only a single value is chosen ("Paxos Made Simple", section 2.1), so that no two nodes ever learn
  * different values for one slot. Remembers the values of the slots that are not yet in the snapshots of all nodes.
  *
  * @param <S> the state of one node
+ * @param <B> the numbers of proposals
  * @param <V> the values
  */
-public final class Agreement<S, V> extends Law<S> {
-    private final Evidence<S, ?, V> evidence;
-    private final TreeMap<Long, V> learned = new TreeMap<>();
+public final class Agreement<S, B extends Comparable<B>, V> extends NewsLaw<S, B, V> {
+    private final SlotMemory<V> learned = new SlotMemory<>();
     private final Floor floor = new Floor();
 
     /** Creates the invariant for one run. */
-    public Agreement(Evidence<S, ?, V> evidence) {
-        super("Agreement");
-        this.evidence = evidence;
+    public Agreement(Changes<S, B, V> changes) {
+        super("Agreement", changes, News.LEARNED | News.SNAPSHOT);
     }
 
     @Override
-    protected Optional<String> check(NodeId node, Optional<S> before, S after) {
-        for (Learned<V> now : evidence.learned(before, after)) {
-            V other = floor.covers(now.slot()) ? now.value() : learned.putIfAbsent(now.slot(), now.value());
-            if (other != null && !other.equals(now.value())) {
+    Optional<String> check(NodeId node, S state, News<B, V> news) {
+        Optional<String> broken = compare(node, news);
+        learned.forgetUpTo(floor.with(node, evidence().snapshotSlot(state)));
+        return broken;
+    }
+
+    private Optional<String> compare(NodeId node, News<B, V> news) {
+        for (Learned<V> now : news.learned()) {
+            V other = learned.find(now.slot());
+            if (other == null) {
+                learned.put(now.slot(), now.value());
+            } else if (!other.equals(now.value())) {
                 return Optional.of(node + " learned " + now.value() + " for slot " + now.slot()
                         + ", but another node had learned " + other);
             }
         }
-        floor.raise(node, evidence.snapshotSlot(after), learned);
         return Optional.empty();
     }
 }

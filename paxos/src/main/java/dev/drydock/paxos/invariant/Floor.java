@@ -1,29 +1,21 @@
 package dev.drydock.paxos.invariant;
 
 import dev.drydock.protocol.NodeId;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import dev.drydock.protocol.collection.LongMap;
 
 /** Tracks the last slot that is in the snapshots of all nodes. Invariants need not remember anything up to there. */
-final class Floor {
-    private final TreeMap<NodeId, Long> slots = new TreeMap<>();
-    private long floor;
+public final class Floor {
+    private LongMap<Long> slotsByNode = LongMap.empty();
+    private long lowest;
 
-    /** Records that a node's snapshot ends at a slot, and removes the slots that all snapshots cover. */
-    void raise(NodeId node, long slot, NavigableMap<Long, ?> memory) {
-        Long known = slots.put(node, slot);
+    /** Records that a node's snapshot ends at a slot, and returns the last slot that all known snapshots cover. */
+    public long with(NodeId node, long slot) {
+        Long known = slotsByNode.find(node.number());
         if (known == null || known != slot) {
-            long lowest =
-                    slots.values().stream().mapToLong(Long::longValue).min().orElse(0);
-            if (lowest > floor) {
-                floor = lowest;
-                memory.headMap(floor, true).clear();
-            }
+            slotsByNode = slotsByNode.with(node.number(), slot);
+            lowest = slot;
+            slotsByNode.forEach((number, other) -> lowest = Math.min(lowest, other));
         }
-    }
-
-    /** Whether all snapshots cover a slot. */
-    boolean covers(long slot) {
-        return slot <= floor;
+        return lowest;
     }
 }

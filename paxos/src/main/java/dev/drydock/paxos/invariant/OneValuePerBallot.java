@@ -1,9 +1,8 @@
 package dev.drydock.paxos.invariant;
 
-import dev.drydock.paxos.invariant.Evidence.Accepted;
+import dev.drydock.paxos.invariant.News.Accepted;
 import dev.drydock.protocol.NodeId;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * One Value per Ballot: different proposals have different numbers ("Paxos Made Simple", section 2.2), so that no two
@@ -14,30 +13,48 @@ import java.util.TreeMap;
  * @param <B> the numbers of proposals
  * @param <V> the values
  */
-public final class OneValuePerBallot<S, B extends Comparable<B>, V> extends Law<S> {
-    private final Evidence<S, B, V> evidence;
-    private final TreeMap<Long, TreeMap<B, V>> accepted = new TreeMap<>();
+public final class OneValuePerBallot<S, B extends Comparable<B>, V> extends NewsLaw<S, B, V> {
+    /** A proposal for a slot, and those seen before it; null if there are none. */
+    private record Seen<B, V>(B ballot, V value, Seen<B, V> earlier) {}
+
+    private final SlotMemory<Seen<B, V>> accepted = new SlotMemory<>();
     private final Floor floor = new Floor();
 
     /** Creates the invariant for one run. */
-    public OneValuePerBallot(Evidence<S, B, V> evidence) {
-        super("One Value per Ballot");
-        this.evidence = evidence;
+    public OneValuePerBallot(Changes<S, B, V> changes) {
+        super("One Value per Ballot", changes, News.ACCEPTED | News.SNAPSHOT);
     }
 
     @Override
-    protected Optional<String> check(NodeId node, Optional<S> before, S after) {
-        for (Accepted<B, V> now : evidence.accepted(before, after)) {
-            if (!evidence.isFast(now.ballot()) && !floor.covers(now.slot())) {
-                V other = accepted.computeIfAbsent(now.slot(), slot -> new TreeMap<>())
-                        .putIfAbsent(now.ballot(), now.value());
-                if (other != null && !other.equals(now.value())) {
-                    return Optional.of(node + " accepted " + now.value() + " for slot " + now.slot() + " under ballot "
-                            + now.ballot() + ", but " + other + " had been accepted under the same ballot");
-                }
+    Optional<String> check(NodeId node, S state, News<B, V> news) {
+        Optional<String> broken = compare(node, news);
+        accepted.forgetUpTo(floor.with(node, evidence().snapshotSlot(state)));
+        return broken;
+    }
+
+    private Optional<String> compare(NodeId node, News<B, V> news) {
+        for (Accepted<B, V> now : news.accepted()) {
+            if (evidence().isFast(now.ballot())) {
+                continue;
+            }
+            V other = valueUnder(now.slot(), now.ballot());
+            if (other == null) {
+                accepted.put(now.slot(), new Seen<>(now.ballot(), now.value(), accepted.find(now.slot())));
+            } else if (!other.equals(now.value())) {
+                return Optional.of(node + " accepted " + now.value() + " for slot " + now.slot() + " under ballot "
+                        + now.ballot() + ", but " + other + " had been accepted under the same ballot");
             }
         }
-        floor.raise(node, evidence.snapshotSlot(after), accepted);
         return Optional.empty();
+    }
+
+    /** Returns the value that was first accepted for a slot under a ballot, or null. */
+    private V valueUnder(long slot, B ballot) {
+        for (Seen<B, V> seen = accepted.find(slot); seen != null; seen = seen.earlier()) {
+            if (seen.ballot().compareTo(ballot) == 0) {
+                return seen.value();
+            }
+        }
+        return null;
     }
 }

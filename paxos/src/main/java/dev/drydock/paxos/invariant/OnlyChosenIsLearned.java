@@ -1,14 +1,12 @@
 package dev.drydock.paxos.invariant;
 
-import dev.drydock.paxos.invariant.Evidence.Accepted;
-import dev.drydock.paxos.invariant.Evidence.Learned;
+import dev.drydock.paxos.invariant.News.Accepted;
+import dev.drydock.paxos.invariant.News.Learned;
 import dev.drydock.protocol.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.ToIntBiFunction;
 
 /**
  * Only a Chosen Value is Learned: a process never learns that a value has been chosen unless it actually has been
@@ -21,25 +19,38 @@ import java.util.TreeSet;
  * @param <B> the numbers of proposals
  * @param <V> the values
  */
-public final class OnlyChosenIsLearned<S, B extends Comparable<B>, V> extends Law<S> {
+public final class OnlyChosenIsLearned<S, B extends Comparable<B>, V> extends NewsLaw<S, B, V> {
     private record Vote<B, V>(NodeId acceptor, B ballot, V value) {}
 
-    private final QuorumEvidence<S, B, V> evidence;
-    private final TreeMap<Long, List<Vote<B, V>>> votes = new TreeMap<>();
-    private final TreeSet<Long> learned = new TreeSet<>();
-    private long learnedUpTo;
+    private final ToIntBiFunction<S, B> quorum;
+    private final SlotMemory<List<Vote<B, V>>> votes = new SlotMemory<>();
 
-    /** Creates the invariant for one run. */
-    public OnlyChosenIsLearned(QuorumEvidence<S, B, V> evidence) {
-        super("Only a Chosen Value is Learned");
-        this.evidence = evidence;
+    /** The learned slots after the first that no node has learned; those before it are forgotten. */
+    private final SlotMemory<Boolean> learned = new SlotMemory<>();
+
+    /**
+     * Creates the invariant for one run.
+     *
+     * @param quorum returns the number of acceptors that choose a value under a ballot, as far as a node knows
+     */
+    public OnlyChosenIsLearned(Changes<S, B, V> changes, ToIntBiFunction<S, B> quorum) {
+        super("Only a Chosen Value is Learned", changes, News.ACCEPTED | News.LEARNED);
+        this.quorum = quorum;
     }
 
     @Override
-    public Optional<String> started(NodeId node, S state) {
-        List<Accepted<B, V>> kept = evidence.accepted(Optional.empty(), state);
-        votes.forEach((slot, cast) -> cast.removeIf(vote -> vote.acceptor().equals(node) && isLost(slot, vote, kept)));
-        return check(node, Optional.empty(), state);
+    Optional<String> checkStart(NodeId node, S state, News<B, V> news) {
+        for (long slot = votes.forgotten() + 1; slot <= votes.limit(); slot++) {
+            dropLost(node, slot, news.accepted());
+        }
+        return check(node, state, news);
+    }
+
+    private void dropLost(NodeId node, long slot, List<Accepted<B, V>> kept) {
+        List<Vote<B, V>> cast = votes.find(slot);
+        if (cast != null) {
+            cast.removeIf(vote -> vote.acceptor().equals(node) && isLost(slot, vote, kept));
+        }
     }
 
     private boolean isLost(long slot, Vote<B, V> vote, List<Accepted<B, V>> kept) {
@@ -49,22 +60,18 @@ public final class OnlyChosenIsLearned<S, B extends Comparable<B>, V> extends La
     }
 
     @Override
-    protected Optional<String> check(NodeId node, Optional<S> before, S after) {
-        for (Accepted<B, V> now : evidence.accepted(before, after)) {
+    Optional<String> check(NodeId node, S state, News<B, V> news) {
+        for (Accepted<B, V> now : news.accepted()) {
             if (!isLearned(now.slot())) {
-                List<Vote<B, V>> cast = votes.computeIfAbsent(now.slot(), slot -> new ArrayList<>());
-                Vote<B, V> vote = new Vote<>(node, now.ballot(), now.value());
-                if (!cast.contains(vote)) {
-                    cast.add(vote);
-                }
+                add(now.slot(), new Vote<>(node, now.ballot(), now.value()));
             }
         }
-        for (Learned<V> now : evidence.learned(before, after)) {
+        for (Learned<V> now : news.learned()) {
             if (!isLearned(now.slot())) {
-                if (!isChosen(after, now)) {
+                List<Vote<B, V>> cast = votesFor(now.slot());
+                if (!isChosen(state, now.value(), cast)) {
                     return Optional.of(node + " learned " + now.value() + " for slot " + now.slot()
-                            + ", which no quorum has accepted under one ballot: "
-                            + votes.getOrDefault(now.slot(), List.of()));
+                            + ", which no quorum has accepted under one ballot: " + cast);
                 }
                 remember(now.slot());
             }
@@ -72,29 +79,53 @@ public final class OnlyChosenIsLearned<S, B extends Comparable<B>, V> extends La
         return Optional.empty();
     }
 
-    private boolean isChosen(S learner, Learned<V> learnedValue) {
-        TreeMap<B, SortedSet<NodeId>> acceptors = new TreeMap<>();
-        for (Vote<B, V> vote : votes.getOrDefault(learnedValue.slot(), List.of())) {
-            if (vote.value().equals(learnedValue.value())) {
-                acceptors
-                        .computeIfAbsent(vote.ballot(), ballot -> new TreeSet<>())
-                        .add(vote.acceptor());
+    private List<Vote<B, V>> votesFor(long slot) {
+        if (votes.find(slot) == null) {
+            votes.put(slot, new ArrayList<>());
+        }
+        return votes.find(slot);
+    }
+
+    private void add(long slot, Vote<B, V> vote) {
+        List<Vote<B, V>> cast = votesFor(slot);
+        for (Vote<B, V> known : cast) {
+            if (known.acceptor().equals(vote.acceptor()) && known.equals(vote)) {
+                return;
             }
         }
-        return acceptors.entrySet().stream()
-                .anyMatch(
-                        ballot -> evidence.isQuorum(learner, learnedValue.slot(), ballot.getKey(), ballot.getValue()));
+        cast.add(vote);
+    }
+
+    /** Tries the ballots of the latest votes first, since one of them has usually chosen the value. */
+    private boolean isChosen(S learner, V value, List<Vote<B, V>> cast) {
+        for (int last = cast.size() - 1; last >= 0; last--) {
+            B ballot = cast.get(last).ballot();
+            if (cast.get(last).value().equals(value)
+                    && count(cast, ballot, value) >= quorum.applyAsInt(learner, ballot)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int count(List<Vote<B, V>> cast, B ballot, V value) {
+        int acceptors = 0;
+        for (Vote<B, V> vote : cast) {
+            acceptors += vote.ballot().compareTo(ballot) == 0 && vote.value().equals(value) ? 1 : 0;
+        }
+        return acceptors;
     }
 
     private boolean isLearned(long slot) {
-        return slot <= learnedUpTo || learned.contains(slot);
+        return slot <= learned.forgotten() || learned.find(slot) != null;
     }
 
     private void remember(long slot) {
         votes.remove(slot);
-        learned.add(slot);
-        while (learned.remove(learnedUpTo + 1)) {
-            learnedUpTo++;
+        learned.put(slot, true);
+        while (isLearned(learned.forgotten() + 1)) {
+            learned.forgetUpTo(learned.forgotten() + 1);
         }
+        votes.forgetUpTo(learned.forgotten());
     }
 }

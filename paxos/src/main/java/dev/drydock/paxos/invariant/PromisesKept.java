@@ -1,10 +1,12 @@
 package dev.drydock.paxos.invariant;
 
-import dev.drydock.paxos.invariant.Evidence.Accepted;
-import dev.drydock.paxos.invariant.Evidence.Promised;
+import dev.drydock.paxos.invariant.News.Accepted;
+import dev.drydock.paxos.invariant.News.Learned;
+import dev.drydock.paxos.invariant.News.Promised;
 import dev.drydock.protocol.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Promises Are Kept: an acceptor can accept a proposal numbered n iff it has not responded to a prepare request having a
@@ -15,44 +17,75 @@ import java.util.TreeMap;
  * @param <B> the numbers of proposals
  * @param <V> the values
  */
-public final class PromisesKept<S, B extends Comparable<B>, V> extends Law<S> {
-    private static final long ALL_SLOTS = 0;
+public final class PromisesKept<S, B extends Comparable<B>, V> extends NewsLaw<S, B, V> {
+    /** The promises of one node since it started. */
+    private static final class Promises<B> {
+        private final SlotMemory<B> bySlot = new SlotMemory<>();
+        private B forAllSlots;
 
-    private final Evidence<S, B, V> evidence;
-    private final TreeMap<NodeId, TreeMap<Long, B>> promises = new TreeMap<>();
+        /** Records a promise, and returns the one that it replaces, or null. */
+        B put(long slot, B ballot) {
+            B earlier;
+            if (slot == News.ALL_SLOTS) {
+                earlier = forAllSlots;
+                forAllSlots = ballot;
+            } else {
+                earlier = bySlot.find(slot);
+                bySlot.put(slot, ballot);
+            }
+            return earlier;
+        }
+    }
+
+    private final List<Promises<B>> byNode = new ArrayList<>();
 
     /** Creates the invariant for one run. */
-    public PromisesKept(Evidence<S, B, V> evidence) {
-        super("Promises Are Kept");
-        this.evidence = evidence;
+    public PromisesKept(Changes<S, B, V> changes) {
+        super("Promises Are Kept", changes, News.PROMISED | News.ACCEPTED | News.LEARNED | News.SNAPSHOT);
     }
 
     @Override
-    public Optional<String> started(NodeId node, S state) {
-        promises.put(node, new TreeMap<>());
-        return check(node, Optional.empty(), state);
+    Optional<String> checkStart(NodeId node, S state, News<B, V> news) {
+        while (byNode.size() <= node.number()) {
+            byNode.add(new Promises<>());
+        }
+        Promises<B> promises = new Promises<>();
+        byNode.set(node.number(), promises);
+        promises.bySlot.forgetUpTo(evidence().snapshotSlot(state));
+        return checkPromised(node, promises, news);
     }
 
     @Override
-    protected Optional<String> check(NodeId node, Optional<S> before, S after) {
-        TreeMap<Long, B> promised = promises.get(node);
-        if (before.isPresent()) {
-            for (Accepted<B, V> now : evidence.accepted(before, after)) {
-                if (isAbove(promised.get(now.slot()), now.ballot()) || isAbove(promised.get(ALL_SLOTS), now.ballot())) {
-                    return Optional.of(node + " accepted ballot " + now.ballot() + " for slot " + now.slot()
-                            + ", though it had promised a higher one");
-                }
+    Optional<String> check(NodeId node, S state, News<B, V> news) {
+        Promises<B> promises = byNode.get(node.number());
+        Optional<String> broken = checkAccepted(node, promises, news);
+        Optional<String> lowered = checkPromised(node, promises, news);
+        for (Learned<V> now : news.learned()) {
+            promises.bySlot.remove(now.slot());
+        }
+        promises.bySlot.forgetUpTo(evidence().snapshotSlot(state));
+        return broken.isPresent() ? broken : lowered;
+    }
+
+    private Optional<String> checkAccepted(NodeId node, Promises<B> promises, News<B, V> news) {
+        for (Accepted<B, V> now : news.accepted()) {
+            if (isAbove(promises.bySlot.find(now.slot()), now.ballot())
+                    || isAbove(promises.forAllSlots, now.ballot())) {
+                return Optional.of(node + " accepted ballot " + now.ballot() + " for slot " + now.slot()
+                        + ", though it had promised a higher one");
             }
         }
-        for (Promised<B> now : evidence.promised(before, after)) {
-            B earlier = promised.put(now.slot(), now.ballot());
+        return Optional.empty();
+    }
+
+    private Optional<String> checkPromised(NodeId node, Promises<B> promises, News<B, V> news) {
+        for (Promised<B> now : news.promised()) {
+            B earlier = promises.put(now.slot(), now.ballot());
             if (isAbove(earlier, now.ballot())) {
                 return Optional.of(
                         node + " promised ballot " + now.ballot() + " for slot " + now.slot() + " after " + earlier);
             }
         }
-        evidence.learned(before, after).forEach(now -> promised.remove(now.slot()));
-        promised.subMap(ALL_SLOTS, false, evidence.snapshotSlot(after), true).clear();
         return Optional.empty();
     }
 

@@ -1,11 +1,10 @@
 package dev.drydock.paxos.invariant;
 
-import dev.drydock.paxos.invariant.Evidence.Learned;
+import dev.drydock.paxos.invariant.News.Learned;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
-import java.util.Map;
+import dev.drydock.protocol.collection.LongMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Validity, also called nontriviality: only a value that has been proposed may be chosen ("Paxos Made Simple", section
@@ -14,45 +13,54 @@ import java.util.TreeMap;
  * <p>Remembers the latest command and the latest read of every session, and accepts all earlier ones.
  *
  * @param <S> the state of one node
+ * @param <B> the numbers of proposals
  * @param <V> the values
  */
-public final class Validity<S, V> extends Law<S> {
-    private final Evidence<S, ?, V> evidence;
-    private final TreeMap<Long, ClientRequest> commands = new TreeMap<>();
-    private final TreeMap<Long, ClientRequest> reads = new TreeMap<>();
+public final class Validity<S, B extends Comparable<B>, V> extends NewsLaw<S, B, V> {
+    private LongMap<ClientRequest> commands = LongMap.empty();
+    private LongMap<ClientRequest> reads = LongMap.empty();
 
     /** Creates the invariant for one run. */
-    public Validity(Evidence<S, ?, V> evidence) {
-        super("Validity");
-        this.evidence = evidence;
+    public Validity(Changes<S, B, V> changes) {
+        super("Validity", changes, News.ASKED | News.LEARNED);
     }
 
     @Override
-    protected Optional<String> check(NodeId node, Optional<S> before, S after) {
-        evidence.asked(before, after).forEach(this::remember);
-        for (Learned<V> learned : evidence.learned(before, after)) {
-            for (ClientRequest request : evidence.requests(learned.value())) {
-                if (!wasAsked(request)) {
-                    return Optional.of(node + " learned " + learned.value() + " for slot " + learned.slot()
-                            + ", which no client had requested");
-                }
+    Optional<String> check(NodeId node, S state, News<B, V> news) {
+        for (ClientRequest request : news.asked()) {
+            remember(request);
+        }
+        for (Learned<V> learned : news.learned()) {
+            Optional<ClientRequest> request = evidence().request(learned.value());
+            if (request.isPresent() && !wasAsked(request.get())) {
+                return Optional.of(node + " learned " + learned.value() + " for slot " + learned.slot()
+                        + ", which no client had requested");
             }
         }
         return Optional.empty();
     }
 
     private void remember(ClientRequest request) {
-        kind(request)
-                .merge(request.id().session(), request, (known, news) -> number(news) >= number(known) ? news : known);
+        ClientRequest latest = latest(request);
+        if (latest != null && number(request) < number(latest)) {
+            return;
+        }
+        if (request.command().readOnly()) {
+            reads = reads.with(request.id().session(), request);
+        } else {
+            commands = commands.with(request.id().session(), request);
+        }
     }
 
     private boolean wasAsked(ClientRequest request) {
-        ClientRequest latest = kind(request).get(request.id().session());
+        ClientRequest latest = latest(request);
         return latest != null && (number(request) < number(latest) || request.equals(latest));
     }
 
-    private Map<Long, ClientRequest> kind(ClientRequest request) {
-        return request.command().readOnly() ? reads : commands;
+    /** Returns the latest request of the same session and kind, or null. */
+    private ClientRequest latest(ClientRequest request) {
+        return (request.command().readOnly() ? reads : commands)
+                .find(request.id().session());
     }
 
     private static long number(ClientRequest request) {

@@ -75,16 +75,24 @@ public record DecidedLog(Snapshot snapshot, long firstKept, SharedList<Value> ap
         return new DecidedLog(snapshot, firstKept, longer, rest);
     }
 
-    /** Returns the decisions that are kept here and were unknown in an earlier version. */
-    public List<Decision> since(DecidedLog before) {
-        List<Decision> news = new ArrayList<>();
+    /** Visits the decisions that are kept here and were unknown in an earlier version, in order. */
+    public void forEachSince(DecidedLog before, LongMap.Visitor<Value> visitor) {
         for (long slot = Math.max(before.firstUndecided(), firstKept); slot <= lastApplied(); slot++) {
             if (!before.isDecided(slot)) {
-                news.add(new Decision(slot, applied.get((int) (slot - firstKept))));
+                visitor.visit(slot, applied.get((int) (slot - firstKept)));
             }
         }
-        beyond.forEachChange(before.beyond, (slot, value) -> news.add(new Decision(slot, value)));
-        return news;
+        beyond.forEachChange(before.beyond, visitor);
+    }
+
+    /** Returns a map by slot without the slots that are decided. */
+    public <V> LongMap<V> undecided(LongMap<V> bySlot) {
+        LongMap<V> rest = bySlot.above(lastApplied());
+        long last = beyond.lastKeyOr(0);
+        for (long slot = rest.keyAbove(0); slot > 0 && slot <= last; slot = rest.keyAbove(slot)) {
+            rest = beyond.contains(slot) ? rest.without(slot) : rest;
+        }
+        return rest;
     }
 
     /** Returns all decisions after a slot that are kept. */

@@ -1,5 +1,8 @@
 package dev.drydock.paxos.log;
 
+import dev.drydock.paxos.Lists;
+import dev.drydock.protocol.Effects;
+import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import java.util.List;
 
@@ -18,6 +21,18 @@ public record Group(NodeId self, List<NodeId> members, List<NodeId> peers) {
                 self,
                 List.copyOf(members),
                 members.stream().filter(member -> !member.equals(self)).toList());
+    }
+
+    /** Whether a node is a member other than this one. */
+    public boolean isPeer(NodeId node) {
+        return node.number() != self.number() && Lists.has(members, node);
+    }
+
+    /** Sends one message to all other members. */
+    public <M extends Message> void broadcast(M message, Effects<M> effects) {
+        for (int place = 0; place < peers.size(); place++) {
+            effects.send(peers.get(place), message);
+        }
     }
 
     /** Number of nodes. */

@@ -1,35 +1,33 @@
 package dev.drydock.paxos.log;
 
-import dev.drydock.paxos.invariant.Evidence.Learned;
+import dev.drydock.paxos.invariant.News;
 import dev.drydock.protocol.ClientRequest;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** Shows the invariants what they need from a replicated log. */
 public final class LogEvidence {
     private LogEvidence() {}
 
-    /** Returns what a node has newly learned. */
-    public static List<Learned<Value>> learned(Optional<ReplicatedLog> before, ReplicatedLog after) {
-        List<Learned<Value>> learned = new ArrayList<>();
-        DecidedLog known = before.map(ReplicatedLog::decided).orElse(DecidedLog.EMPTY);
-        for (Decision decision : after.decided().since(known)) {
-            learned.add(new Learned<>(decision.slot(), decision.value()));
-        }
-        return learned;
+    /** Adds all that a node has learned, and all its client requests. */
+    public static void started(ReplicatedLog log, News<?, Value> news) {
+        stepped(new ReplicatedLog(DecidedLog.EMPTY, Pending.NONE, 0, 0), log, news);
     }
 
-    /** Returns a node's new client requests. */
-    public static List<ClientRequest> asked(Optional<ReplicatedLog> before, ReplicatedLog after) {
-        List<ClientRequest> asked = new ArrayList<>();
-        Pending known = before.map(ReplicatedLog::pending).orElse(Pending.NONE);
-        after.pending().sessions().forEachChange(known.sessions(), (session, waiting) -> asked.add(waiting.request()));
-        return asked;
+    /** Adds what a node has newly learned, and its new client requests. */
+    @SuppressWarnings("ReferenceEquality") // what is the same object has not changed
+    public static void stepped(ReplicatedLog before, ReplicatedLog after, News<?, Value> news) {
+        if (after.decided() != before.decided()) {
+            after.decided().forEachSince(before.decided(), news::learn);
+        }
+        if (after.pending().sessions() != before.pending().sessions()) {
+            after.pending()
+                    .sessions()
+                    .forEachChange(before.pending().sessions(), (session, waiting) -> news.ask(waiting.request()));
+        }
     }
 
     /** Returns the client request in a value, if any. */
-    public static List<ClientRequest> requests(Value value) {
-        return value instanceof Value.Asked(ClientRequest request) ? List.of(request) : List.of();
+    public static Optional<ClientRequest> request(Value value) {
+        return value instanceof Value.Asked(ClientRequest request) ? Optional.of(request) : Optional.empty();
     }
 }

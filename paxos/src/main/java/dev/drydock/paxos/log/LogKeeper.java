@@ -187,9 +187,9 @@ public final class LogKeeper<M extends Message> {
         effects.send(node, wrap.apply(new Missing(log.decided().firstUndecided())));
     }
 
-    /** Sends one decision. */
-    public void sendDecision(NodeId to, Decision decision, Effects<M> effects) {
-        effects.send(to, wrap.apply(new Decided(decision.slot(), List.of(decision.value()), false)));
+    /** Returns the message that announces one decision. */
+    public M message(Decision decision) {
+        return wrap.apply(new Decided(decision.slot(), List.of(decision.value()), false));
     }
 
     /** Sends the decision of a slot, and what follows, to a node that is still working on the slot. */
@@ -235,8 +235,9 @@ public final class LogKeeper<M extends Message> {
         Snapshot snapshot = after.decided().snapshot();
         if (snapshot.slot() == before.decided().snapshot().slot()) {
             after.decided()
-                    .since(before.decided())
-                    .forEach(decision -> effects.persist(new LogRecord.DecidedSlot(decision)));
+                    .forEachSince(
+                            before.decided(),
+                            (slot, value) -> effects.persist(new LogRecord.DecidedSlot(new Decision(slot, value))));
             return;
         }
         List<JournalRecord> records = new ArrayList<>();

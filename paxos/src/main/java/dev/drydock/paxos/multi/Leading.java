@@ -159,6 +159,10 @@ final class Leading {
     /** Proposes values for as many slots as the window and phase 1 allow. */
     MultiPaxosState fill(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
         long first = leader.lastSlot() + 1;
+        long settledFrom = state.configurations().latest().from();
+        if (leader.backlog().size() == 0 && first > leader.recoveredSlot() && first >= settledFrom) {
+            return state;
+        }
         long limit = Math.min(state.decided() + options.window(), coveredThrough(state, leader));
         if (first > limit || leader.phase1().decided() >= first) {
             return state;
@@ -176,7 +180,6 @@ final class Leading {
         int taken = (int) Math.min(leader.backlog().size(), limit - first + 1 - values.size());
         values.addAll(leader.backlog().first(taken));
         // Fills the slots up to where a change of acceptors takes effect, even if no commands arrive.
-        long settledFrom = state.configurations().latest().from();
         while (first + values.size() < Math.min(limit + 1, settledFrom)) {
             values.add(new Value.NoOp());
         }

@@ -2,6 +2,7 @@ package dev.drydock.paxos.multi;
 
 import dev.drydock.paxos.Ballot;
 import dev.drydock.paxos.invariant.Agreement;
+import dev.drydock.paxos.invariant.Changes;
 import dev.drydock.paxos.invariant.OneValuePerBallot;
 import dev.drydock.paxos.invariant.PromisesKept;
 import dev.drydock.paxos.invariant.Validity;
@@ -63,13 +64,13 @@ public final class MultiPaxosProvider
 
     @Override
     public List<Invariant<MultiPaxosState>> invariants() {
-        MultiPaxosEvidence evidence = new MultiPaxosEvidence();
+        Changes<MultiPaxosState, Ballot, Value> changes = new Changes<>(new MultiPaxosEvidence());
         return List.of(
-                new Agreement<>(evidence),
-                new Validity<>(evidence),
-                new OneValuePerBallot<>(evidence),
-                new PromisesKept<>(evidence),
-                new ChosenStaysChosen(),
+                new Agreement<>(changes),
+                new Validity<>(changes),
+                new OneValuePerBallot<>(changes),
+                new PromisesKept<>(changes),
+                new ChosenStaysChosen(changes),
                 new OneLeaderPerBallot(),
                 new StateLaws());
     }

@@ -84,7 +84,9 @@ final class Operators {
 
     /** Takes whatever steps of the requested changes are possible. */
     MultiPaxosState proceed(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
-        if (!state.configurations().settled() || !mayForgetOldAcceptors(state, leader)) {
+        boolean nothingToDo =
+                leader.operator().change().isEmpty() && state.configurations().include(state.self());
+        if (nothingToDo || !state.configurations().settled() || !mayForgetOldAcceptors(state, leader)) {
             return state;
         }
         Leader latest = leader;

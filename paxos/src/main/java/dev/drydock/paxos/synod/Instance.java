@@ -10,8 +10,9 @@ public record Instance(Acceptor<Value> acceptor, Optional<Proposer<Value>> propo
     /** An instance in which nothing has happened. */
     public static final Instance FRESH = new Instance(Acceptor.fresh(), Optional.empty(), Learner.idle());
 
+    @SuppressWarnings("ReferenceEquality") // an acceptor that does not change returns itself
     Instance with(Acceptor<Value> changed) {
-        return changed.equals(acceptor) ? this : new Instance(changed, proposer, learner);
+        return changed == acceptor ? this : new Instance(changed, proposer, learner);
     }
 
     Instance with(Proposer<Value> changed) {

@@ -1,8 +1,8 @@
 package dev.drydock.paxos.synod;
 
 import dev.drydock.paxos.Ballot;
+import dev.drydock.paxos.Lists;
 import dev.drydock.protocol.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,12 +34,10 @@ public record Learner<V>(Ballot ballot, Optional<V> value, List<NodeId> acceptor
 
     /** Counts an acceptor that has accepted a proposal; ignores proposals with other numbers. */
     public Learner<V> with(NodeId acceptor, Ballot accepted) {
-        if (!accepted.equals(ballot) || acceptors.contains(acceptor)) {
+        if (!accepted.equals(ballot) || Lists.has(acceptors, acceptor)) {
             return this;
         }
-        List<NodeId> more = new ArrayList<>(acceptors);
-        more.add(acceptor);
-        return new Learner<>(ballot, value, List.copyOf(more));
+        return new Learner<>(ballot, value, Lists.plus(acceptors, acceptor));
     }
 
     /** The chosen value: "a value is chosen when a single proposal with that value has been accepted by a majority". */

@@ -1,8 +1,8 @@
 package dev.drydock.paxos.synod;
 
 import dev.drydock.paxos.Ballot;
+import dev.drydock.paxos.Lists;
 import dev.drydock.protocol.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,14 +54,17 @@ public record Proposer<V>(V wanted, Ballot ballot, Phase phase, List<Promised<V>
         if (hasPromise(promise.acceptor())) {
             return this;
         }
-        List<Promised<V>> more = new ArrayList<>(promises);
-        more.add(promise);
-        return new Proposer<>(wanted, ballot, phase, List.copyOf(more), highest);
+        return new Proposer<>(wanted, ballot, phase, Lists.plus(promises, promise), highest);
     }
 
     /** Whether an acceptor has responded. */
     public boolean hasPromise(NodeId acceptor) {
-        return promises.stream().anyMatch(promise -> promise.acceptor().equals(acceptor));
+        for (int place = 0; place < promises.size(); place++) {
+            if (promises.get(place).acceptor().equals(acceptor)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the acceptors that have responded. */

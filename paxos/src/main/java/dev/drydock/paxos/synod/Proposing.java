@@ -99,7 +99,7 @@ final class Proposing {
         Acceptor<Value> acceptor = instance.acceptor();
         Proposer<Value> proposer = instance.proposer().orElseThrow().prepare(self, acceptor.promisedBallot());
         effects.explain(() -> SynodReasons.prepares(slot, proposer));
-        state.group().peers().forEach(peer -> effects.send(peer, new Prepare(slot, proposer.ballot())));
+        state.group().broadcast(new Prepare(slot, proposer.ballot()), effects);
         effects.persist(new PromisedBallot(slot, proposer.ballot()));
         effects.notifyPersisted(WriteToken.ofPromise(slot, proposer.ballot()));
         return state.with(
@@ -163,7 +163,7 @@ final class Proposing {
             SynodState state, long slot, Proposer<Value> proposer, Effects<SynodMessage> effects) {
         Ballot ballot = proposer.ballot();
         Value value = proposer.value();
-        state.group().peers().forEach(peer -> effects.send(peer, new Accept(slot, ballot, value)));
+        state.group().broadcast(new Accept(slot, ballot, value), effects);
         Instance instance = state.instance(slot).with(proposer).with(Learner.of(ballot, value));
         if (instance.acceptor().mayAccept(ballot)) {
             effects.persist(new AcceptedProposal(slot, ballot, value));
@@ -187,7 +187,7 @@ final class Proposing {
         }
         effects.explain(() -> SynodReasons.isChosen(slot, learner, chosen));
         Decision decision = new Decision(slot, chosen);
-        state.group().peers().forEach(peer -> keeper.sendDecision(peer, decision, effects));
+        state.group().broadcast(keeper.message(decision), effects);
         return state.with(slot, instance.with(learner)).with(keeper.decide(state.log(), decision, effects));
     }
 

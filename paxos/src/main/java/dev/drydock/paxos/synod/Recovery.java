@@ -45,13 +45,7 @@ final class Recovery {
                 instances = replay(instances, own);
             }
         }
-        LongMap<Instance> open = LongMap.empty();
-        for (long slot : instances.keys()) {
-            open = log.decided().isDecided(slot)
-                    ? open
-                    : open.with(slot, instances.get(slot).orElseThrow());
-        }
-        return open;
+        return log.decided().undecided(instances);
     }
 
     private static LongMap<Instance> replay(LongMap<Instance> instances, SynodRecord record) {

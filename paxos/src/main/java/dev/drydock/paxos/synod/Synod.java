@@ -56,7 +56,7 @@ public final class Synod implements Protocol<SynodState, SynodMessage> {
     public SynodState step(SynodState state, Input<SynodMessage> input, Effects<SynodMessage> effects) {
         SynodState next = switch (input) {
             case Input.Receive<SynodMessage> receive ->
-                state.group().peers().contains(receive.from())
+                state.group().isPeer(receive.from())
                         ? onMessage(state, receive.from(), receive.message(), effects)
                         : state;
             case Input.Timeout<SynodMessage> timeout ->

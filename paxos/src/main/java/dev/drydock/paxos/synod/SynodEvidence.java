@@ -1,51 +1,46 @@
 package dev.drydock.paxos.synod;
 
 import dev.drydock.paxos.Ballot;
-import dev.drydock.paxos.invariant.QuorumEvidence;
+import dev.drydock.paxos.invariant.Evidence;
+import dev.drydock.paxos.invariant.News;
 import dev.drydock.paxos.log.LogEvidence;
 import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.ClientRequest;
-import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.collection.LongMap;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 
 /** Shows the invariants what they need from a node. */
-final class SynodEvidence implements QuorumEvidence<SynodState, Ballot, Value> {
+final class SynodEvidence implements Evidence<SynodState, Ballot, Value> {
 
     @Override
-    public List<Promised<Ballot>> promised(Optional<SynodState> before, SynodState after) {
-        List<Promised<Ballot>> promised = new ArrayList<>();
-        after.instances()
-                .forEachChange(
-                        instances(before),
-                        (slot, instance) -> promised.add(
-                                new Promised<>(slot, instance.acceptor().promisedBallot())));
-        return promised;
+    public void started(SynodState state, News<Ballot, Value> news) {
+        compare(LongMap.empty(), state.instances(), news);
+        LogEvidence.started(state.log(), news);
     }
 
     @Override
-    public List<Accepted<Ballot, Value>> accepted(Optional<SynodState> before, SynodState after) {
-        List<Accepted<Ballot, Value>> accepted = new ArrayList<>();
-        LongMap<Instance> known = instances(before);
-        after.instances().forEachChange(known, (slot, instance) -> {
-            Acceptor<Value> acceptor = instance.acceptor();
-            Ballot earlier = known.get(slot).orElse(Instance.FRESH).acceptor().acceptedBallot();
-            if (!acceptor.acceptedBallot().equals(earlier)) {
-                accepted.add(new Accepted<>(
+    public void stepped(SynodState before, SynodState after, News<Ballot, Value> news) {
+        compare(before.instances(), after.instances(), news);
+        LogEvidence.stepped(before.log(), after.log(), news);
+    }
+
+    private static void compare(LongMap<Instance> before, LongMap<Instance> after, News<Ballot, Value> news) {
+        after.forEachDifference(before, (slot, old, now) -> {
+            if (now == null) {
+                return;
+            }
+            Acceptor<Value> earlier = (old == null ? Instance.FRESH : old).acceptor();
+            Acceptor<Value> acceptor = now.acceptor();
+            if (old == null || !acceptor.promisedBallot().equals(earlier.promisedBallot())) {
+                news.promise(slot, acceptor.promisedBallot());
+            }
+            if (!acceptor.acceptedBallot().equals(earlier.acceptedBallot())) {
+                news.accept(
                         slot,
                         acceptor.acceptedBallot(),
-                        acceptor.acceptedValue().orElseThrow()));
+                        acceptor.acceptedValue().orElseThrow());
             }
         });
-        return accepted;
-    }
-
-    @Override
-    public List<Learned<Value>> learned(Optional<SynodState> before, SynodState after) {
-        return LogEvidence.learned(before.map(SynodState::log), after.log());
     }
 
     @Override
@@ -54,21 +49,7 @@ final class SynodEvidence implements QuorumEvidence<SynodState, Ballot, Value> {
     }
 
     @Override
-    public List<ClientRequest> asked(Optional<SynodState> before, SynodState after) {
-        return LogEvidence.asked(before.map(SynodState::log), after.log());
-    }
-
-    @Override
-    public List<ClientRequest> requests(Value value) {
-        return LogEvidence.requests(value);
-    }
-
-    @Override
-    public boolean isQuorum(SynodState node, long slot, Ballot ballot, SortedSet<NodeId> acceptors) {
-        return acceptors.size() >= node.group().majority();
-    }
-
-    private static LongMap<Instance> instances(Optional<SynodState> state) {
-        return state.map(SynodState::instances).orElse(LongMap.empty());
+    public Optional<ClientRequest> request(Value value) {
+        return LogEvidence.request(value);
     }
 }

@@ -1,11 +1,14 @@
 package dev.drydock.paxos.synod;
 
+import dev.drydock.paxos.Ballot;
 import dev.drydock.paxos.invariant.Agreement;
+import dev.drydock.paxos.invariant.Changes;
 import dev.drydock.paxos.invariant.OneValuePerBallot;
 import dev.drydock.paxos.invariant.OnlyChosenIsLearned;
 import dev.drydock.paxos.invariant.PromisesKept;
 import dev.drydock.paxos.invariant.Validity;
 import dev.drydock.paxos.log.LogRecord;
+import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
@@ -48,13 +51,14 @@ public final class SynodProvider implements ProtocolProvider<SynodState, SynodMe
 
     @Override
     public List<Invariant<SynodState>> invariants() {
-        SynodEvidence evidence = new SynodEvidence();
+        Changes<SynodState, Ballot, Value> changes = new Changes<>(new SynodEvidence());
         return List.of(
-                new Agreement<>(evidence),
-                new Validity<>(evidence),
-                new OneValuePerBallot<>(evidence),
-                new PromisesKept<>(evidence),
-                new OnlyChosenIsLearned<>(evidence));
+                new Agreement<>(changes),
+                new Validity<>(changes),
+                new OneValuePerBallot<>(changes),
+                new PromisesKept<>(changes),
+                new OnlyChosenIsLearned<>(
+                        changes, (node, ballot) -> node.group().majority()));
     }
 
     @Override

@@ -68,8 +68,10 @@ public record SynodState(Group group, ReplicatedLog log, LongMap<Instance> insta
 
     /** Number of slots for which this node is proposing. */
     int proposals() {
-        int[] count = {0};
-        instances.forEach((slot, instance) -> count[0] += instance.proposer().isPresent() ? 1 : 0);
-        return count[0];
+        int count = 0;
+        for (long slot = instances.keyAbove(0); slot > 0; slot = instances.keyAbove(slot)) {
+            count += instances.find(slot).proposer().isPresent() ? 1 : 0;
+        }
+        return count;
     }
 }

@@ -17,6 +17,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.collection.LongMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Timers, work after decisions, and the records written at the end of a step. */
 final class Upkeep {
@@ -51,17 +52,18 @@ final class Upkeep {
      */
     private SynodState forgetDecided(SynodState state, Effects<SynodMessage> effects) {
         DecidedLog decided = state.log().decided();
-        SynodState rest = state;
+        LongMap<Instance> instances = state.instances();
+        SynodState rest = state.with(decided.undecided(instances));
         boolean lost = false;
-        for (long slot : state.instances().keys()) {
-            if (!decided.isDecided(slot)) {
+        long last = decided.lastDecided();
+        for (long next = instances.keyAbove(0); next > 0 && next <= last; next = instances.keyAbove(next)) {
+            long slot = next;
+            Optional<Proposer<Value>> proposer = instances.find(slot).proposer();
+            if (proposer.isEmpty() || !decided.isDecided(slot)) {
                 continue;
             }
-            Value wanted = state.instance(slot).proposer().map(Proposer::wanted).orElse(null);
-            rest = rest.with(rest.instances().without(slot));
-            boolean won =
-                    decided.value(slot).filter(value -> value.equals(wanted)).isPresent();
-            if (won) {
+            Value wanted = proposer.get().wanted();
+            if (wanted.equals(decided.value(slot).orElse(null))) {
                 rest = rest.withPreemptions(0);
             } else if (wanted instanceof Value.Asked(ClientRequest request)) {
                 effects.explain(() -> SynodReasons.lost(slot, wanted, decided.value(slot)));
@@ -74,8 +76,7 @@ final class Upkeep {
     }
 
     private SynodState watch(SynodState state, Effects<SynodMessage> effects) {
-        boolean busy = state.log().decided().hasGap() || state.proposals() > 0;
-        if (!busy || state.watch().retransmit()) {
+        if (state.watch().retransmit() || !(state.log().decided().hasGap() || state.proposals() > 0)) {
             return state;
         }
         long nanos = options.retransmit().toNanos();

@@ -103,14 +103,14 @@ class FastPaxosTest {
     /** Figure 2: "k = 0: v can be any proposed value". */
     @Test
     void aCoordinatorIsFreeWhenNothingWasAccepted() {
-        assertThat(Quorums.of(5, 0, 0).pick(3, List.of())).isEmpty();
+        assertThat(Quorums.of(5, 0, 0).pick(List.of())).isEmpty();
     }
 
     /** Figure 2: "V contains a single element: v is that". */
     @Test
     void aCoordinatorPicksTheOnlyValueOfTheLatestRound() {
         List<Vote> votes = all(votes(2, Round.fast(ONE), X), votes(1, Round.classic(TWO), Y));
-        assertThat(Quorums.of(5, 0, 0).pick(3, votes)).contains(Y);
+        assertThat(Quorums.of(5, 0, 0).pick(votes)).contains(Y);
     }
 
     /**
@@ -121,7 +121,7 @@ class FastPaxosTest {
     @Test
     void aCoordinatorPicksTheValueThatMayBeChosen() {
         List<Vote> votes = all(votes(1, Round.fast(ONE), Y), votes(2, Round.fast(ONE), X));
-        assertThat(Quorums.of(5, 0, 0).pick(3, votes)).contains(X);
+        assertThat(Quorums.of(5, 0, 0).pick(votes)).contains(X);
     }
 
     /** At most one value can satisfy O4, by the quorum requirement: the chosen value is the one that is picked. */
@@ -134,7 +134,7 @@ class FastPaxosTest {
             // The first acceptors, as many as a fast quorum, accepted x; all others accepted y.
             int forX = Integer.bitCount(answering & ((1 << quorums.fast()) - 1));
             List<Vote> votes = all(votes(answers - forX, Round.fast(ONE), Y), votes(forX, Round.fast(ONE), X));
-            assertThat(quorums.pick(answers, votes)).contains(X);
+            assertThat(quorums.pick(votes)).contains(X);
         }
     }
 
@@ -158,10 +158,12 @@ class FastPaxosTest {
         Quorums quorums = Quorums.of(4, 0, 0);
         Quorums five = Quorums.of(5, 0, 0);
         Tally three = tally(3, Round.fast(ONE));
-        assertThat(three.chosen(quorums)).contains(X);
-        assertThat(three.chosen(five)).isEmpty();
-        assertThat(tally(3, Round.recovery(ONE)).chosen(five)).contains(X);
-        assertThat(tally(4, Round.fast(ONE)).chosen(five)).contains(X);
+        Vote fast = new Vote(Round.fast(ONE), X);
+        assertThat(three.chooses(fast, quorums)).isTrue();
+        assertThat(three.chooses(fast, five)).isFalse();
+        assertThat(tally(3, Round.recovery(ONE)).chooses(new Vote(Round.recovery(ONE), X), five))
+                .isTrue();
+        assertThat(tally(4, Round.fast(ONE)).chooses(fast, five)).isTrue();
     }
 
     private static Tally tally(int acceptors, Round round) {

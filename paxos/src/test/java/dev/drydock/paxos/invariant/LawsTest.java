@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.schedule.Word;
 import dev.drydock.paxos.Ballot;
-import dev.drydock.paxos.invariant.Evidence.Accepted;
-import dev.drydock.paxos.invariant.Evidence.Learned;
-import dev.drydock.paxos.invariant.Evidence.Promised;
+import dev.drydock.paxos.invariant.News.Accepted;
+import dev.drydock.paxos.invariant.News.Learned;
+import dev.drydock.paxos.invariant.News.Promised;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,20 +38,18 @@ class LawsTest {
             long snapshot,
             List<ClientRequest> asked) {}
 
-    private static final class OfShown implements QuorumEvidence<Shown, Ballot, ClientRequest> {
+    private static final class OfShown implements Evidence<Shown, Ballot, ClientRequest> {
         @Override
-        public List<Promised<Ballot>> promised(Optional<Shown> before, Shown after) {
-            return after.promised();
+        public void started(Shown state, News<Ballot, ClientRequest> news) {
+            state.promised().forEach(each -> news.promise(each.slot(), each.ballot()));
+            state.accepted().forEach(each -> news.accept(each.slot(), each.ballot(), each.value()));
+            state.learned().forEach(each -> news.learn(each.slot(), each.value()));
+            state.asked().forEach(news::ask);
         }
 
         @Override
-        public List<Accepted<Ballot, ClientRequest>> accepted(Optional<Shown> before, Shown after) {
-            return after.accepted();
-        }
-
-        @Override
-        public List<Learned<ClientRequest>> learned(Optional<Shown> before, Shown after) {
-            return after.learned();
+        public void stepped(Shown before, Shown after, News<Ballot, ClientRequest> news) {
+            started(after, news);
         }
 
         @Override
@@ -61,18 +58,8 @@ class LawsTest {
         }
 
         @Override
-        public List<ClientRequest> asked(Optional<Shown> before, Shown after) {
-            return after.asked();
-        }
-
-        @Override
-        public List<ClientRequest> requests(ClientRequest value) {
-            return List.of(value);
-        }
-
-        @Override
-        public boolean isQuorum(Shown node, long slot, Ballot ballot, SortedSet<NodeId> acceptors) {
-            return acceptors.size() >= 2;
+        public Optional<ClientRequest> request(ClientRequest value) {
+            return Optional.of(value);
         }
 
         @Override
@@ -80,6 +67,8 @@ class LawsTest {
             return ballot.round() == 9;
         }
     }
+
+    private final Changes<Shown, Ballot, ClientRequest> changes = new Changes<>(new OfShown());
 
     private static Shown learned(long slot, ClientRequest value) {
         return new Shown(List.of(), List.of(), List.of(new Learned<>(slot, value)), 0, List.of());
@@ -107,7 +96,7 @@ class LawsTest {
 
     @Test
     void agreementIsBrokenByTwoValuesForOneSlot() {
-        Invariant<Shown> law = new Agreement<>(new OfShown());
+        Invariant<Shown> law = new Agreement<>(changes);
         assertThat(step(law, N1, learned(1, A))).isEmpty();
         assertThat(step(law, N2, learned(2, B))).isEmpty();
         assertThat(step(law, N2, learned(1, A))).isEmpty();
@@ -117,7 +106,7 @@ class LawsTest {
 
     @Test
     void agreementForgetsWhatAllSnapshotsCover() {
-        Invariant<Shown> law = new Agreement<>(new OfShown());
+        Invariant<Shown> law = new Agreement<>(changes);
         assertThat(law.started(N1, NOTHING)).isEmpty();
         assertThat(law.started(N2, NOTHING)).isEmpty();
         assertThat(step(law, N1, learned(1, A))).isEmpty();
@@ -129,7 +118,7 @@ class LawsTest {
 
     @Test
     void validityIsBrokenByWhatNobodyAskedFor() {
-        Invariant<Shown> law = new Validity<>(new OfShown());
+        Invariant<Shown> law = new Validity<>(changes);
         assertThat(step(law, N1, asked(A))).isEmpty();
         assertThat(step(law, N2, learned(1, A))).isEmpty();
         assertThat(step(law, N2, learned(2, B))).isPresent();
@@ -141,7 +130,7 @@ class LawsTest {
 
     @Test
     void oneValuePerBallotIsBrokenByTwoValuesInAClassicBallotOnly() {
-        Invariant<Shown> law = new OneValuePerBallot<>(new OfShown());
+        Invariant<Shown> law = new OneValuePerBallot<>(changes);
         assertThat(step(law, N1, accepted(1, ONE, A))).isEmpty();
         assertThat(step(law, N2, accepted(1, TWO, B))).isEmpty();
         assertThat(step(law, N3, accepted(2, ONE, B))).isEmpty();
@@ -153,7 +142,7 @@ class LawsTest {
 
     @Test
     void aPromiseIsBrokenByALowerOneAndByAcceptingLess() {
-        Invariant<Shown> law = new PromisesKept<>(new OfShown());
+        Invariant<Shown> law = new PromisesKept<>(changes);
         assertThat(law.started(N1, NOTHING)).isEmpty();
         assertThat(step(law, N1, promised(1, TWO))).isEmpty();
         assertThat(step(law, N1, accepted(1, TWO, A))).isEmpty();
@@ -164,7 +153,7 @@ class LawsTest {
 
     @Test
     void aPromiseForAllSlotsHoldsForEachOfThem() {
-        Invariant<Shown> law = new PromisesKept<>(new OfShown());
+        Invariant<Shown> law = new PromisesKept<>(changes);
         assertThat(law.started(N1, NOTHING)).isEmpty();
         assertThat(step(law, N1, promised(0, TWO))).isEmpty();
         assertThat(step(law, N1, accepted(7, ONE, A))).isPresent();
@@ -172,7 +161,7 @@ class LawsTest {
 
     @Test
     void learningIsBrokenByAValueThatNoQuorumHasAccepted() {
-        Invariant<Shown> law = new OnlyChosenIsLearned<>(new OfShown());
+        Invariant<Shown> law = new OnlyChosenIsLearned<>(changes, (node, ballot) -> 2);
         assertThat(step(law, N1, accepted(1, ONE, A))).isEmpty();
         assertThat(step(law, N2, accepted(1, TWO, A))).isEmpty();
         assertThat(step(law, N1, learned(1, A))).isPresent();
@@ -182,7 +171,7 @@ class LawsTest {
 
     @Test
     void whatACrashLostWasNotAccepted() {
-        Invariant<Shown> law = new OnlyChosenIsLearned<>(new OfShown());
+        Invariant<Shown> law = new OnlyChosenIsLearned<>(changes, (node, ballot) -> 2);
         assertThat(step(law, N1, accepted(1, ONE, A))).isEmpty();
         assertThat(step(law, N2, accepted(1, ONE, A))).isEmpty();
         assertThat(law.started(N2, NOTHING)).isEmpty();

@@ -4,6 +4,8 @@ import static dev.drydock.paxos.log.Requests.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.protocol.Bytes;
+import dev.drydock.protocol.collection.LongMap;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +24,8 @@ class DecidedLogTest {
         DecidedLog filled = log.with(new Decision(2, B));
         assertThat(filled.lastApplied()).isEqualTo(3);
         assertThat(filled.hasGap()).isFalse();
-        assertThat(filled.since(log)).containsExactly(new Decision(2, B));
-        assertThat(filled.since(DecidedLog.EMPTY))
+        assertThat(since(log, filled)).containsExactly(new Decision(2, B));
+        assertThat(since(DecidedLog.EMPTY, filled))
                 .containsExactly(new Decision(1, A), new Decision(2, B), new Decision(3, C));
     }
 
@@ -39,7 +41,7 @@ class DecidedLogTest {
         assertThat(trimmed.isDecided(5)).isTrue();
         assertThat(trimmed.value(6)).contains(A);
         assertThat(trimmed.lastApplied()).isEqualTo(10);
-        assertThat(trimmed.since(log)).isEmpty();
+        assertThat(since(log, trimmed)).isEmpty();
     }
 
     @Test
@@ -50,7 +52,26 @@ class DecidedLogTest {
                 .with(new Decision(6, C));
         DecidedLog installed = log.installed(new Snapshot(3, Bytes.EMPTY));
         assertThat(installed.lastApplied()).isEqualTo(4);
-        assertThat(installed.since(log)).isEqualTo(List.of());
+        assertThat(since(log, installed)).isEqualTo(List.of());
         assertThat(installed.lastDecided()).isEqualTo(6);
+    }
+
+    private static List<Decision> since(DecidedLog before, DecidedLog after) {
+        List<Decision> decisions = new ArrayList<>();
+        after.forEachSince(before, (slot, value) -> decisions.add(new Decision(slot, value)));
+        return decisions;
+    }
+
+    @Test
+    void leavesOnlyTheUndecidedSlotsOfAMap() {
+        DecidedLog log = DecidedLog.EMPTY
+                .with(new Decision(1, B))
+                .with(new Decision(3, B))
+                .with(new Decision(40, B));
+        LongMap<String> bySlot = LongMap.empty();
+        for (long slot : List.of(1L, 2L, 3L, 39L, 40L, 41L)) {
+            bySlot = bySlot.with(slot, "x");
+        }
+        assertThat(log.undecided(bySlot).keys()).containsExactly(2L, 39L, 41L);
     }
 }

@@ -164,11 +164,7 @@ public final class LongMap<V> {
         if (root == null) {
             throw new IllegalStateException("an empty map has no first key");
         }
-        Node node = root;
-        while (node.shift > 0) {
-            node = (Node) node.children[0];
-        }
-        return node.first + Integer.numberOfTrailingZeros(node.bitmap);
+        return firstKey(root);
     }
 
     /** Returns the last number in order, or {@code none} if the map is empty. */
@@ -183,6 +179,11 @@ public final class LongMap<V> {
         return node.first + MASK - Integer.numberOfLeadingZeros(node.bitmap);
     }
 
+    /** Returns the first number that is greater than this one; -1 if there is none. No number may be negative. */
+    public long keyAbove(long key) {
+        return root == null ? -1 : keyAbove(root, key);
+    }
+
     /** Returns this map with a value for a number; the same map if it already contains that very object. */
     public LongMap<V> with(long key, V value) {
         return withRoot(put(root, key, Objects.requireNonNull(value)));
@@ -193,7 +194,10 @@ public final class LongMap<V> {
         return withRoot(put(root, key, null));
     }
 
-    /** Returns the entries with numbers greater than this one. The map must not contain negative numbers. */
+    /**
+     * Returns the entries with numbers greater than this one; the same map if that is all of them. The map must not
+     * contain negative numbers.
+     */
     public LongMap<V> above(long key) {
         return withRoot(above(root, key));
     }
@@ -204,12 +208,15 @@ public final class LongMap<V> {
     }
 
     /** Visits the entries that are new or have another value than in an earlier version. */
+    @SuppressWarnings("ReferenceEquality") // what is shared is alike
     public void forEachChange(LongMap<V> before, Visitor<? super V> visitor) {
-        forEachDifference(before, (key, old, now) -> {
-            if (now != null) {
-                visitor.visit(key, now);
-            }
-        });
+        if (root != null && root != before.root) {
+            forEachDifference(before, (key, old, now) -> {
+                if (now != null) {
+                    visitor.visit(key, now);
+                }
+            });
+        }
     }
 
     /** Visits all differences from an earlier version. */
@@ -231,6 +238,31 @@ public final class LongMap<V> {
 
     private static int digit(long key, int shift) {
         return (int) (key >>> shift) & MASK;
+    }
+
+    private static long firstKey(Node tree) {
+        Node node = tree;
+        while (node.shift > 0) {
+            node = (Node) node.children[0];
+        }
+        return node.first + Integer.numberOfTrailingZeros(node.bitmap);
+    }
+
+    private static long keyAbove(Node node, long key) {
+        if (node.first > key) {
+            return firstKey(node);
+        }
+        if (!node.spans(key)) {
+            return -1;
+        }
+        int digit = digit(key, node.shift);
+        long within = node.shift > 0 && node.child(digit) instanceof Node child ? keyAbove(child, key) : -1;
+        int later = node.bitmap & (-2 << digit);
+        if (within >= 0 || later == 0) {
+            return within;
+        }
+        int next = Integer.numberOfTrailingZeros(later);
+        return node.shift == 0 ? node.first + next : firstKey((Node) node.child(next));
     }
 
     /** Returns the tree with the value of a number replaced, or removed if it is null. */
@@ -257,6 +289,7 @@ public final class LongMap<V> {
                 one.size + other.size);
     }
 
+    @SuppressWarnings("ReferenceEquality") // only saves copies
     private static Node above(Node node, long key) {
         if (node == null || node.first > key) {
             return node;
@@ -267,6 +300,9 @@ public final class LongMap<V> {
         int digit = digit(key, node.shift);
         Node part = node.shift == 0 ? null : above((Node) node.child(digit), key);
         int bitmap = (node.bitmap & (-2 << digit)) | (part == null ? 0 : 1 << digit);
+        if (bitmap == node.bitmap && (part == null || part == node.children[0])) {
+            return node;
+        }
         int length = node.children.length;
         Object[] kept = Arrays.copyOfRange(node.children, length - Integer.bitCount(bitmap), length);
         if (part != null) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -78,10 +79,10 @@ class LongMapTest {
         assertThat(shown).isEqualTo(expected);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 500)
     void keepsWhatIsAbove(
-            @ForAll @Size(max = 50) List<@IntRange(min = 0, max = 60) Integer> numbers,
-            @ForAll @IntRange(min = -1, max = 61) int floor) {
+            @ForAll @Size(max = 50) List<@IntRange(min = 0, max = 1_100) Integer> numbers,
+            @ForAll @IntRange(min = -1, max = 1_101) int floor) {
         LongMap<String> map = LongMap.empty();
         TreeMap<Long, String> oracle = new TreeMap<>();
         for (int number : numbers) {
@@ -89,6 +90,10 @@ class LongMapTest {
             oracle.put((long) number, "v");
         }
         assertThat(entries(map.above(floor))).isEqualTo(oracle.tailMap((long) floor, false));
+        assertThat(map.keyAbove(floor)).isEqualTo(Objects.requireNonNullElse(oracle.higherKey((long) floor), -1L));
+        if (oracle.floorKey((long) floor) == null) {
+            assertThat(map.above(floor)).isSameAs(map);
+        }
         if (!oracle.isEmpty()) {
             assertThat(map.firstKey()).isEqualTo(oracle.firstKey());
             assertThat(map.lastKeyOr(-1)).isEqualTo(oracle.lastKey());

@@ -1,12 +1,20 @@
 package dev.drydock.paxos.multi.invariant;
 
 import dev.drydock.paxos.Ballot;
+import dev.drydock.paxos.Lists;
+import dev.drydock.paxos.invariant.Changes;
+import dev.drydock.paxos.invariant.Floor;
+import dev.drydock.paxos.invariant.News;
+import dev.drydock.paxos.invariant.News.Accepted;
+import dev.drydock.paxos.invariant.News.Learned;
+import dev.drydock.paxos.invariant.SlotMemory;
 import dev.drydock.paxos.multi.MultiPaxosState;
 import dev.drydock.paxos.multi.log.Proposal;
 import dev.drydock.paxos.multi.log.Value;
 import dev.drydock.paxos.multi.role.Leader;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +29,24 @@ public final class ChosenStaysChosen implements Invariant<MultiPaxosState> {
 
     private record Chosen(Ballot ballot, Value value) {}
 
+    private final transient Changes<MultiPaxosState, Ballot, Value> changes;
     private final SlotMemory<Chosen> chosen = new SlotMemory<>();
-    private final SlotMemory<Proposals> proposed = new SlotMemory<>();
+    private final SlotMemory<List<Accepted<Ballot, Value>>> proposed = new SlotMemory<>();
+    private final Floor floor = new Floor();
+
+    /** Creates the invariant for one run. */
+    public ChosenStaysChosen(Changes<MultiPaxosState, Ballot, Value> changes) {
+        this.changes = changes;
+    }
 
     @Override
     public String name() {
         return "Chosen Stays Chosen (P2b)";
+    }
+
+    @Override
+    public Optional<Watch<MultiPaxosState>> watches() {
+        return changes.watch(News.ACCEPTED | News.LEARNED | News.SNAPSHOT);
     }
 
     @Override
@@ -37,70 +57,60 @@ public final class ChosenStaysChosen implements Invariant<MultiPaxosState> {
 
     @Override
     public Optional<String> stepped(NodeId node, MultiPaxosState before, MultiPaxosState after) {
-        List<String> broken = new ArrayList<>();
-        if (leadsOn(before, after)) {
-            checkChosen(before, after, broken);
-        }
-        if (after.role() instanceof Leader) {
-            checkProposed(node, before, after, broken);
-        }
+        Optional<String> broken = after.role() instanceof Leader ? check(node, before, after) : Optional.empty();
         forgetTrimmed(node, after);
-        return broken.stream().findFirst();
+        return broken;
     }
 
     private void forgetTrimmed(NodeId node, MultiPaxosState state) {
-        chosen.forgetTrimmed(node, state);
-        proposed.forgetTrimmed(node, state);
+        long trimmed = floor.with(node, state.log().trimmed());
+        chosen.forgetUpTo(trimmed);
+        proposed.forgetUpTo(trimmed);
     }
 
-    private static boolean leadsOn(MultiPaxosState before, MultiPaxosState after) {
-        return before.role() instanceof Leader
-                && after.role() instanceof Leader
-                && before.promisedBallot().equals(after.promisedBallot());
-    }
-
-    private void checkChosen(MultiPaxosState before, MultiPaxosState after, List<String> broken) {
-        Ballot ballot = after.promisedBallot();
-        long first = Math.max(before.decided(), after.log().trimmed()) + 1;
-        for (long slot = first; slot <= after.decided(); slot++) {
-            boolean inThisBallot = before.log()
-                    .open()
-                    .get(slot)
-                    .filter(proposal -> proposal.ballot().equals(ballot))
-                    .isPresent();
-            if (!inThisBallot || chosen.of(slot).isPresent() || chosen.isForgotten(slot)) {
-                continue;
-            }
-            Value value = after.log().get(slot);
-            chosen.put(slot, new Chosen(ballot, value));
-            for (Proposal later :
-                    proposed.of(slot).orElse(new Proposals(List.of())).seen()) {
-                if (later.ballot().isAfter(ballot) && !later.value().equals(value)) {
-                    broken.add(sentence(later, slot, ballot, value));
+    private Optional<String> check(NodeId node, MultiPaxosState before, MultiPaxosState leader) {
+        News<Ballot, Value> news = changes.between(before, leader);
+        Ballot ballot = leader.promisedBallot();
+        List<String> broken = new ArrayList<>();
+        if (before.role() instanceof Leader && before.promisedBallot().equals(ballot)) {
+            for (Learned<Value> learned : news.learned()) {
+                Proposal own = before.log().open().find(learned.slot());
+                if (own != null && own.ballot().equals(ballot) && chosen.find(learned.slot()) == null) {
+                    checkChosen(learned.slot(), new Chosen(ballot, learned.value()), broken);
                 }
+            }
+        }
+        for (Accepted<Ballot, Value> proposal : news.accepted()) {
+            if (proposal.ballot().proposer() == node.number()) {
+                checkProposed(proposal, broken);
+            }
+        }
+        return broken.isEmpty() ? Optional.empty() : Optional.of(broken.get(0));
+    }
+
+    private void checkChosen(long slot, Chosen found, List<String> broken) {
+        chosen.put(slot, found);
+        List<Accepted<Ballot, Value>> seen = proposed.find(slot);
+        if (seen != null) {
+            for (Accepted<Ballot, Value> proposal : seen) {
+                compare(proposal, found, broken);
             }
         }
     }
 
-    private void checkProposed(NodeId node, MultiPaxosState before, MultiPaxosState after, List<String> broken) {
-        after.log().open().forEachChange(before.log().open(), (slot, proposal) -> {
-            if (proposal.ballot().proposer() != node.number()) {
-                return;
-            }
-            Proposals known = proposed.of(slot).orElse(new Proposals(List.of()));
-            proposed.put(slot, known.with(proposal));
-            Optional<Chosen> decided = chosen.of(slot);
-            if (decided.isPresent()
-                    && proposal.ballot().isAfter(decided.get().ballot())
-                    && !proposal.value().equals(decided.get().value())) {
-                broken.add(sentence(
-                        proposal, slot, decided.get().ballot(), decided.get().value()));
-            }
-        });
+    private void checkProposed(Accepted<Ballot, Value> proposal, List<String> broken) {
+        List<Accepted<Ballot, Value>> seen = proposed.find(proposal.slot());
+        proposed.put(proposal.slot(), seen == null ? List.of(proposal) : Lists.plus(seen, proposal));
+        Chosen found = chosen.find(proposal.slot());
+        if (found != null) {
+            compare(proposal, found, broken);
+        }
     }
 
-    private static String sentence(Proposal proposal, long slot, Ballot ballot, Value value) {
-        return "in ballot " + proposal.ballot() + " " + proposal.value() + " was proposed for slot " + slot
-                + ", though " + value + " was chosen in ballot " + ballot;
+    private static void compare(Accepted<Ballot, Value> proposal, Chosen found, List<String> broken) {
+        if (proposal.ballot().isAfter(found.ballot()) && !proposal.value().equals(found.value())) {
+            broken.add("in ballot " + proposal.ballot() + " " + proposal.value() + " was proposed for slot "
+                    + proposal.slot() + ", though " + found.value() + " was chosen in ballot " + found.ballot());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.paxos.multi.membership;
 
+import dev.drydock.paxos.Lists;
 import dev.drydock.protocol.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ public record Configurations(List<Configuration> inOrder) {
     /** Whether a node is an acceptor of the next slot or of a later one. */
     public boolean include(NodeId node) {
         for (int place = 0; place < inOrder.size(); place++) {
-            if (inOrder.get(place).members().contains(node)) {
+            if (Lists.has(inOrder.get(place).members(), node)) {
                 return true;
             }
         }

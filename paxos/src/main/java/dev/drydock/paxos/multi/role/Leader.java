@@ -47,6 +47,7 @@ public record Leader(
         Lease lease,
         Operator operator)
         implements MultiPaxosRole, LeaderBuilder.With {
+    private static final Progress NO_PROGRESS = Progress.unknown(1, 0);
 
     /** Returns a leader that has just completed phase 1, with all slots before this one known to be chosen. */
     public static Leader elected(NodeId self, Phase1 phase1, Configurations configurations, long firstSlot) {
@@ -125,7 +126,7 @@ public record Leader(
 
     /** Returns the progress of a peer; that of a node without any progress if it is not a peer. */
     public Progress progressOf(NodeId peer) {
-        return progress.get(peer).orElse(Progress.unknown(1, 0));
+        return progress.get(peer).orElse(NO_PROGRESS);
     }
 
     @Override

@@ -45,6 +45,9 @@ public record Snapshots(
 
     /** The last slot of the latest snapshot, taken or requested; 0 if there is none. */
     public long lastSlot() {
-        return taking.map(Taking::slot).or(() -> latest.map(Snapshot::slot)).orElse(0L);
+        if (taking.isPresent()) {
+            return taking.get().slot();
+        }
+        return latest.isPresent() ? latest.get().slot() : 0;
     }
 }
