@@ -21,6 +21,7 @@ import net.jqwik.api.constraints.Size;
 class TallyTest {
     private static final Quorums QUORUMS = Quorums.of(5, 0, 0);
     private static final Ballot BALLOT = new Ballot(1, 1);
+    private static final List<Round> ROUNDS = List.of(Round.classic(BALLOT), Round.fast(BALLOT), Round.recovery(BALLOT));
 
     /** Each number stands for one of five acceptors, one of three values and one of three rounds. */
     @Property(tries = 200)
@@ -29,7 +30,7 @@ class TallyTest {
         Map<NodeId, Vote> latest = new LinkedHashMap<>();
         for (int cast : casts) {
             NodeId acceptor = new NodeId(1 + cast % 5);
-            Round round = new Round(BALLOT, Round.Kind.values()[cast / 15]);
+            Round round = ROUNDS.get(cast / 15);
             Vote vote = new Vote(
                     round, new Value.Asked(new ClientRequest(new RequestId(cast / 5 % 3, 1), Word.write("x"))));
             if (!latest.containsKey(acceptor)
