@@ -63,8 +63,13 @@ final class EventOrder {
 
     /** Returns how many of the sorted times are earlier than the given one. */
     private static int before(long[] sorted, long time) {
+        return before(sorted, sorted.length, time);
+    }
+
+    /** Like the other method, for the first {@code size} times. */
+    static int before(long[] sorted, int size, long time) {
         int low = 0;
-        int high = sorted.length;
+        int high = size;
         while (low < high) {
             int middle = (low + high) >>> 1;
             if (sorted[middle] < time) {

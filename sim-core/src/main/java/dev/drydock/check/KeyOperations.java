@@ -46,7 +46,8 @@ final class KeyOperations {
         }
     }
 
-    private static boolean matters(Operation operation, FailedCas reading) {
+    /** Returns false for an operation that neither changes nor reveals anything. */
+    static boolean matters(Operation operation, FailedCas reading) {
         return switch (operation.outcome()) {
             case OK -> true;
             case INFO -> !(operation.action() instanceof Action.Read);

@@ -94,6 +94,10 @@ final class KeySearches {
             return Search.Result.UNDECIDED;
         }
         if (searches[key] == null) {
+            if (QuickOrder.of(keys.get(key), options).isPresent()) {
+                results[key] = Search.Result.ORDERED;
+                return results[key];
+            }
             searches[key] = new Search(KeyHistoryBuilder.build(keys.get(key), options));
         }
         Budget budget = new Budget(steps, this::hasToStop);

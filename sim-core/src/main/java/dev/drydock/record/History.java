@@ -3,18 +3,25 @@ package dev.drydock.record;
 import java.util.List;
 
 /**
- * All operations of all clients of a run.
+ * The operations of all clients of a trial.
  *
  * @param operations in ascending order of {@link Operation#invokedNanos}
  * @param places where the clients are, in turn: process p is at place p modulo their number; empty if all are at one place
+ * @param omitted number of later operations that were checked but not kept, because the trial was long. If there are any,
+ *     the operations that were in progress when the first of them began have an unknown outcome
  */
-public record History(List<Operation> operations, List<String> places) {
+public record History(List<Operation> operations, List<String> places, long omitted) {
     public History {
         operations = List.copyOf(operations);
         places = List.copyOf(places);
     }
 
-    /** Creates the history of clients at one place. */
+    /** Creates a whole history. */
+    public History(List<Operation> operations, List<String> places) {
+        this(operations, places, 0);
+    }
+
+    /** Creates the whole history of clients at one place. */
     public History(List<Operation> operations) {
         this(operations, List.of());
     }

@@ -21,4 +21,12 @@ public interface MeasureProvider {
                 ? OptionalDouble.of(counted.getAsDouble() / trial.seconds())
                 : counted;
     }
+
+    /**
+     * Returns true if {@link #value} may read the history, so that all of it must be kept. Return false to let long trials
+     * keep only its beginning, and need no more memory than short ones.
+     */
+    default boolean readsHistory() {
+        return true;
+    }
 }

@@ -6,14 +6,14 @@ import dev.drydock.record.Outcome;
 import java.util.Optional;
 
 /** The values that operations see and store. */
-final class Seen {
+public final class Seen {
     /** The value of an object that was never written. */
     static final String NIL = "nil";
 
     private Seen() {}
 
     /** Returns the value that an operation certainly saw; empty if it saw none. */
-    static Optional<String> value(Operation operation) {
+    public static Optional<String> value(Operation operation) {
         if (operation.outcome() != Outcome.OK) {
             return Optional.empty();
         }
@@ -25,7 +25,7 @@ final class Seen {
     }
 
     /** Returns the value that an operation stores if it takes effect; empty if it changes nothing. */
-    static Optional<String> made(Operation operation) {
+    public static Optional<String> made(Operation operation) {
         return switch (operation.action()) {
             case Action.Read read -> Optional.empty();
             case Action.Write write -> Optional.of(write.value());

@@ -1,6 +1,7 @@
 package dev.drydock.record.course;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -25,6 +26,14 @@ final class Backlog {
         this.part = Math.max(1, end / 2 / PARTS);
         this.start = Math.max(0, end - PARTS * part);
         this.inFlight = new IntervalMeans(start, part, end);
+    }
+
+    /** Returns the times at which {@link #grows(Waiting, long)} divides a load that ends at this time. */
+    static long[] bounds(long end) {
+        Backlog backlog = new Backlog(end);
+        long[] bounds = new long[PARTS + 1];
+        Arrays.setAll(bounds, i -> backlog.start + i * backlog.part);
+        return bounds;
     }
 
     IntervalMeans inFlight() {

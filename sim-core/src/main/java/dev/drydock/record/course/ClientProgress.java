@@ -27,7 +27,7 @@ public record ClientProgress(long lastDisturbance, boolean hindered, String dist
     public Verdict verdict(OperationStats operations, long end) {
         Waiting waiting = operations.waiting();
         long answered = waiting.answeredAfter(lastDisturbance);
-        long stalled = waiting.begunAfter(waiting.lastAnswer());
+        long stalled = waiting.stalled();
         String since = lastDisturbance < 0 ? "" : " after the last " + disturbance;
         if (answered > 0 && stalled < STALLED) {
             return Verdict.held(NAME, new Evidence(answered, "answer"), "%s" + since);

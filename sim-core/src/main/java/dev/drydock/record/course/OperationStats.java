@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -134,6 +135,18 @@ public final class OperationStats {
         if (operation.outcome() == Outcome.INFO) {
             ofKind.unanswered.add(now - operation.intendedNanos());
             unanswered.add(now - operation.intendedNanos());
+        }
+    }
+
+    /**
+     * Summarizes early operations if many are kept, so that the memory of a long trial does not grow.
+     *
+     * @param settled all operations that began before this time have ended
+     * @param lastDisturbance supplies {@link ClientProgress#lastDisturbance} as it is now
+     */
+    public void limitMemory(long settled, LongSupplier lastDisturbance) {
+        if (waiting.isFull()) {
+            waiting.summarize(new Window(warmup, end, end), settled, lastDisturbance.getAsLong());
         }
     }
 

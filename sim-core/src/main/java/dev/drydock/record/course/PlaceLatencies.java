@@ -11,27 +11,54 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 
 /**
  * The latencies and losses of operations by the place of their client. It keeps each time and sorts them at the end: a
- * histogram for each place and kind would take megabytes in every trial, and the history takes far more than these times.
+ * histogram for each place and kind would take megabytes in every trial. Only a long trial changes to histograms.
  */
 final class PlaceLatencies {
     private static final int READ = 0;
     private static final int WRITE = 1;
     private static final int CAS = 2;
 
+    /** Number of operations up to which every time is kept. */
+    private static final int MOST_KEPT = 1_000_000;
+
+    private static final int SIGNIFICANT_DIGITS = 3;
+
     private final SortedMap<String, Tally[]> byPlace = new TreeMap<>();
 
     /** The tallies of each site of clients; sites at the same place share them. */
     private final Tally[][] bySite;
 
-    /** A growing list of times. */
+    private long recorded;
+
+    /** A growing list of times, which a histogram may replace. */
     private static final class Times {
         private long[] nanos = new long[0];
         private int size;
 
+        /** Null while the times are kept. */
+        private Histogram histogram;
+
+        void summarize() {
+            histogram = new Histogram(SIGNIFICANT_DIGITS);
+            for (int i = 0; i < size; i++) {
+                histogram.recordValue(nanos[i]);
+            }
+            nanos = null;
+        }
+
+        boolean isEmpty() {
+            return histogram == null ? size == 0 : histogram.getTotalCount() == 0;
+        }
+
         void add(long time) {
+            if (histogram != null) {
+                histogram.recordValue(time);
+                return;
+            }
             if (size == nanos.length) {
                 nanos = Arrays.copyOf(nanos, 2 * size + 16);
             }
@@ -61,6 +88,12 @@ final class PlaceLatencies {
 
     /** Records the end of an operation that began after the warm-up. */
     void ended(long now, Operation operation) {
+        if (recorded++ == MOST_KEPT) {
+            byPlace.values().stream().flatMap(Arrays::stream).forEach(tally -> {
+                tally.succeeded.summarize();
+                tally.unanswered.summarize();
+            });
+        }
         int kind = operation.action() instanceof Action.Read
                 ? READ
                 : operation.action() instanceof Action.Write ? WRITE : CAS;
@@ -96,7 +129,7 @@ final class PlaceLatencies {
     void measureWithUnanswered(Map<String, Double> measures) {
         byPlace.forEach((place, all) -> PlaceMeasures.KINDS.forEach(kind -> {
             List<Tally> tallies = of(kind, all);
-            if (tallies.stream().anyMatch(tally -> tally.unanswered.size > 0)) {
+            if (tallies.stream().anyMatch(tally -> !tally.unanswered.isEmpty())) {
                 List<Times> times = tallies.stream()
                         .flatMap(tally -> Stream.of(tally.succeeded, tally.unanswered))
                         .toList();
@@ -110,10 +143,16 @@ final class PlaceLatencies {
     }
 
     private static void figures(String name, List<Times> parts, Map<String, Double> measures) {
-        long[] sorted = new long[parts.stream().mapToInt(part -> part.size).sum()];
-        if (sorted.length == 0) {
+        if (parts.stream().allMatch(Times::isEmpty)) {
             return;
         }
+        if (parts.getFirst().histogram != null) {
+            Histogram all = new Histogram(SIGNIFICANT_DIGITS);
+            parts.forEach(part -> all.add(part.histogram));
+            LatencyFigures.measure(name, PlaceMeasures.FIGURES, all, all.getMean(), measures);
+            return;
+        }
+        long[] sorted = new long[parts.stream().mapToInt(part -> part.size).sum()];
         int filled = 0;
         for (Times part : parts) {
             System.arraycopy(part.nanos, 0, sorted, filled, part.size);

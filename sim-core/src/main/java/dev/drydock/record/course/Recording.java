@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.RunningCheck;
 import dev.drydock.record.Track;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ public final class Recording {
     private final List<Track> tracks = new ArrayList<>();
     private final List<Accounting> accounts = new ArrayList<>();
     private final Map<String, Double> withUnanswered = new TreeMap<>();
+    private RunningCheck check;
+    private long omitted;
 
     /** Adds a quantity over time. */
     public void add(Track track) {
@@ -37,5 +40,21 @@ public final class Recording {
     /** Returns whether all requests are accounted for; empty if the trial has neither clients nor traffic. */
     public Optional<Verdict> accounted() {
         return accounts.isEmpty() ? Optional.empty() : Optional.of(Accounting.verdict(accounts));
+    }
+
+    /** Records that the history was checked while the trial ran, and how many of its operations were not kept. */
+    public void checked(RunningCheck finished, long notKept) {
+        check = finished;
+        omitted = notKept;
+    }
+
+    /** Returns the check of the history; empty if that is still to be made. */
+    public Optional<RunningCheck> check() {
+        return Optional.ofNullable(check);
+    }
+
+    /** Returns {@link dev.drydock.record.History#omitted}. */
+    public long omitted() {
+        return omitted;
     }
 }

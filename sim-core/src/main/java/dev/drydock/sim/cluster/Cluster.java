@@ -58,7 +58,7 @@ final class Cluster<S, M extends Message> {
         Surroundings around = resident == null ? plain : plain.replicating(resident::machine);
         InvariantChecks<S> invariants =
                 new InvariantChecks<>(protocol.provider().invariants(), around.nodes(), tracing.witness());
-        recorder = new Recorder<>(spec, invariants, around);
+        recorder = new Recorder<>(spec, invariants, around, this::lastDisturbance);
         addNodes(group, protocol, around, resident == null ? recorder : resident.hearing(recorder));
         if (resident != null) {
             resident.settle(around, nodes, recorder::remarked);

@@ -21,6 +21,7 @@ import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.ArrivalSpec;
+import dev.drydock.sim.workload.HistoryLimit;
 import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,13 @@ public final class ClusterRun<S, M extends Message> implements Part {
             Tracing tracing,
             Resident resident) {
         return new ClusterRun<>(spec, protocol, simulation, tracing, resident);
+    }
+
+    /** Limits the history of the clients, if there are any, before the start. */
+    public void limit(HistoryLimit limit) {
+        if (cluster.clients != null) {
+            cluster.clients.limit(limit);
+        }
     }
 
     /** Boots the nodes and starts everything else. */
@@ -210,6 +218,9 @@ public final class ClusterRun<S, M extends Message> implements Part {
 
     @Override
     public void record(Recording recording) {
+        if (cluster.clients != null) {
+            cluster.clients.record(recording);
+        }
         if (cluster.clients != null && !isOver()) {
             cluster.recorder.operations.record(cluster.clients.begun(), cluster.clients.outstanding(), recording);
         }
@@ -270,7 +281,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
 
     @Override
     public List<Operation> operations() {
-        return cluster.clients == null ? List.of() : cluster.clients.history().operations();
+        return cluster.clients == null ? List.of() : cluster.clients.operations();
     }
 
     /** Adds the latencies of operations, by kind; nothing without clients. */

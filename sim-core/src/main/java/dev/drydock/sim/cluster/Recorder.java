@@ -19,8 +19,10 @@ import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.operator.OperatorObserver;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.OperationObserver;
+import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -31,6 +33,8 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     private final Tracing tracing;
     private final int[] downBands;
     private final int[] pauseBands;
+    private final LongSupplier lastDisturbance;
+    private final long giveUpNanos;
     private int operatorBand = -1;
     /** When a node last halted; -1 if none did. */
     long lastHalt = -1;
@@ -41,7 +45,9 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     final TimelineRecorder course = new TimelineRecorder();
 
     /** Creates the recorder of one trial; without clients it keeps no statistics of operations. */
-    Recorder(ClusterSpec spec, InvariantChecks<S> invariants, Surroundings around) {
+    Recorder(ClusterSpec spec, InvariantChecks<S> invariants, Surroundings around, LongSupplier lastDisturbance) {
+        this.lastDisturbance = lastDisturbance;
+        this.giveUpNanos = spec.workload().map(WorkloadSpec::giveUpNanos).orElse(0L);
         this.simulation = around.simulation();
         this.nodes = around.nodes();
         this.invariants = invariants;
@@ -129,6 +135,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     @Override
     public void ended(Operation operation, int attempts, Supplier<String> delay) {
         operations.ended(simulation.now(), operation, attempts, delay);
+        operations.limitMemory(simulation.now() - giveUpNanos, lastDisturbance);
         tracing.hash().fold(operation.completedNanos());
         tracing.hash().fold(operation.outcome().name());
         String value = switch (operation.action()) {

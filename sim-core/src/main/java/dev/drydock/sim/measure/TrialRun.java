@@ -6,6 +6,7 @@ import dev.drydock.record.History;
 import dev.drydock.record.MachineReplicas;
 import dev.drydock.record.Operation;
 import dev.drydock.record.ReplicaPoint;
+import dev.drydock.record.RunningCheck;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
@@ -242,6 +243,7 @@ public final class TrialRun {
                             .flatMap(part -> part.missing().stream())
                             .toList()));
         }
+        recording.check().ifPresent(check -> verdicts.add(check.verdict()));
         timeline.sort(Comparator.comparingLong(TimelineEvent::timeNanos));
         TrialRecord record = new TrialRecord(
                 number,
@@ -258,9 +260,14 @@ public final class TrialRun {
                 replicas,
                 censored,
                 machines,
-                null,
+                recording.check().flatMap(RunningCheck::conflict).orElse(null),
                 recording.tracks());
-        return new TrialOutcome(record, new History(operations, places), latencies, counts, recording.withUnanswered());
+        return new TrialOutcome(
+                record,
+                new History(operations, places, recording.omitted()),
+                latencies,
+                counts,
+                recording.withUnanswered());
     }
 
     /** The verdict on progress stays the last. */

@@ -24,12 +24,12 @@ final class ClientProcess extends StoreClient {
 
     int key;
 
+    /** Position of the operation in the history. */
+    long position;
+
     private final Clients clients;
     private final Supplier<String> delay = this::delay;
     private ClientRequest request;
-
-    /** Position of the operation in the history. */
-    private int position;
 
     private long began;
     private int attempts;
@@ -41,7 +41,7 @@ final class ClientProcess extends StoreClient {
     }
 
     /** Starts an operation, which will be at this position in the history. */
-    Operation begin(int at) {
+    void begin(long at) {
         operations++;
         source.draw(this);
         long sequence = nextSequence(action instanceof Action.Read);
@@ -49,6 +49,10 @@ final class ClientProcess extends StoreClient {
         position = at;
         began = world().now();
         attempts = 0;
+    }
+
+    /** Returns the operation in progress, with an unknown outcome. */
+    Operation unfinished() {
         return operation(action, Long.MAX_VALUE, Outcome.INFO);
     }
 

@@ -6,9 +6,9 @@ import dev.drydock.engine.node.ClientReply;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.RequestId;
-import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TraceEvent.What;
+import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.network.Network;
@@ -50,7 +50,7 @@ public final class Clients extends Entity implements Network.Receiver {
     private final OperationSource shared;
     private final List<ClientProcess> processes = new ArrayList<>();
     private final IdleClients<ClientProcess> idle;
-    private final List<Operation> history = new ArrayList<>();
+    private final OperationLog log = new OperationLog(processes);
     private final BitSet answering = new BitSet();
     private int outstanding;
 
@@ -104,8 +104,8 @@ public final class Clients extends Entity implements Network.Receiver {
     }
 
     /** Returns the number of operations started. */
-    public int begun() {
-        return history.size();
+    public long begun() {
+        return log.size();
     }
 
     /** Returns the number of nodes that have answered an operation. */
@@ -113,9 +113,19 @@ public final class Clients extends Entity implements Network.Receiver {
         return answering.cardinality();
     }
 
-    /** Returns all operations so far; those in progress have an unknown outcome. */
-    public History history() {
-        return new History(history);
+    /** Limits the history, before the load starts. */
+    public void limit(HistoryLimit limit) {
+        log.limit(limit);
+    }
+
+    /** Returns the operations so far, as far as they are kept; those in progress have an unknown outcome. */
+    public List<Operation> operations() {
+        return log.operations();
+    }
+
+    /** Records the check of a history that has exceeded its limit, after the trial. */
+    public void record(Recording recording) {
+        log.record(recording);
     }
 
     @Override
@@ -160,7 +170,7 @@ public final class Clients extends Entity implements Network.Receiver {
     }
 
     private void begin(ClientProcess process) {
-        history.add(process.begin(history.size()));
+        process.begin(log.begin());
         outstanding++;
         simulation.progressed();
         process.ask();
@@ -180,10 +190,10 @@ public final class Clients extends Entity implements Network.Receiver {
     }
 
     /** Called when an operation has ended. */
-    void ended(int position, Operation operation, int attempts, Supplier<String> delay) {
+    void ended(long position, Operation operation, int attempts, Supplier<String> delay) {
         outstanding--;
         simulation.progressed();
-        history.set(position, operation);
+        log.end(position, operation);
         observer.ended(operation, attempts, delay);
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.record.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,5 +48,43 @@ class WaitingTest {
 
             assertThat(waiting.longest(10, 100).nanos()).as("%s", spans).isEqualTo(longest(spans, 10, 100));
         }
+    }
+
+    @Test
+    void aSummaryChangesNoAnswer() {
+        Random random = new Random(2);
+        for (int round = 0; round < 300; round++) {
+            Window window = new Window(round % 2 * 500, 4_000, 1);
+            Waiting whole = new Waiting();
+            Waiting summarized = new Waiting();
+            long disturbance = -1;
+            boolean answers = random.nextBoolean();
+            for (long now = 100; now < 4_100; now += random.nextInt(40)) {
+                answers ^= random.nextInt(30) == 0;
+                disturbance = random.nextInt(100) == 0 ? now : disturbance;
+                long start = now - random.nextInt(100);
+                whole.add(start, now, answers);
+                summarized.add(start, now, answers);
+                if (random.nextInt(20) == 0) {
+                    summarized.summarize(window, now - 100, disturbance);
+                }
+            }
+            assertThat(answers(summarized, window, disturbance)).isEqualTo(answers(whole, window, disturbance));
+            assertThat(summarized.meanNumber(1_234, 2_345)).isCloseTo(whole.meanNumber(1_234, 2_345), within(0.01));
+        }
+    }
+
+    private static List<Object> answers(Waiting waiting, Window window, long disturbance) {
+        List<Object> answers = new ArrayList<>(List.of(
+                waiting.longest(window.warmupNanos(), window.endNanos()),
+                waiting.answeredAfter(disturbance),
+                waiting.givenUpAfter(disturbance),
+                waiting.lastAnswer(),
+                waiting.stalled()));
+        for (long bound : Backlog.bounds(window.endNanos())) {
+            answers.addAll(
+                    List.of(waiting.meanNumber(0, bound), waiting.begunAfter(bound), waiting.answeredAfter(bound)));
+        }
+        return answers;
     }
 }

@@ -4,7 +4,7 @@ import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.trial.TrialSpec;
-import dev.drydock.trial.Trials;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -29,7 +29,8 @@ public final class ReplayedTrial {
      */
     public static TrialOutcome run(
             TrialSpec spec, long seed, int number, Consumer<TraceEvent> trace, BooleanSupplier unwanted) {
-        CheckedTrial trial = TrialChecks.of(Trials.run(spec, seed, number, trace, unwanted));
+        CheckedTrial trial =
+                TrialChecks.of(TrialChecks.prepare(spec, seed, trace, List.of()).run(seed, number, unwanted));
         return new TrialOutcome(trial.record(), trial.history(), trial.latencies());
     }
 }

@@ -13,6 +13,7 @@ import dev.drydock.scenario.Measuring;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
+import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.TrialSpec;
 import java.io.IOException;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * All trials of all variants of a scenario, and their results. Trials are given out and merged in the order of the
@@ -169,6 +171,11 @@ public abstract class Run {
                 next++, variant, specs.get(variant), tallies.get(variant).seedOf(slot.number()), slot.number());
     }
 
+    /** Creates a trial that has not started. */
+    final TrialRun prepare(Planned planned) {
+        return TrialChecks.prepare(planned.spec(), planned.seed(), null, protocols.measureProviders());
+    }
+
     /** Checks a finished trial and drops what is not kept of it. */
     final CheckedTrial checked(Planned planned, TrialOutcome outcome) {
         return TrialChecks.kept(outcome, planned.spec(), planned.variant(), planned.number(), protocols);
@@ -281,9 +288,10 @@ public abstract class Run {
         return warmupNanos;
     }
 
-    /** Decisions made during the run about settings that the scenario leaves open, in whole sentences. */
+    /** Decisions made during the run about settings that the scenario leaves open, and what was not kept, in whole sentences. */
     public final synchronized List<String> notes() {
-        return List.copyOf(notes);
+        return Stream.concat(notes.stream(), TrialChecks.note(firstHistory()).stream())
+                .toList();
     }
 
     /** The results so far of every variant with at least one trial. */
@@ -309,7 +317,7 @@ public abstract class Run {
         return tallies.getLast().withUnanswered(measure);
     }
 
-    /** The operations of the clients in the very first trial. */
+    /** The operations of the clients in the very first trial; of a long one, only the first. */
     public final synchronized History firstHistory() {
         return tallies.get(0).firstHistory();
     }

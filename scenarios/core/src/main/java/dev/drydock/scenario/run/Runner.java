@@ -3,7 +3,6 @@ package dev.drydock.scenario.run;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
-import dev.drydock.trial.Trials;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 
@@ -51,7 +50,7 @@ public final class Runner extends Run {
 
     /** Simulates and checks a trial; it ends soon after the run is abandoned. */
     CheckedTrial simulate(Planned trial) {
-        return checked(trial, Trials.run(trial.spec(), trial.seed(), trial.number(), null, () -> abandoned));
+        return checked(trial, prepare(trial).run(trial.seed(), trial.number(), () -> abandoned));
     }
 
     @Override

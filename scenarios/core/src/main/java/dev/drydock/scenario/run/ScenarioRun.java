@@ -15,7 +15,6 @@ import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
-import dev.drydock.trial.Trials;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -267,7 +266,8 @@ public final class ScenarioRun {
                 loaded.variants().stream().map(ScenarioRun::once).toList(),
                 protocols,
                 1,
-                (spec, first, one) -> Trials.run(spec, seed, number),
+                (spec, first, one) -> TrialChecks.prepare(spec, seed, null, protocols.measureProviders())
+                        .run(seed, number, () -> false),
                 RunProgress.SILENT));
     }
 

@@ -4,7 +4,6 @@ import dev.drydock.record.TrialOutcome;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.sim.measure.TrialRun;
-import dev.drydock.trial.Trials;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +71,7 @@ public final class SlicedRunner extends Run {
         }
         try {
             if (trial == null) {
-                trial = Trials.of(planned.spec(), planned.seed(), null);
+                trial = prepare(planned);
             }
             Optional<TrialOutcome> outcome = trial.advance(EVENTS, planned.seed(), planned.number());
             if (outcome.isPresent()) {

@@ -1,18 +1,67 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.check.cause.HistoryResult;
+import dev.drydock.check.running.RunningLinearizability;
 import dev.drydock.record.CheckedTrial;
+import dev.drydock.record.Checks;
+import dev.drydock.record.History;
+import dev.drydock.record.MeasureProvider;
+import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.sim.cluster.ClusterRun;
+import dev.drydock.sim.measure.Part;
+import dev.drydock.sim.measure.TrialRun;
+import dev.drydock.sim.workload.HistoryLimit;
 import dev.drydock.trial.TrialSpec;
+import dev.drydock.trial.Trials;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Checks trials that have ended. */
+/** Checks the histories of trials: that of a short one when it has ended, that of a long one while it runs. */
 final class TrialChecks {
+    /** The most operations of a short trial, and those that are kept of a long one: about 35 MB. */
+    private static final int MOST_KEPT = 250_000;
+
+    /** Number of operations between two checks of a long trial. */
+    private static final int PIECE = 50_000;
+
     private TrialChecks() {}
+
+    /**
+     * Creates a trial that has not started, and whose history is checked while it runs if it gets long.
+     *
+     * @param trace receives every event; null for none
+     * @param measures of plug-ins; the whole history is kept if one of them may read it
+     */
+    static TrialRun prepare(TrialSpec spec, long seed, Consumer<TraceEvent> trace, List<MeasureProvider> measures) {
+        TrialRun run = Trials.of(spec, seed, trace);
+        for (Part part : run.parts()) {
+            if (part instanceof ClusterRun<?, ?> group) {
+                boolean keepsAll = measures.stream().anyMatch(MeasureProvider::readsHistory);
+                group.limit(new HistoryLimit(MOST_KEPT, PIECE, new RunningLinearizability(), keepsAll));
+            }
+        }
+        return run;
+    }
+
+    /** Says what is missing in the history that a run keeps; empty if nothing is. */
+    static Optional<String> note(History first) {
+        int kept = first.operations().size();
+        return first.omitted() == 0
+                ? Optional.empty()
+                : Optional.of(String.format(
+                        Locale.ROOT,
+                        "The check of linearizability received all %,d operations of the first trial, but history.edn"
+                                + " has only the first %,d.",
+                        kept + first.omitted(),
+                        kept));
+    }
 
     /**
      * Adds the measures of plug-ins, checks the history, and drops what a run does not keep of this trial.
@@ -30,10 +79,10 @@ final class TrialChecks {
         return variant == 0 && number == 1;
     }
 
-    /** Checks the history of a trial, if it has clients. */
+    /** Checks the history of a trial, if it has clients and was not checked while it ran. */
     static CheckedTrial of(TrialOutcome outcome) {
         TrialRecord record = outcome.record();
-        if (!outcome.history().operations().isEmpty()) {
+        if (!outcome.history().operations().isEmpty() && !isChecked(outcome)) {
             HistoryResult result = HistoryResult.of(outcome.history());
             List<Verdict> verdicts = new ArrayList<>(record.verdicts());
             verdicts.add(result.verdict());
@@ -41,5 +90,10 @@ final class TrialChecks {
                     record.withVerdicts(verdicts).withConflict(result.conflict().orElse(null));
         }
         return new CheckedTrial(record, outcome.history(), outcome.latencies(), outcome.withUnanswered());
+    }
+
+    private static boolean isChecked(TrialOutcome outcome) {
+        return outcome.record().verdicts().stream()
+                .anyMatch(verdict -> verdict.name().equals(Checks.LINEARIZABLE));
     }
 }

@@ -12,7 +12,6 @@ import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.trial.TrialSpec;
-import dev.drydock.trial.Trials;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -50,7 +49,9 @@ public final class TrialSimulator implements TrialSource {
         TrialId id = order.id();
         Scenario scenario = scenario(id, variant(order));
         TrialSpec spec = scenario.trial(protocols);
-        TrialOutcome outcome = Trials.run(spec, TrialSeeds.of(scenario.seed(), id.number()), id.number());
+        long seed = TrialSeeds.of(scenario.seed(), id.number());
+        TrialOutcome outcome = TrialChecks.prepare(spec, seed, null, protocols.measureProviders())
+                .run(seed, id.number(), () -> false);
         return new TrialResult(id, TrialChecks.kept(outcome, spec, id.variant() - 1, id.number(), protocols));
     }
 

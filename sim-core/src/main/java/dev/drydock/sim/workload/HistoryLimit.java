@@ -1,0 +1,13 @@
+package dev.drydock.sim.workload;
+
+import dev.drydock.record.RunningCheck;
+
+/**
+ * What becomes of the history of a long trial.
+ *
+ * @param operations a trial with more than this number is long; at least 1
+ * @param piece number of operations between two checks of a long trial; at least 1
+ * @param check receives all operations of a long trial
+ * @param keepsAll false to keep only the first {@code operations}
+ */
+public record HistoryLimit(int operations, int piece, RunningCheck check, boolean keepsAll) {}

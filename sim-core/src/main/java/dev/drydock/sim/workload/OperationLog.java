@@ -1,0 +1,102 @@
+package dev.drydock.sim.workload;
+
+import dev.drydock.record.Operation;
+import dev.drydock.record.course.Recording;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The operations of a trial in order of invocation. Beyond a {@link HistoryLimit}, they are checked piece by piece. */
+final class OperationLog {
+    private final List<ClientProcess> processes;
+
+    /** The operations that were not passed to the check for good; null for one in progress. */
+    private List<Operation> recent = new ArrayList<>();
+
+    /** The earlier operations if all are kept; otherwise the history at the time of the first check. */
+    private final List<Operation> kept = new ArrayList<>();
+
+    private long passed;
+    private int checkAt = -1;
+    private HistoryLimit limit;
+    private boolean isLong;
+
+    /** @param processes all that exist at any time */
+    OperationLog(List<ClientProcess> processes) {
+        this.processes = processes;
+    }
+
+    /** Sets a limit, before the first operation. */
+    void limit(HistoryLimit to) {
+        limit = to;
+        checkAt = to.operations();
+    }
+
+    /** Adds an operation that is about to begin, and returns its position. */
+    long begin() {
+        if (recent.size() == checkAt) {
+            checkPiece();
+        }
+        recent.add(null);
+        return size() - 1;
+    }
+
+    void end(long position, Operation operation) {
+        recent.set((int) (position - passed), operation);
+    }
+
+    long size() {
+        return passed + recent.size();
+    }
+
+    private void checkPiece() {
+        List<Operation> all = recentSoFar();
+        int inProgress = recent.indexOf(null);
+        int ended = inProgress < 0 ? all.size() - 1 : inProgress;
+        while (ended > 0 && all.get(ended - 1).invokedNanos() == all.get(ended).invokedNanos()) {
+            ended--;
+        }
+        limit.check().add(all.subList(0, ended), all.subList(ended, all.size()));
+        if (limit.keepsAll()) {
+            kept.addAll(all.subList(0, ended));
+        } else if (!isLong) {
+            kept.addAll(all);
+        }
+        isLong = true;
+        recent = new ArrayList<>(recent.subList(ended, recent.size()));
+        passed += ended;
+        checkAt = recent.size() + Math.max(limit.piece(), recent.size());
+    }
+
+    private List<Operation> recentSoFar() {
+        List<Operation> all = new ArrayList<>(recent);
+        for (ClientProcess process : processes) {
+            if (process.action != null) {
+                all.set((int) (process.position - passed), process.unfinished());
+            }
+        }
+        return all;
+    }
+
+    /** Returns the operations that are kept; those in progress have an unknown outcome. */
+    List<Operation> operations() {
+        if (!isLong) {
+            return recentSoFar();
+        }
+        List<Operation> all = new ArrayList<>(kept);
+        if (limit.keepsAll()) {
+            all.addAll(recentSoFar());
+        }
+        return all;
+    }
+
+    /** Checks the last piece of a long trial that has ended, and records the result. */
+    void record(Recording recording) {
+        if (isLong) {
+            if (checkAt >= 0) {
+                limit.check().add(recentSoFar(), List.of());
+                checkAt = -1;
+            }
+            recording.checked(limit.check(), limit.keepsAll() ? 0 : size() - kept.size());
+        }
+    }
+}
