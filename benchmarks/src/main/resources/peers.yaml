@@ -7,7 +7,8 @@
 #   sides     its values, the lab's own first, with their names in the table
 #   column    another parameter, with a column for each of its values
 #   heading   of such a column; {} is the value
-#   flags     for JMH, each with its value: how many turns each process has
+#   flags     for JMH, each with its value: how many turns each process has. A heap must have been touched before
+#             the turns, here or by the benchmark's @Fork, or they measure page faults
 #   seconds   a round takes about so long on two cores
 
 - title: PHOLD
@@ -23,7 +24,7 @@
     QUAD_HEAP: 4-ary heap
   column: pending
   heading: "{} pending"
-  flags: [-wi, "1", -w, 1s, -i, "3"]
+  flags: [-wi, "1", -w, 1s, -i, "3", -jvmArgsAppend, "-XX:+AlwaysPreTouch"]
   seconds: 40
 
 - title: Every event sets a timer again
@@ -36,7 +37,7 @@
     DSOL: DSOL
   column: timers
   heading: "{} timers"
-  flags: [-wi, "1", -w, 1s, -i, "3"]
+  flags: [-wi, "1", -w, 1s, -i, "3", -jvmArgsAppend, "-XX:+AlwaysPreTouch"]
   seconds: 45
 
 - title: Raft in one process
@@ -49,8 +50,8 @@
     MICRORAFT_ONE_THREAD: MicroRaft, one thread
   column: inFlight
   heading: "{} in flight"
-  flags: [-wi, "2", -w, 1s, -i, "20"]
-  seconds: 30
+  flags: [-wi, "4", -w, 1s, -i, "40"]
+  seconds: 55
 
 - title: A single queue (M/M/1)
   unit: requests
@@ -61,5 +62,5 @@
     SSJ: SSJ
     SSJ_OUR_DRAWS: SSJ with Drydock's random numbers
     DSOL: DSOL
-  flags: [-wi, "1", -w, 1s, -i, "4"]
+  flags: [-wi, "1", -w, 1s, -i, "4", -jvmArgsAppend, "-XX:+AlwaysPreTouch"]
   seconds: 10

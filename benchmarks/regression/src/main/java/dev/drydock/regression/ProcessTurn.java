@@ -15,6 +15,7 @@ import java.util.Map;
  * @param counts other exact counts of an operation by name, such as simulated events
  * @param withFixtures whether the processor time includes that of fixtures, which are not part of the score
  * @param parts times besides the score by name: of the methods of a group, and of the tail of sampled times
+ * @param pageFaults pages of memory that the process used for the first time in the whole turn; 0 if unknown
  */
 public record ProcessTurn(
         int side,
@@ -26,7 +27,8 @@ public record ProcessTurn(
         double bytes,
         Map<String, Double> counts,
         boolean withFixtures,
-        Map<String, Part> parts) {
+        Map<String, Part> parts,
+        long pageFaults) {
     /** Name of the count of simulated events. */
     public static final String EVENTS = "events";
 
@@ -37,6 +39,21 @@ public record ProcessTurn(
      * @param operations number of operations whose mean this is; 0 for a quantile
      */
     public record Part(double nanos, long operations) {}
+
+    /** Creates a turn without a count of page faults. */
+    public ProcessTurn(
+            int side,
+            boolean warmup,
+            long operations,
+            double cpuNanos,
+            double wallNanos,
+            double queuedNanos,
+            double bytes,
+            Map<String, Double> counts,
+            boolean withFixtures,
+            Map<String, Part> parts) {
+        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, withFixtures, parts, 0);
+    }
 
     /** Creates a turn of a benchmark that has only its score, and no fixtures for each invocation. */
     public ProcessTurn(

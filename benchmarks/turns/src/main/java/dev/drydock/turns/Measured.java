@@ -16,6 +16,9 @@ public final class Measured {
     /** True if the processor time includes that of fixtures. */
     boolean withFixtures;
 
+    /** Pages of memory that the process used for the first time in the whole turn. */
+    long pageFaults;
+
     List<Part> parts = List.of();
 
     /** A time besides the score. */

@@ -32,6 +32,7 @@ public final class TurnProfiler implements InternalProfiler {
     private final ProcessorQueue queue = new ProcessorQueue();
     private final PartTimes parts = new PartTimes();
     private long began;
+    private long faultsBefore;
     private int measured;
 
     @Override
@@ -50,6 +51,7 @@ public final class TurnProfiler implements InternalProfiler {
             throw new UncheckedIOException(e);
         }
         Fixtures.reset(benchmark.getThreads());
+        faultsBefore = PageFaults.count();
         queue.start();
         costs.start();
         began = System.nanoTime();
@@ -70,6 +72,7 @@ public final class TurnProfiler implements InternalProfiler {
         double elapsed = (double) (System.nanoTime() - began);
         costs.stop();
         queue.stop();
+        long faults = PageFaults.count() - faultsBefore;
         long operations = result.getMetadata().getAllOps();
         if (result.getRawPrimaryResults().isEmpty() || operations == 0) {
             return Collections.emptyList(); // The benchmark failed, which JMH reports next.
@@ -83,6 +86,7 @@ public final class TurnProfiler implements InternalProfiler {
                 Math.max(0, queue.nanos - (double) Fixtures.QUEUED_NANOS.sum()) / operations,
                 bytes(benchmark) / operations,
                 OwnCounts.of(benchmark, result));
+        turn.pageFaults = faults;
         turn.withFixtures = Fixtures.perInvocation;
         turn.parts = parts.of(benchmark, result, warmup, elapsed);
         try {

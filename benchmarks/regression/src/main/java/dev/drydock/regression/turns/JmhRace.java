@@ -26,6 +26,7 @@ public final class JmhRace implements Race {
 
     private final List<FoundBenchmarks> found = new ArrayList<>();
     private final Unseen unseen = new Unseen();
+    private final FreshMemory freshMemory = new FreshMemory();
     private CommonBenchmarks common;
     private Warmup warmup;
     private List<Path> resultFiles = List.of();
@@ -113,6 +114,7 @@ public final class JmhRace implements Race {
     public List<String> notes() {
         List<String> notes = new ArrayList<>(common.notes());
         notes.addAll(warmup.notes());
+        notes.addAll(freshMemory.notes());
         notes.addAll(unseen.notes());
         transcript.failure().ifPresent(notes::add);
         return notes;
@@ -145,6 +147,7 @@ public final class JmhRace implements Race {
                     Integer.toString(entry.index()),
                     Integer.toString(warmup.iterations(benchmark)),
                     Boolean.toString(kept)));
+            request.addAll(freshMemory.jvmArguments(benchmark));
             request.addAll(jvmArguments.get(i));
             if (processes.get(i).markFixtures(entry.generated())) {
                 unseen.resetsInEachTurn(benchmark);
@@ -153,6 +156,9 @@ public final class JmhRace implements Race {
         }
         List<ProcessTurn> turns = conductor.round(forks, random);
         warmup.update(benchmark, turns);
+        if (kept) {
+            freshMemory.update(benchmark, turns);
+        }
         unseen.update(benchmark, turns);
         return turns;
     }

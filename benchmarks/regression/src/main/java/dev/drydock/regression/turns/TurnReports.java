@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /** Parses the messages of {@link dev.drydock.turns.Turns#report}. */
 final class TurnReports {
-    private static final int FIRST_PART = 9;
+    private static final int FIRST_PART = 10;
 
     private TurnReports() {}
 
@@ -35,6 +35,7 @@ final class TurnReports {
                 Double.parseDouble(words.get(6)),
                 Collections.unmodifiableMap(counts),
                 Boolean.parseBoolean(words.get(7)),
-                Collections.unmodifiableMap(parts));
+                Collections.unmodifiableMap(parts),
+                Long.parseLong(words.get(8)));
     }
 }
