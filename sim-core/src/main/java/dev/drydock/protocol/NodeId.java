@@ -17,6 +17,17 @@ public record NodeId(int number) implements Comparable<NodeId> {
         return Integer.compare(number, other.number);
     }
 
+    /** Written out, because the generated method is slow until it is compiled, and nearly every step calls it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeId node && number == node.number;
+    }
+
+    @Override
+    public int hashCode() {
+        return number;
+    }
+
     @Override
     public String toString() {
         return "n" + number;

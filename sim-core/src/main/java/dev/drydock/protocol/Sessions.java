@@ -1,6 +1,8 @@
 package dev.drydock.protocol;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -19,11 +21,23 @@ public final class Sessions {
         }
     }
 
-    private record Last(long sequence, Result result) {}
+    /** The latest request of a session. */
+    private static final class Last {
+        private long sequence;
+        private Result result;
+
+        Last(long sequence, Result result) {
+            this.sequence = sequence;
+            this.result = result;
+        }
+    }
+
+    private static final int MOST_DEFERRED = 1 << 14;
 
     private final StateMachine machine;
     private final int capacity;
     private final Map<Long, Last> sessions = new LinkedHashMap<>(16, 0.75f, true);
+    private final List<ClientRequest> deferred = new ArrayList<>();
 
     /**
      * Wraps a state machine.
@@ -40,19 +54,50 @@ public final class Sessions {
 
     /** Applies a committed request, unless it was applied before. */
     public Result apply(ClientRequest request) {
+        catchUp();
+        return applyNow(request);
+    }
+
+    /**
+     * Applies a committed request whose result is not needed, at the latest before anything else is asked of this
+     * object. If the state is replaced or discarded first, the work is saved. The state machine must have no effects
+     * other than its results and snapshots.
+     */
+    public void applyLater(ClientRequest request) {
+        if (deferred.size() == MOST_DEFERRED) {
+            catchUp();
+        }
+        deferred.add(request);
+    }
+
+    private void catchUp() {
+        if (!deferred.isEmpty()) {
+            for (int i = 0; i < deferred.size(); i++) {
+                applyNow(deferred.get(i));
+            }
+            deferred.clear();
+        }
+    }
+
+    private Result applyNow(ClientRequest request) {
         if (request.command().readOnly()) {
-            return read(request);
+            return machine.read(request.command());
         }
         long session = request.id().session();
         long sequence = request.id().sequence();
         Last last = sessions.get(session);
-        if (last == null && sequence > 1) {
-            return new Expired();
+        if (last == null) {
+            return sequence > 1 ? new Expired() : open(session, sequence, request.command());
         }
-        if (last != null && sequence <= last.sequence()) {
-            return sequence == last.sequence() ? last.result() : new Expired();
+        if (sequence > last.sequence) {
+            last.result = machine.apply(request.command());
+            last.sequence = sequence;
         }
-        Result result = machine.apply(request.command());
+        return sequence == last.sequence ? last.result : new Expired();
+    }
+
+    private Result open(long session, long sequence, Command command) {
+        Result result = machine.apply(command);
         sessions.put(session, new Last(sequence, result));
         if (sessions.size() > capacity) {
             sessions.remove(sessions.keySet().iterator().next());
@@ -62,6 +107,7 @@ public final class Sessions {
 
     /** Answers a read-only request; sessions do not change. */
     public Result read(ClientRequest request) {
+        catchUp();
         return machine.read(request.command());
     }
 
@@ -69,10 +115,11 @@ public final class Sessions {
      * Returns the state machine's state and the sessions: the same bytes on every node that applied the same requests.
      */
     public Bytes snapshot() {
+        catchUp();
         Packer packer = new Packer().number(sessions.size());
         sessions.forEach((session, last) -> {
-            packer.number(session).number(last.sequence());
-            machine.pack(last.result(), packer);
+            packer.number(session).number(last.sequence);
+            machine.pack(last.result, packer);
         });
         return packer.bytes(machine.snapshot()).packed();
     }
@@ -84,6 +131,7 @@ public final class Sessions {
      */
     public void restore(Bytes snapshot) {
         Unpacker unpacker = new Unpacker(snapshot);
+        deferred.clear();
         sessions.clear();
         for (int left = unpacker.count(); left > 0; left--) {
             sessions.put(unpacker.number(), new Last(unpacker.number(), machine.unpack(unpacker)));

@@ -46,7 +46,8 @@ final class MiddleRung {
             free = links[node];
         }
         int bucket = (int) ((time - start) >>> shift);
-        links[node] = heads[bucket];
+        // The bits are in the cache, the heads often not; most buckets are empty.
+        links[node] = (occupied[bucket >>> 6] & 1L << bucket) == 0 ? 0 : heads[bucket];
         heads[bucket] = node;
         occupied[bucket >>> 6] |= 1L << bucket;
         EventList.put(slab, node * EventList.WORDS, time, sequence, what, argument);

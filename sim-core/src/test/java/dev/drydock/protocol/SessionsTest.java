@@ -10,6 +10,9 @@ import dev.drydock.protocol.KeyValueResult.Compared;
 import dev.drydock.protocol.KeyValueResult.Found;
 import dev.drydock.protocol.KeyValueResult.Stored;
 import java.util.Optional;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class SessionsTest {
@@ -95,6 +98,37 @@ class SessionsTest {
         assertThatThrownBy(() -> new Sessions(new KeyValueStore(), 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at least 1");
+    }
+
+    @Property(tries = 100)
+    void applyingLaterChangesNoAnswerAndNoSnapshot(@ForAll long seed) {
+        Random random = new Random(seed);
+        Sessions prompt = new Sessions(new KeyValueStore(), 3);
+        Sessions late = new Sessions(new KeyValueStore(), 3);
+        Bytes snapshot = prompt.snapshot();
+        for (int step = 0; step < 100; step++) {
+            RequestId id = new RequestId(random.nextInt(4), 1 + random.nextInt(4));
+            String value = "v" + random.nextInt(3);
+            ClientRequest write =
+                    new ClientRequest(id, random.nextBoolean() ? new Put("k", value) : new Cas("k", "v0", value));
+            ClientRequest read = new ClientRequest(id, new Get("k"));
+            switch (random.nextInt(12)) {
+                case 0 -> assertThat(late.apply(write)).isEqualTo(prompt.apply(write));
+                case 1 -> assertThat(late.read(read)).isEqualTo(prompt.read(read));
+                case 2 -> {
+                    snapshot = prompt.snapshot();
+                    assertThat(late.snapshot()).isEqualTo(snapshot);
+                }
+                case 3 -> {
+                    prompt.restore(snapshot);
+                    late.restore(snapshot);
+                }
+                default -> {
+                    prompt.apply(write);
+                    late.applyLater(write);
+                }
+            }
+        }
     }
 
     private Result apply(long session, long sequence, Command command) {

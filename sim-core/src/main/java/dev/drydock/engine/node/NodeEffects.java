@@ -5,6 +5,8 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.JournalRecord;
+import dev.drydock.protocol.KeyValueCommand;
+import dev.drydock.protocol.KeyValueStore;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
@@ -34,6 +36,9 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     private HeldEffects held = new HeldEffects();
     private Sessions sessions;
 
+    /** Whether commands that the node does not answer are applied only when its state is needed. */
+    private boolean defers;
+
     /** Number of the last write since the node started; 0 if there was none. */
     private long written;
 
@@ -51,8 +56,18 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     public void reset(StateMachine machine) {
         held.clear();
         sessions = new Sessions(machine, SESSIONS);
+        defers = false;
         written = 0;
         endStep();
+    }
+
+    /**
+     * Like {@link #reset}, for a driver that never looks at the state machine itself and does not mind when the work is
+     * done. A {@link KeyValueStore} is then brought up to date only for an answer or a snapshot.
+     */
+    public void resetUnobserved(StateMachine machine) {
+        reset(machine);
+        defers = machine instanceof KeyValueStore;
     }
 
     /** Continues with what another node's effects hold: held-back effects, the state machine and its sessions. */
@@ -172,7 +187,11 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     public void apply(long index, ClientRequest request) {
         if (haltReason == null) {
             world.applying(index, request);
-            sessions.apply(request);
+            if (defers && request.command() instanceof KeyValueCommand) {
+                sessions.applyLater(request);
+            } else {
+                sessions.apply(request);
+            }
         }
     }
 

@@ -14,11 +14,18 @@ import java.util.function.Function;
  * @param <V> the values, immutable and not null
  */
 public final class NodeMap<V> {
+    private static final int SPARE = 4;
+
     private final List<NodeId> nodes;
+
+    /** For each low number of a node, its index plus 1; 0 if it is not in the map. Shared by all versions. */
+    private final int[] places;
+
     private final Object[] values;
 
-    private NodeMap(List<NodeId> nodes, Object[] values) {
+    private NodeMap(List<NodeId> nodes, int[] places, Object[] values) {
         this.nodes = nodes;
+        this.places = places;
         this.values = values;
     }
 
@@ -26,7 +33,13 @@ public final class NodeMap<V> {
     public static <V> NodeMap<V> of(List<NodeId> nodes, V value) {
         Object[] values = new Object[nodes.size()];
         Arrays.fill(values, value);
-        return new NodeMap<>(List.copyOf(nodes), values);
+        int[] places = new int[2 * values.length + SPARE];
+        for (int place = values.length - 1; place >= 0; place--) {
+            if (nodes.get(place).number() < places.length) {
+                places[nodes.get(place).number()] = place + 1;
+            }
+        }
+        return new NodeMap<>(List.copyOf(nodes), places, values);
     }
 
     /** Returns the nodes. */
@@ -47,9 +60,14 @@ public final class NodeMap<V> {
         return (V) values[place];
     }
 
+    /** Returns the index of a node; -1 if it is not in the map. */
+    public int placeOf(NodeId node) {
+        return node.number() < places.length ? places[node.number()] - 1 : nodes.indexOf(node);
+    }
+
     /** Returns the value of a node; empty if the node is not in the map. */
     public Optional<V> get(NodeId node) {
-        int place = nodes.indexOf(node);
+        int place = placeOf(node);
         return place < 0 ? Optional.empty() : Optional.of(valueAt(place));
     }
 
@@ -59,13 +77,13 @@ public final class NodeMap<V> {
      * @throws IllegalArgumentException if the node is not in the map
      */
     public NodeMap<V> with(NodeId node, V value) {
-        int place = nodes.indexOf(node);
+        int place = placeOf(node);
         if (place < 0) {
             throw new IllegalArgumentException(node + " is not among " + nodes);
         }
-        Object[] changed = values.clone();
+        Object[] changed = copyOfValues();
         changed[place] = value;
-        return new NodeMap<>(nodes, changed);
+        return new NodeMap<>(nodes, places, changed);
     }
 
     /** Returns this map with each value replaced; the same map if {@code change} returned the same objects. */
@@ -75,11 +93,17 @@ public final class NodeMap<V> {
         for (int place = 0; place < values.length; place++) {
             V value = change.apply(nodes.get(place), valueAt(place));
             if (value != values[place]) {
-                changed = changed == values ? values.clone() : changed;
+                changed = changed == values ? copyOfValues() : changed;
                 changed[place] = value;
             }
         }
-        return changed == values ? this : new NodeMap<>(nodes, changed);
+        return changed == values ? this : new NodeMap<>(nodes, places, changed);
+    }
+
+    private Object[] copyOfValues() {
+        Object[] copy = new Object[values.length];
+        System.arraycopy(values, 0, copy, 0, copy.length);
+        return copy;
     }
 
     /** Returns the number of values that satisfy a condition. */

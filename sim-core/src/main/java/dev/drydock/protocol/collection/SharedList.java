@@ -3,6 +3,7 @@ package dev.drydock.protocol.collection;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToIntFunction;
 
 /**
  * An immutable list whose versions share structure: appending to the newest version takes amortised constant time;
@@ -19,12 +20,18 @@ public final class SharedList<E> {
     private static final int MASK = CHUNK - 1;
     private static final int FIRST = 8;
     private static final int TOP = 10;
+    private static final long[] NO_TOTALS = {0};
     private static final SharedList<?> EMPTY = new SharedList<>(new Chunks(new Object[0][], -1), 0);
 
     /** Chunks shared by versions, and the number of slots used by the longest; -1 if none may be extended in place. */
     private static final class Chunks {
         private Object[][] table;
         private int used;
+
+        /** For each index up to {@link #measured}, the total of the elements before it. */
+        private long[] totals = NO_TOTALS;
+
+        private int measured;
 
         Chunks(Object[][] table, int used) {
             this.table = table;
@@ -33,21 +40,42 @@ public final class SharedList<E> {
 
         void add(Object element) {
             int chunk = used >> CHUNK_BITS;
-            if (chunk == table.length) {
-                table = Arrays.copyOf(table, Math.max(4, 2 * table.length));
-            }
             int offset = used & MASK;
-            if (table[chunk] == null) {
-                table[chunk] = new Object[chunk == 0 ? FIRST : CHUNK];
-            } else if (offset == table[chunk].length) {
-                table[chunk] = Arrays.copyOf(table[chunk], 2 * offset);
+            if (offset == 0 || offset == table[chunk].length) {
+                makeRoom(chunk, offset);
             }
             table[chunk][offset] = element;
             used++;
         }
 
+        void addAll(Object[] elements) {
+            for (int done = 0; done < elements.length; ) {
+                int chunk = used >> CHUNK_BITS;
+                int offset = used & MASK;
+                makeRoom(chunk, offset);
+                int length = Math.min(table[chunk].length - offset, elements.length - done);
+                System.arraycopy(elements, done, table[chunk], offset, length);
+                used += length;
+                done += length;
+            }
+        }
+
+        private void makeRoom(int chunk, int offset) {
+            if (chunk == table.length) {
+                table = Arrays.copyOf(table, Math.max(4, 2 * table.length));
+            }
+            if (table[chunk] == null) {
+                table[chunk] = new Object[chunk == 0 ? FIRST : CHUNK];
+            } else if (offset == table[chunk].length) {
+                table[chunk] = Arrays.copyOf(table[chunk], 2 * offset);
+            }
+        }
+
         /** Copies the first {@code size} slots, so that the copy can be extended independently. */
         Chunks fork(int size) {
+            if (size == 0) {
+                return new Chunks(new Object[1][], 0);
+            }
             int whole = size >> CHUNK_BITS;
             Object[][] copy = Arrays.copyOf(table, whole + 1);
             if (whole < table.length && table[whole] != null) {
@@ -94,9 +122,47 @@ public final class SharedList<E> {
 
     /** Returns this list with one more element. */
     public SharedList<E> append(E element) {
-        Chunks target = chunks.used == size ? chunks : chunks.fork(size);
+        Chunks target = extensible();
         target.add(Objects.requireNonNull(element));
         return new SharedList<>(target, size + 1);
+    }
+
+    /** Returns this list with more elements, from an array such as {@link #toArray} returns. */
+    public SharedList<E> appendAll(Object[] more) {
+        if (more.length == 0) {
+            return this;
+        }
+        Chunks target = extensible();
+        target.addAll(more);
+        return new SharedList<>(target, size + more.length);
+    }
+
+    /**
+     * Adds up a measure of the elements between two indices, the second excluded. Takes amortised constant time,
+     * because related versions share the running totals; so they must all be asked for the same measure.
+     *
+     * @throws IndexOutOfBoundsException unless {@code 0 <= from <= to <= size()}
+     */
+    public long total(int from, int to, ToIntFunction<E> measure) {
+        Objects.checkFromToIndex(from, to, size);
+        if (to > chunks.measured) {
+            measureUpTo(to, measure);
+        }
+        return chunks.totals[to] - chunks.totals[from];
+    }
+
+    private void measureUpTo(int to, ToIntFunction<E> measure) {
+        if (to >= chunks.totals.length) {
+            chunks.totals = Arrays.copyOf(chunks.totals, 2 * to);
+        }
+        for (int place = chunks.measured; place < to; place++) {
+            chunks.totals[place + 1] = chunks.totals[place] + measure.applyAsInt(get(place));
+        }
+        chunks.measured = to;
+    }
+
+    private Chunks extensible() {
+        return chunks.used == size ? chunks : chunks.fork(size);
     }
 
     /**
@@ -116,10 +182,19 @@ public final class SharedList<E> {
      */
     @SuppressWarnings("unchecked") // only elements are ever stored
     public List<E> slice(int from, int to) {
-        Objects.checkFromToIndex(from, to, size);
+        return to - from == 1 ? List.of(get(from)) : (List<E>) List.of(toArray(from, to));
+    }
+
+    /**
+     * Copies the elements between two indices, the second excluded, into a new array.
+     *
+     * @throws IndexOutOfBoundsException unless {@code 0 <= from <= to <= size()}
+     */
+    public Object[] toArray(int from, int to) {
         if (to - from == 1) {
-            return List.of(get(from));
+            return new Object[] {get(from)};
         }
+        Objects.checkFromToIndex(from, to, size);
         Object[] copy = new Object[to - from];
         for (int place = from; place < to; ) {
             int offset = place & MASK;
@@ -127,7 +202,7 @@ public final class SharedList<E> {
             System.arraycopy(chunks.table[place >> CHUNK_BITS], offset, copy, place - from, length);
             place += length;
         }
-        return (List<E>) List.of(copy);
+        return copy;
     }
 
     /**

@@ -35,6 +35,7 @@ public final class Disk extends Entity {
     private final DiskSpec spec;
     private final RandomStream random;
     private final boolean instant;
+    private final long capacity;
     private final List<JournalRecord> journal = new ArrayList<>();
     private Owner owner;
 
@@ -70,6 +71,7 @@ public final class Disk extends Entity {
         this.spec = spec;
         this.random = random;
         this.instant = spec.instant();
+        this.capacity = spec.capacityBytes().orElse(Long.MAX_VALUE);
     }
 
     /** Sets the listener that is notified when records are durable. */
@@ -94,19 +96,18 @@ public final class Disk extends Entity {
      *     is unknown after a failed write
      */
     public boolean append(JournalRecord record) {
-        if (full
-                || (spec.capacityBytes().isPresent()
-                        && bytes + record.bytes() > spec.capacityBytes().getAsLong())) {
+        int size = record.bytes();
+        if (full || bytes + size > capacity) {
             return false;
         }
         if (record instanceof CheckpointRecord) {
             checkpoints.addLast(appended());
-            checkpointBytes += record.bytes();
+            checkpointBytes += size;
         } else {
-            journalBytes += record.bytes();
+            journalBytes += size;
         }
         journal.add(record);
-        bytes += record.bytes();
+        bytes += size;
         return true;
     }
 
@@ -300,7 +301,7 @@ public final class Disk extends Entity {
 
     /** Frees the records before the last durable checkpoint. */
     private void dropCheckpointed() {
-        int last = lastDurableCheckpoint();
+        int last = checkpoints.isEmpty() || checkpoints.getLast() <= dropped ? -1 : lastDurableCheckpoint();
         if (last <= dropped) {
             return;
         }

@@ -133,7 +133,9 @@ public final class Network extends Entity {
         Link link = links[from * count + to];
         if (from < nodes && to < nodes) {
             traffic.add(message, size);
-            tracing.tell(What.SEND, name(from), name(to), message);
+            if (tracing.on()) {
+                tracing.tell(What.SEND, name(from), name(to), message);
+            }
         }
         if (witness != null) {
             witness.sent(simulation.now(), number(from), number(to), message);

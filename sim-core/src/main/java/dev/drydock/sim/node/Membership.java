@@ -19,6 +19,9 @@ public final class Membership {
     private List<NavigableSet<NodeId>> settled;
     private UnaryOperator<NavigableSet<NodeId>> pending;
 
+    /** The indices of the known members; null until they are asked for, and after a change. */
+    private int[] knownIndices;
+
     /**
      * Creates a membership without changes.
      *
@@ -52,6 +55,15 @@ public final class Membership {
         return known;
     }
 
+    /** Returns the indices of the {@link #known} members in ascending order. The array is shared: do not change it. */
+    public int[] knownIndices() {
+        if (knownIndices == null) {
+            knownIndices =
+                    known().stream().mapToInt(member -> member.number() - 1).toArray();
+        }
+        return knownIndices;
+    }
+
     /** True while more than one membership is possible. */
     public boolean isChanging() {
         return possible().size() > 1;
@@ -78,23 +90,24 @@ public final class Membership {
     /** Records that a change was requested; it may take effect at any time. */
     public void changing(UnaryOperator<NavigableSet<NodeId>> change) {
         pending = change;
+        knownIndices = null;
     }
 
     /** Records that the requested change took effect. */
     public void changed() {
         settled = changed(settled);
-        pending = null;
+        changing(null);
     }
 
     /** Records that the requested change certainly had no effect. */
     public void unchanged() {
-        pending = null;
+        changing(null);
     }
 
     /** Records that the outcome of the requested change will never be known. */
     public void unsettled() {
         settled = possible();
-        pending = null;
+        changing(null);
     }
 
     private List<NavigableSet<NodeId>> possible() {

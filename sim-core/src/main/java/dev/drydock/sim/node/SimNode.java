@@ -446,7 +446,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     private void forget() {
         timers.cancelAll();
-        effects.reset(machines.apply(index()));
+        effects.resetUnobserved(machines.apply(index()));
     }
 
     Counts counts() {

@@ -18,9 +18,7 @@ record Neighbours(Network network, Membership membership) implements LeaderSearc
 
     @Override
     public int[] members() {
-        return membership.known().stream()
-                .mapToInt(member -> member.number() - 1)
-                .toArray();
+        return membership.knownIndices();
     }
 
     @Override
