@@ -2,6 +2,7 @@ package dev.drydock.raft;
 
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.Note;
+import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry.CommandEntry;
 import dev.drydock.raft.log.LogEntry.ConfigurationEntry;
 import dev.drydock.raft.role.Leader;
@@ -31,8 +32,9 @@ final class Commitment {
             effects.explain(() -> "applies " + Reasons.entries(state.commitIndex() + 1, index)
                     + ", which its leader has committed (Raft §5.3)");
         }
+        Log log = state.log();
         for (long i = state.lastApplied() + 1; i <= index; i++) {
-            switch (state.log().get(i)) {
+            switch (log.get(i)) {
                 case CommandEntry entry -> apply(state, i, entry, effects);
                 case ConfigurationEntry entry
                 when !entry.configuration().isJoint() ->

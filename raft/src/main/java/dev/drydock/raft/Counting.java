@@ -1,6 +1,8 @@
 package dev.drydock.raft;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.collection.NodeMap;
+import dev.drydock.raft.membership.Configuration;
 import dev.drydock.raft.replication.Progress;
 import dev.drydock.raft.role.Leader;
 import java.util.function.Predicate;
@@ -14,6 +16,13 @@ final class Counting {
 
     /** Whether the condition holds for a quorum, counting the leader itself as agreeing. */
     static boolean isQuorum(RaftState state, Leader leader, Predicate<Progress> so) {
+        if (Reconfiguration.isQuiet(state, leader)) {
+            int agreeing = 1;
+            for (int place = 0; place < leader.progress().size(); place++) {
+                agreeing += so.test(leader.progress().valueAt(place)) ? 1 : 0;
+            }
+            return 2 * agreeing > leader.progress().size() + 1;
+        }
         return state.configuration().isQuorum(node -> node.equals(state.self()) || isSo(leader, node, so));
     }
 
@@ -28,21 +37,33 @@ final class Counting {
     }
 
     private static boolean isSo(Leader leader, NodeId node, Predicate<Progress> so) {
-        return !leader.tasks().doubts(node)
-                && leader.progress().get(node).filter(so).isPresent();
+        int place = countedPlace(leader, node);
+        return place >= 0 && so.test(leader.progress().valueAt(place));
     }
 
-    /** The highest index that is durable on a quorum. */
+    /** The highest index that is durable on a quorum, or the commitIndex if that is higher. */
     static long agreedIndex(RaftState state, Leader leader) {
-        return state.configuration().agreedIndex(node -> matchIndex(state, leader, node));
+        if (Reconfiguration.isQuiet(state, leader)) {
+            // The voters are the followers and the leader.
+            NodeMap<Progress> followers = leader.progress();
+            return Configuration.majorityIndex(
+                    followers.size() + 1,
+                    place -> place < followers.size() ? followers.valueAt(place).matchIndex() : leader.durableIndex(),
+                    state.commitIndex());
+        }
+        return state.configuration().agreedIndex(node -> matchIndex(state, leader, node), state.commitIndex());
     }
 
     private static long matchIndex(RaftState state, Leader leader, NodeId node) {
         if (node.equals(state.self())) {
             return leader.durableIndex();
         }
-        return leader.tasks().doubts(node)
-                ? 0
-                : leader.progress().get(node).map(Progress::matchIndex).orElse(0L);
+        int place = countedPlace(leader, node);
+        return place < 0 ? 0 : leader.progress().valueAt(place).matchIndex();
+    }
+
+    /** The place of a follower's progress; -1 if it has none or must not be counted. */
+    private static int countedPlace(Leader leader, NodeId node) {
+        return leader.tasks().doubts(node) ? -1 : leader.progress().placeOf(node);
     }
 }

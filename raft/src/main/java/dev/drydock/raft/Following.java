@@ -5,6 +5,7 @@ import dev.drydock.protocol.WriteToken;
 import dev.drydock.raft.RaftMessage.AppendEntries;
 import dev.drydock.raft.RaftMessage.AppendEntriesReply;
 import dev.drydock.raft.RaftRecord.AppendedEntries;
+import dev.drydock.raft.log.Entries;
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
 import dev.drydock.raft.role.Follower;
@@ -63,7 +64,7 @@ final class Following {
         int known = entriesKnown(state.log(), request);
         long prevIndex = request.prevLogIndex() + known;
         List<LogEntry> entries = request.entries();
-        List<LogEntry> news = known == 0 ? entries : entries.subList(known, entries.size());
+        List<LogEntry> news = known == 0 ? entries : Entries.copyOf(entries.subList(known, entries.size()));
         RaftState holding = state;
         if (news.isEmpty()) {
             // The reply promises durable entries, and some may still be being written.

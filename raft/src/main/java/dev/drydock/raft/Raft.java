@@ -144,7 +144,9 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
     /** Reports a change of role when a node becomes a member or stops being one while its Raft role stays the same. */
     @SuppressWarnings("ReferenceEquality") // only saves looking
     private static void reportMembership(RaftState before, RaftState after, Effects<RaftMessage> effects) {
-        if (after.membership() == before.membership() && after.commitIndex() == before.commitIndex()) {
+        if (after.membership() == before.membership()
+                && (after.commitIndex() == before.commitIndex()
+                        || after.membership().configurations().latestIndex() <= before.commitIndex())) {
             return;
         }
         boolean sameRole = before.role().kind() == after.role().kind();
@@ -168,12 +170,25 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
         if (reply.term() > state.currentTerm()) {
             return transitions.adoptTerm(state, reply.term(), effects);
         }
-        return state.role() instanceof Leader leader && reply.term() == state.currentTerm()
-                ? advance(
-                        transfer.transferToPreferred(
-                                replication.onReply(state, leader, from, reply, effects), from, effects),
-                        effects)
-                : ignore(state, reply, effects);
+        if (!(state.role() instanceof Leader leader) || reply.term() < state.currentTerm()) {
+            return ignore(state, reply, effects);
+        }
+        RaftState informed =
+                transfer.transferToPreferred(replication.onReply(state, leader, from, reply, effects), from, effects);
+        return isRoutine(state, informed, from) ? informed : advance(informed, effects);
+    }
+
+    /** Whether a reply has committed and confirmed nothing, and the leader has no task that waits for replies. */
+    private static boolean isRoutine(RaftState before, RaftState after, NodeId from) {
+        Leader was = (Leader) before.role();
+        Leader leader = (Leader) after.role();
+        int place = was.progress().placeOf(from);
+        return after.commitIndex() == before.commitIndex()
+                && place >= 0
+                && was.tasks().isIdle()
+                && Reconfiguration.isQuiet(after, leader)
+                && after.membership().configurations().latestIndex() <= after.commitIndex()
+                && leader.progress().valueAt(place).confirmsAs(was.progress().valueAt(place));
     }
 
     /** Takes whatever steps a leader can take after a commit or a follower's reply. */

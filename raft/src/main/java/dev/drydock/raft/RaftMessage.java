@@ -4,6 +4,7 @@ import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
+import dev.drydock.raft.log.Entries;
 import dev.drydock.raft.log.LogEntry;
 import dev.drydock.raft.membership.Doubt;
 import dev.drydock.raft.snapshot.SnapshotHeader;
@@ -86,7 +87,7 @@ public sealed interface RaftMessage extends Message {
             long sequence)
             implements RaftMessage {
         public AppendEntries {
-            entries = List.copyOf(entries);
+            entries = Entries.copyOf(entries);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.drydock.raft;
 
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.raft.log.Entries;
 import dev.drydock.raft.log.LogEntry;
 import dev.drydock.raft.membership.Doubt;
 import dev.drydock.raft.snapshot.Snapshot;
@@ -38,7 +39,7 @@ public sealed interface RaftRecord extends JournalRecord {
     /** The log was cut after {@code prevIndex}, and these entries were appended. */
     record AppendedEntries(long prevIndex, List<LogEntry> entries) implements RaftRecord {
         public AppendedEntries {
-            entries = List.copyOf(entries);
+            entries = Entries.copyOf(entries);
         }
 
         @Override

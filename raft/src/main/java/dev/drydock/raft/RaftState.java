@@ -2,6 +2,7 @@ package dev.drydock.raft;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Role;
+import dev.drydock.raft.log.Entries;
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
 import dev.drydock.raft.log.LogEntry.ConfigurationEntry;
@@ -77,15 +78,25 @@ public record RaftState(
     }
 
     /** Returns this state with these entries in place of everything after an index. */
-    RaftState withEntries(long prevIndex, List<LogEntry> entries) {
+    RaftState withEntries(long prevIndex, List<LogEntry> list) {
+        Entries entries = Entries.copyOf(list);
         Log changed = log.truncate(prevIndex).append(entries);
-        return withMembership(membership.withConfigurations(configurations(prevIndex, entries)))
-                .withLog(changed);
+        Membership members = membership.withConfigurations(configurations(prevIndex, entries));
+        return new RaftState(members, currentTerm, votedFor, changed, commitIndex, lastApplied, role, snapshots);
     }
 
-    private Configurations configurations(long prevIndex, List<LogEntry> entries) {
+    /** Returns this state in a role, with a log that is its own and one more entry. */
+    RaftState withAppended(Log longer, LogEntry entry, RaftRole changed) {
+        Membership members = entry instanceof ConfigurationEntry added
+                ? membership.withConfigurations(
+                        membership.configurations().with(longer.lastIndex(), added.configuration()))
+                : membership;
+        return new RaftState(members, currentTerm, votedFor, longer, commitIndex, lastApplied, changed, snapshots);
+    }
+
+    private Configurations configurations(long prevIndex, Entries entries) {
         Configurations changed = membership.configurations().truncate(prevIndex);
-        for (int i = 0; i < entries.size(); i++) {
+        for (int i = 0; !entries.isPlain() && i < entries.size(); i++) {
             if (entries.get(i) instanceof ConfigurationEntry entry) {
                 changed = changed.with(prevIndex + 1 + i, entry.configuration());
             }

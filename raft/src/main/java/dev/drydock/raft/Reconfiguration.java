@@ -116,13 +116,10 @@ final class Reconfiguration {
     }
 
     /** Whether there is nothing to do but replicate to voters. */
-    private static boolean isQuiet(RaftState state, Leader leader) {
-        Configuration current = state.configuration();
-        return leader.tasks().isIdle()
-                && !current.isJoint()
-                && current.learners().isEmpty()
-                && current.isVoter(state.self())
-                && leader.progress().size() == current.voters().size() - 1;
+    static boolean isQuiet(RaftState state, Leader leader) {
+        return leader.progress().size() == state.membership().configurations().plainVoters() - 1
+                && leader.tasks().isIdle()
+                && state.configuration().isVoter(state.self());
     }
 
     /**

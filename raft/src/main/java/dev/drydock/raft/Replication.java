@@ -5,16 +5,17 @@ import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.WriteToken;
+import dev.drydock.protocol.collection.NodeMap;
 import dev.drydock.raft.RaftMessage.AppendEntries;
 import dev.drydock.raft.RaftMessage.AppendEntriesReply;
 import dev.drydock.raft.RaftMessage.FollowerReply;
 import dev.drydock.raft.RaftMessage.InstallSnapshotReply;
 import dev.drydock.raft.RaftRecord.AppendedEntries;
+import dev.drydock.raft.log.Entries;
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
 import dev.drydock.raft.replication.Progress;
 import dev.drydock.raft.role.Leader;
-import java.util.List;
 
 /** The leader's side of AppendEntries (§5.3), batched and pipelined (dissertation §10.2). */
 final class Replication {
@@ -55,16 +56,18 @@ final class Replication {
      * §10.2.1).
      */
     RaftState append(RaftState state, Leader leader, LogEntry entry, Effects<RaftMessage> effects) {
-        RaftState appended = state.withEntries(state.log().lastIndex(), List.of(entry));
-        Leader sent = sendEntries(appended, leader, effects);
-        effects.persist(new AppendedEntries(state.log().lastIndex(), List.of(entry)));
-        return appended.withRole(sent.awaitsDisk() ? sent : awaitDisk(appended, sent, effects));
+        Log log = state.log().append(entry);
+        NodeMap<Progress> sent =
+                leader.progress().map((peer, progress) -> sendEntries(state, log, peer, progress, effects));
+        effects.persist(new AppendedEntries(state.log().lastIndex(), Entries.of(entry)));
+        long awaited = leader.awaitsDisk() ? leader.awaitedIndex() : awaitDisk(state, log.lastIndex(), effects);
+        return state.withAppended(log, entry, leader.sending(sent, awaited));
     }
 
-    private static Leader awaitDisk(RaftState state, Leader leader, Effects<RaftMessage> effects) {
-        long lastIndex = state.log().lastIndex();
+    /** Asks for a confirmation that the log is durable up to its last index, and returns that index. */
+    private static long awaitDisk(RaftState state, long lastIndex, Effects<RaftMessage> effects) {
         effects.notifyPersisted(WriteToken.of(state.currentTerm(), lastIndex));
-        return leader.withAwaitedIndex(lastIndex);
+        return lastIndex;
     }
 
     /** Counts the leader's own copy toward the majority once it is durable. */
@@ -75,34 +78,44 @@ final class Replication {
         }
         Leader durable = leader.durable(WriteToken.index(token));
         if (durable.durableIndex() < state.log().lastIndex()) {
-            durable = awaitDisk(state, durable, effects);
+            durable = durable.withAwaitedIndex(awaitDisk(state, state.log().lastIndex(), effects));
         }
         return Commitment.countReplicas(state.withRole(durable), durable, effects);
     }
 
     /** Handles a follower's reply of the current term. */
+    @SuppressWarnings("ReferenceEquality") // the leader stays the same object unless a doubt has changed
     RaftState onReply(RaftState state, Leader leader, NodeId from, FollowerReply reply, Effects<RaftMessage> effects) {
-        if (leader.progress().get(from).isEmpty() || Rejoining.isOutdated(leader, from, reply)) {
+        int place = leader.progress().placeOf(from);
+        if (place < 0 || Rejoining.isOutdated(leader, from, reply)) {
             effects.explain(() -> LogReasons.ignores(leader, from));
             return state;
         }
         Leader informed = Rejoining.updateDoubt(leader, from, reply, state.log().lastIndex(), effects);
-        Progress before = informed.progress().get(from).orElseThrow();
+        Progress before = informed.progress().valueAt(place);
         Progress learned = switch (reply) {
             case AppendEntriesReply append -> learn(before, state.log(), append);
             case InstallSnapshotReply install -> SnapshotSending.learn(before, state.log(), install);
         };
         Leader updated = informed.withProgress(informed.progress().with(from, learned));
         RaftState counted = state.withRole(updated);
-        if (learned.matchIndex() > before.matchIndex() || !updated.tasks().equals(leader.tasks())) {
+        boolean further = learned.matchIndex() > before.matchIndex();
+        if ((further && mayCommit(state, learned.matchIndex())) || informed != leader) {
             counted = Commitment.countReplicas(counted, updated, effects);
         } else {
-            effects.explain(() -> LogReasons.reply(state, from, reply, before, learned));
+            effects.explain(() -> further
+                    ? LogReasons.counts(state.withRole(updated), updated, state.commitIndex())
+                    : LogReasons.reply(state, from, reply, before, learned));
         }
-        Progress sent = sendEntries(counted, from, learned, effects);
+        Progress sent = sendEntries(counted, counted.log(), from, learned, effects);
         return sent.sent() == learned.sent()
                 ? counted
                 : counted.withRole(updated.withProgress(updated.progress().with(from, sent)));
+    }
+
+    /** Whether counting may commit entries: not for a copy of committed ones, unless the majorities are new. */
+    private static boolean mayCommit(RaftState state, long matchIndex) {
+        return Math.max(matchIndex, state.membership().configurations().latestIndex()) > state.commitIndex();
     }
 
     private static Progress learn(Progress progress, Log log, AppendEntriesReply reply) {
@@ -144,47 +157,37 @@ final class Replication {
             return snapshots.sendHeartbeat(state, peer, progress, effects);
         }
         Progress sent = progress.sentHeartbeat();
-        effects.send(peer, appendEntries(state, progress.nextIndex(), List.of(), sent.sent()));
+        effects.send(peer, appendEntries(state, state.log(), progress.nextIndex(), Entries.NONE, sent.sent()));
         return sent;
     }
 
-    private Leader sendEntries(RaftState state, Leader leader, Effects<RaftMessage> effects) {
-        return leader.withProgress(
-                leader.progress().map((peer, progress) -> sendEntries(state, peer, progress, effects)));
-    }
-
-    /** If last log index >= nextIndex for a follower: send AppendEntries with entries starting at nextIndex (§5.3). */
-    private Progress sendEntries(RaftState state, NodeId peer, Progress progress, Effects<RaftMessage> effects) {
+    /**
+     * If last log index >= nextIndex for a follower: send AppendEntries with entries starting at nextIndex (§5.3).
+     *
+     * @param log that of the state, with any entry that this step has appended
+     */
+    private Progress sendEntries(
+            RaftState state, Log log, NodeId peer, Progress progress, Effects<RaftMessage> effects) {
         if (SnapshotSending.mustSend(state, progress)) {
             return snapshots.sendChunks(state, peer, progress, effects);
         }
         Progress latest = progress;
-        while (latest.nextIndex() <= state.log().lastIndex()
+        while (latest.nextIndex() <= log.lastIndex()
                 && latest.maySend(options.maxInflightAppends(), options.maxInflightBytes())) {
-            List<LogEntry> batch = batch(state.log(), latest.nextIndex());
             long first = latest.nextIndex();
-            latest = latest.sentEntries(first + batch.size() - 1, LogEntry.bytes(batch));
-            effects.send(peer, appendEntries(state, first, batch, latest.sent()));
+            Entries batch = log.batch(first, options.maxEntriesPerAppend(), options.maxBytesPerAppend());
+            latest = latest.sentEntries(first + batch.size() - 1, batch.bytes());
+            effects.send(peer, appendEntries(state, log, first, batch, latest.sent()));
         }
         return latest;
     }
 
-    private List<LogEntry> batch(Log log, long first) {
-        long limit = Math.min(log.lastIndex(), first + options.maxEntriesPerAppend() - 1);
-        long last = first;
-        long bytes = log.get(first).bytes();
-        while (last < limit && (bytes += log.get(last + 1).bytes()) <= options.maxBytesPerAppend()) {
-            last++;
-        }
-        return log.slice(first, last);
-    }
-
-    private static AppendEntries appendEntries(RaftState state, long first, List<LogEntry> entries, long sequence) {
+    private static AppendEntries appendEntries(RaftState state, Log log, long first, Entries entries, long sequence) {
         return new AppendEntries(
                 state.currentTerm(),
                 state.self(),
                 first - 1,
-                state.log().term(first - 1),
+                log.term(first - 1),
                 entries,
                 state.commitIndex(),
                 sequence);

@@ -2,6 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watch;
 import dev.drydock.raft.RaftState;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,6 +18,11 @@ public final class ElectionSafety implements Invariant<RaftState> {
     @Override
     public String name() {
         return "Election Safety";
+    }
+
+    @Override
+    public Optional<Watch<RaftState>> watches() {
+        return Changes.watch(Changes.LEADERSHIP);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watch;
 import dev.drydock.raft.RaftState;
 import java.util.Optional;
 
@@ -14,6 +15,11 @@ public final class LeaderAppendOnly implements Invariant<RaftState> {
     @Override
     public String name() {
         return "Leader Append-Only";
+    }
+
+    @Override
+    public Optional<Watch<RaftState>> watches() {
+        return Changes.watch(Changes.OLD_ENTRIES);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watch;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.log.LogPosition;
 import dev.drydock.raft.role.Leader;
@@ -29,6 +30,11 @@ public final class LeaderCompleteness implements Invariant<RaftState> {
     @Override
     public String name() {
         return "Leader Completeness";
+    }
+
+    @Override
+    public Optional<Watch<RaftState>> watches() {
+        return Changes.watch(Changes.LEADERSHIP | Changes.LEADER_COMMIT);
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watch;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.log.Log;
+import dev.drydock.raft.log.LogEntry;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -14,13 +16,17 @@ import java.util.TreeMap;
  * <p>Checked by induction: entries with the same index and term must be equal, and must follow entries of the same
  * term, in all logs at all times. This is slightly stronger than the paper's property, which compares logs at one
  * moment. It still holds, because one leader creates all entries of a term, creates each index once, and never leads
- * that term again after a crash. Remembers 16 bytes for each index that some node's log still contains.
+ * that term again after a crash. Remembers the entries within {@link Reach}.
  */
 public final class LogMatching implements Invariant<RaftState> {
-    private final PerIndex terms = new PerIndex();
-    private final PerIndex fingerprints = new PerIndex();
-    private final TreeMap<Long, TreeMap<Long, Long>> ofOtherTerms = new TreeMap<>();
-    private final Lowest bases = new Lowest();
+    private record Seen(LogEntry entry, long prevTerm) {}
+
+    private final FirstEntries first = new FirstEntries();
+
+    /** By index and term, the first entries of other terms than the very first at their index. */
+    private final TreeMap<Long, TreeMap<Long, Seen>> ofOtherTerms = new TreeMap<>();
+
+    private final Reach reach = new Reach();
 
     @Override
     public String name() {
@@ -28,23 +34,28 @@ public final class LogMatching implements Invariant<RaftState> {
     }
 
     @Override
+    public Optional<Watch<RaftState>> watches() {
+        return Changes.watch(Changes.LOG);
+    }
+
+    @Override
     public Optional<String> started(NodeId node, RaftState state) {
-        bases.with(node, state, state.log().baseIndex());
+        reach.update(node, state.log());
         return check(node, state.log(), 1);
     }
 
     @Override
     public Optional<String> stepped(NodeId node, RaftState before, RaftState after) {
+        reach.update(node, after.log());
         if (before.log().baseIndex() != after.log().baseIndex()) {
-            forgetUpTo(bases.with(node, after, after.log().baseIndex()));
+            keepOnly(reach.withMembers(after));
         }
         long kept = after.log().commonPrefix(before.log());
         return kept == after.log().lastIndex() ? Optional.empty() : check(node, after.log(), kept + 1);
     }
 
-    private Optional<String> check(NodeId node, Log log, long first) {
-        long from = Math.max(Math.max(first, log.baseIndex() + 1), terms.first());
-        for (long index = from; index <= log.lastIndex(); index++) {
+    private Optional<String> check(NodeId node, Log log, long from) {
+        for (long index = Math.max(from, log.baseIndex() + 1); index <= log.lastIndex(); index++) {
             if (!agrees(log, index)) {
                 return Optional.of("the log of " + node + " up to entry " + index + " of term " + log.term(index)
                         + " differs from another log with such an entry");
@@ -54,26 +65,20 @@ public final class LogMatching implements Invariant<RaftState> {
     }
 
     private boolean agrees(Log log, long index) {
-        long term = log.term(index);
-        long fingerprint = PerIndex.fingerprint(log.get(index), log.term(index - 1));
-        if (index > terms.next()) {
-            forgetUpTo(index - 1);
-        }
-        if (index == terms.next()) {
-            terms.add(term);
-            fingerprints.add(fingerprint);
+        if (first.agrees(log, index)) {
             return true;
         }
-        if (terms.get(index) == term) {
-            return fingerprints.get(index) == fingerprint;
+        long term = log.term(index);
+        if (first.term(index) == term) {
+            return false;
         }
-        Long other = ofOtherTerms.computeIfAbsent(index, any -> new TreeMap<>()).putIfAbsent(term, fingerprint);
-        return other == null || other == fingerprint;
+        Seen seen = new Seen(log.get(index), log.term(index - 1));
+        Seen other = ofOtherTerms.computeIfAbsent(index, any -> new TreeMap<>()).putIfAbsent(term, seen);
+        return other == null || other.equals(seen);
     }
 
-    private void forgetUpTo(long index) {
-        terms.forgetUpTo(index);
-        fingerprints.forgetUpTo(index);
-        ofOtherTerms.headMap(index, true).clear();
+    private void keepOnly(Reach needed) {
+        first.keepOnly(needed);
+        ofOtherTerms.keySet().removeIf(index -> !needed.includesAny(index, index));
     }
 }

@@ -5,7 +5,7 @@ import dev.drydock.raft.RaftState;
 import java.util.TreeMap;
 
 /**
- * Tracks the lowest value of a number over all nodes, such as the index up to which each log was discarded; 0 until
+ * Tracks the lowest value of a number over all nodes, such as their terms; 0 until
  * every member has been seen. Invariants may forget everything below it.
  */
 final class Lowest {

@@ -2,6 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watch;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.membership.Configurations;
 import dev.drydock.raft.role.Leader;
@@ -16,6 +17,11 @@ public final class OneConfigurationChange implements Invariant<RaftState> {
     @Override
     public String name() {
         return "One Configuration Change";
+    }
+
+    @Override
+    public Optional<Watch<RaftState>> watches() {
+        return Changes.watch(Changes.CONFIGURATIONS);
     }
 
     @Override

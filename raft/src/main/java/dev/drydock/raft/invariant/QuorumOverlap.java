@@ -2,12 +2,16 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watch;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.membership.Configuration;
 import dev.drydock.raft.membership.Configurations;
 import dev.drydock.raft.role.Leader;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -26,6 +30,11 @@ public final class QuorumOverlap implements Invariant<RaftState> {
     }
 
     @Override
+    public Optional<Watch<RaftState>> watches() {
+        return Changes.watch(Changes.LEADERSHIP | Changes.CONFIGURATIONS);
+    }
+
+    @Override
     public Optional<String> started(NodeId node, RaftState state) {
         return Optional.empty();
     }
@@ -33,7 +42,7 @@ public final class QuorumOverlap implements Invariant<RaftState> {
     @Override
     @SuppressWarnings("ReferenceEquality") // only saves looking
     public Optional<String> stepped(NodeId node, RaftState before, RaftState after) {
-        if (after.commitIndex() > before.commitIndex()) {
+        if (Changes.mayCommitConfiguration(before, after)) {
             note(after);
         }
         boolean changed =
@@ -73,14 +82,33 @@ public final class QuorumOverlap implements Invariant<RaftState> {
         }
         TreeSet<NodeId> nodes = new TreeSet<>(one.everyone());
         nodes.addAll(other.everyone());
-        ArrayList<NodeId> all = new ArrayList<>(nodes);
-        for (long side = 0; side < 1L << all.size(); side++) {
-            long mask = side;
-            if (one.isQuorum(node -> (mask >> all.indexOf(node) & 1) == 1)
-                    && other.isQuorum(node -> (mask >> all.indexOf(node) & 1) == 0)) {
-                return false;
+        // Nodes that vote in the same lists are interchangeable, so it only matters how many of them are on each side.
+        List<List<NodeId>> lists = List.of(one.voters(), one.oldVoters(), other.voters(), other.oldVoters());
+        TreeMap<Integer, List<NodeId>> alike = new TreeMap<>();
+        for (NodeId node : nodes) {
+            int votesIn = 0;
+            for (List<NodeId> list : lists) {
+                votesIn = 2 * votesIn + (list.contains(node) ? 1 : 0);
             }
+            alike.computeIfAbsent(votesIn, any -> new ArrayList<>()).add(node);
         }
-        return true;
+        return !canSplit(one, other, List.copyOf(alike.values()), new TreeSet<>());
+    }
+
+    /** Whether some nodes of the groups can join a side so that it is a quorum of one, and the rest of the other. */
+    private static boolean canSplit(
+            Configuration one, Configuration other, List<List<NodeId>> groups, Set<NodeId> side) {
+        if (groups.isEmpty()) {
+            return one.isQuorum(side::contains) && other.isQuorum(node -> !side.contains(node));
+        }
+        List<List<NodeId>> rest = groups.subList(1, groups.size());
+        TreeSet<NodeId> larger = new TreeSet<>(side);
+        for (NodeId node : groups.get(0)) {
+            if (canSplit(one, other, rest, larger)) {
+                return true;
+            }
+            larger.add(node);
+        }
+        return canSplit(one, other, rest, larger);
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Watch;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.snapshot.SnapshotHeader;
 import java.util.Optional;
@@ -19,6 +20,11 @@ public final class SnapshotAgreement implements Invariant<RaftState> {
     @Override
     public String name() {
         return "Snapshot Agreement";
+    }
+
+    @Override
+    public Optional<Watch<RaftState>> watches() {
+        return Changes.watch(Changes.COMPACTION);
     }
 
     @Override

@@ -2,12 +2,14 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.collection.NodeMap;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.replication.Progress;
 import dev.drydock.raft.role.Candidate;
 import dev.drydock.raft.role.Follower;
 import dev.drydock.raft.role.Leader;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Optional;
  * LogCabin, by Raft's author.
  */
 public final class StateLaws implements Invariant<RaftState> {
+    private static final NodeMap<Progress> NO_PROGRESS = NodeMap.of(List.of(), Progress.unknown(0));
 
     @Override
     public String name() {
@@ -23,23 +26,31 @@ public final class StateLaws implements Invariant<RaftState> {
 
     @Override
     public Optional<String> started(NodeId node, RaftState state) {
-        return broken(node, brokenLaw(state)).or(() -> broken(node, brokenLogLaw(state.log(), 0)));
+        return broken(node, brokenLaw(state, NO_PROGRESS)).or(() -> broken(node, brokenLogLaw(state.log(), 0)));
     }
 
     @Override
     public Optional<String> stepped(NodeId node, RaftState before, RaftState after) {
-        String law = brokenLaw(after);
+        String law = brokenLaw(after, checkedProgress(before, after));
         if (law.isEmpty()) {
             law = brokenLaw(before, after);
         }
         return broken(node, law);
     }
 
+    /** The progress that was checked before a step, if it is still as valid as it was. */
+    private static NodeMap<Progress> checkedProgress(RaftState before, RaftState after) {
+        return before.role() instanceof Leader leader
+                        && after.log().lastIndex() >= before.log().lastIndex()
+                ? leader.progress()
+                : NO_PROGRESS;
+    }
+
     private static Optional<String> broken(NodeId node, String law) {
         return law.isEmpty() ? Optional.empty() : Optional.of(node + " breaks this law: " + law);
     }
 
-    private static String brokenLaw(RaftState state) {
+    private static String brokenLaw(RaftState state, NodeMap<Progress> checked) {
         if (state.lastApplied() > state.commitIndex()) {
             return "only committed entries are applied";
         }
@@ -55,22 +66,28 @@ public final class StateLaws implements Invariant<RaftState> {
         if (state.snapshots().lastIncludedIndex() > state.lastApplied()) {
             return "a snapshot replaces only entries that were applied";
         }
-        return switch (state.role()) {
-            case Candidate candidate
-            when !state.votedFor().equals(Optional.of(state.self())) -> "a candidate has voted for itself";
-            case Leader leader -> brokenLaw(state.log(), leader);
-            case Follower follower
-            when follower.durableIndex() > state.log().lastIndex() -> "a follower has written only entries of its log";
-            default -> "";
-        };
+        if (state.role() instanceof Leader leader) {
+            return brokenLaw(state.log(), leader, checked);
+        }
+        if (state.role() instanceof Follower follower
+                && follower.durableIndex() > state.log().lastIndex()) {
+            return "a follower has written only entries of its log";
+        }
+        return state.role() instanceof Candidate && !state.votedFor().equals(Optional.of(state.self()))
+                ? "a candidate has voted for itself"
+                : "";
     }
 
-    private static String brokenLaw(Log log, Leader leader) {
+    @SuppressWarnings("ReferenceEquality") // only saves looking
+    private static String brokenLaw(Log log, Leader leader, NodeMap<Progress> checked) {
         if (leader.durableIndex() > log.lastIndex()) {
             return "a leader has written only entries of its log";
         }
         for (int place = 0; place < leader.progress().size(); place++) {
             Progress progress = leader.progress().valueAt(place);
+            if (place < checked.size() && progress == checked.valueAt(place)) {
+                continue;
+            }
             if (progress.matchIndex() >= progress.nextIndex() || progress.nextIndex() > log.lastIndex() + 1) {
                 return "matchIndex < nextIndex <= last index + 1";
             }

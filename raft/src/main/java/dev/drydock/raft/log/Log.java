@@ -2,6 +2,7 @@ package dev.drydock.raft.log;
 
 import dev.drydock.protocol.collection.SharedList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * The log of one node as an immutable value: the entries that follow its {@link #base}, at the indices base + 1, base +
@@ -10,14 +11,26 @@ import java.util.List;
  * leaves the old one unchanged. The terms of the entries never decrease.
  */
 public final class Log {
-    private static final Log EMPTY = new Log(LogPosition.START, SharedList.empty());
+    private static final ToIntFunction<LogEntry> BYTES = LogEntry::bytes;
+    private static final Log EMPTY = after(LogPosition.START);
 
     private final LogPosition base;
     private final SharedList<LogEntry> entries;
+    private final long lastIndex;
+    private final long lastTerm;
 
-    private Log(LogPosition base, SharedList<LogEntry> entries) {
+    /**
+     * An index from which on all entries are of the last term, and after which none is a configuration. Most questions
+     * are about these entries, and need no look at them.
+     */
+    private final long plainAfter;
+
+    private Log(LogPosition base, SharedList<LogEntry> entries, long lastIndex, long lastTerm, long plainAfter) {
         this.base = base;
         this.entries = entries;
+        this.lastIndex = lastIndex;
+        this.lastTerm = lastTerm;
+        this.plainAfter = plainAfter;
     }
 
     /** Returns a log without entries that begins after index 0. */
@@ -27,7 +40,8 @@ public final class Log {
 
     /** Returns a log without entries that begins after the last entry of a snapshot. */
     public static Log after(LogPosition lastIncluded) {
-        return new Log(lastIncluded, SharedList.empty());
+        return new Log(
+                lastIncluded, SharedList.empty(), lastIncluded.index(), lastIncluded.term(), lastIncluded.index());
     }
 
     /** The last discarded entry, of which only index and term are known; both are 0 if there is none. */
@@ -42,12 +56,12 @@ public final class Log {
 
     /** The index of the last entry, or of the base if there are no entries. */
     public long lastIndex() {
-        return base.index() + entries.size();
+        return lastIndex;
     }
 
     /** The term of the last entry, or of the base if there are no entries. */
     public long lastTerm() {
-        return term(lastIndex());
+        return lastTerm;
     }
 
     /**
@@ -65,6 +79,9 @@ public final class Log {
      * @throws IndexOutOfBoundsException unless {@code baseIndex() <= index <= lastIndex()}
      */
     public long term(long index) {
+        if (index >= plainAfter && index <= lastIndex) {
+            return lastTerm;
+        }
         return index == base.index() ? base.term() : get(index).term();
     }
 
@@ -85,14 +102,46 @@ public final class Log {
         return last < first ? List.of() : entries.slice(place(first), place(last) + 1);
     }
 
+    /**
+     * Returns the entries from an index on, as many as the limits allow but at least one.
+     *
+     * @throws IndexOutOfBoundsException unless {@code baseIndex() < first <= lastIndex()}
+     */
+    public Entries batch(long first, int maxEntries, int maxBytes) {
+        int from = place(first);
+        int limit = from + Math.min(entries.size() - from, maxEntries);
+        int to = limit;
+        long bytes = entries.total(from, to, BYTES);
+        if (bytes > maxBytes) {
+            to = from + 1;
+            while (to < limit && entries.total(from, to + 1, BYTES) <= maxBytes) {
+                to++;
+            }
+            bytes = entries.total(from, to, BYTES);
+        }
+        return Entries.of(entries, from, to, (int) bytes, first > plainAfter);
+    }
+
     /** Returns this log with one more entry. */
     public Log append(LogEntry entry) {
-        return new Log(base, entries.append(entry));
+        long term = entry.term();
+        boolean plain = term == lastTerm && Entries.isPlain(entry);
+        return new Log(base, entries.append(entry), lastIndex + 1, term, plain ? plainAfter : lastIndex + 1);
     }
 
     /** Returns this log with more entries. */
-    public Log append(List<LogEntry> more) {
-        return new Log(base, longer(entries, more));
+    public Log append(List<LogEntry> list) {
+        Entries more = Entries.copyOf(list);
+        long term = lastTerm;
+        long plain = plainAfter;
+        for (int i = 0; i < (more.isPlain() ? 1 : more.size()); i++) {
+            LogEntry entry = more.get(i);
+            if (entry.term() != term || !Entries.isPlain(entry)) {
+                term = entry.term();
+                plain = lastIndex + 1 + i;
+            }
+        }
+        return new Log(base, more.after(entries), lastIndex + more.size(), term, plain);
     }
 
     /**
@@ -100,8 +149,10 @@ public final class Log {
      *
      * @throws IndexOutOfBoundsException if the index is below the base
      */
-    public Log truncate(long lastIndex) {
-        return lastIndex >= lastIndex() ? this : new Log(base, entries.truncate(place(lastIndex) + 1));
+    public Log truncate(long index) {
+        return index >= lastIndex
+                ? this
+                : new Log(base, entries.truncate(place(index) + 1), index, term(index), Math.min(plainAfter, index));
     }
 
     /**
@@ -114,18 +165,19 @@ public final class Log {
         return index <= base.index()
                 ? this
                 : new Log(
-                        new LogPosition(index, term(index)), longer(SharedList.empty(), slice(index + 1, lastIndex())));
+                        new LogPosition(index, term(index)),
+                        SharedList.<LogEntry>empty().appendAll(entries.toArray(place(index) + 1, entries.size())),
+                        lastIndex,
+                        lastTerm,
+                        Math.max(plainAfter, index));
     }
 
     /**
      * The approximate size in bytes of the entries from one index to another, both included, without discarded ones.
      */
     public long bytes(long first, long last) {
-        long bytes = 0;
-        for (long index = Math.max(first, base.index() + 1); index <= last; index++) {
-            bytes += get(index).bytes();
-        }
-        return bytes;
+        long from = Math.max(first, base.index() + 1);
+        return from > last ? 0 : entries.total(place(from), place(last) + 1, BYTES);
     }
 
     /**
@@ -174,14 +226,6 @@ public final class Log {
 
     private int place(long index) {
         return Math.toIntExact(index - base.index() - 1);
-    }
-
-    private static SharedList<LogEntry> longer(SharedList<LogEntry> entries, List<LogEntry> more) {
-        SharedList<LogEntry> longer = entries;
-        for (int i = 0; i < more.size(); i++) {
-            longer = longer.append(more.get(i));
-        }
-        return longer;
     }
 
     @Override

@@ -39,10 +39,6 @@ public sealed interface LogEntry {
 
     /** The approximate size of these entries together, in bytes. */
     static int bytes(List<LogEntry> entries) {
-        int bytes = 0;
-        for (int i = 0; i < entries.size(); i++) {
-            bytes += entries.get(i).bytes();
-        }
-        return bytes;
+        return Entries.copyOf(entries).bytes();
     }
 }

@@ -3,10 +3,10 @@ package dev.drydock.raft.membership;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -70,7 +70,10 @@ public record Configuration(
 
     /** Whether a node is among the voters or the old voters. */
     public boolean isVoter(NodeId node) {
-        return voters.contains(node) || oldVoters.contains(node);
+        // Usually the voters are n1, n2 and so on.
+        boolean inItsPlace =
+                node.number() <= voters.size() && voters.get(node.number() - 1).equals(node);
+        return inItsPlace || voters.contains(node) || oldVoters.contains(node);
     }
 
     /** All nodes of the group in ascending order: voters, old voters and learners. */
@@ -111,17 +114,40 @@ public record Configuration(
 
     /** Returns the highest index that a quorum has, given the matching index of each voter. */
     public long agreedIndex(ToLongFunction<NodeId> matchIndex) {
-        long agreed = majorityIndex(voters, matchIndex);
-        return oldVoters.isEmpty() ? agreed : Math.min(agreed, majorityIndex(oldVoters, matchIndex));
+        return agreedIndex(matchIndex, 0);
     }
 
-    private static long majorityIndex(List<NodeId> voters, ToLongFunction<NodeId> matchIndex) {
-        long[] indices = new long[voters.size()];
-        for (int i = 0; i < indices.length; i++) {
-            indices[i] = matchIndex.applyAsLong(voters.get(i));
-        }
-        Arrays.sort(indices);
-        return indices[(indices.length - 1) / 2];
+    /** Returns the highest index that a quorum has, or {@code atLeast} if that is higher. */
+    public long agreedIndex(ToLongFunction<NodeId> matchIndex, long atLeast) {
+        long agreed = majorityIndex(voters, matchIndex, atLeast);
+        return oldVoters.isEmpty() ? agreed : Math.min(agreed, majorityIndex(oldVoters, matchIndex, atLeast));
+    }
+
+    private static long majorityIndex(List<NodeId> voters, ToLongFunction<NodeId> matchIndex, long atLeast) {
+        return majorityIndex(voters.size(), place -> matchIndex.applyAsLong(voters.get(place)), atLeast);
+    }
+
+    /**
+     * Returns the highest index that a majority of this many voters has, or {@code atLeast} if that is higher. It rises
+     * from index to index as long as a majority is beyond: usually once or not at all.
+     *
+     * @param matchIndex for each voter, numbered from 0
+     */
+    public static long majorityIndex(int voters, IntToLongFunction matchIndex, long atLeast) {
+        int majority = voters / 2 + 1;
+        long agreed = atLeast;
+        int beyond;
+        do {
+            beyond = 0;
+            long next = Long.MAX_VALUE;
+            for (int i = 0; i < voters; i++) {
+                long index = matchIndex.applyAsLong(i);
+                beyond += index > agreed ? 1 : 0;
+                next = Math.min(next, index > agreed ? index : Long.MAX_VALUE);
+            }
+            agreed = beyond >= majority ? next : agreed;
+        } while (beyond > majority);
+        return agreed;
     }
 
     /** Returns this configuration with more learners. */

@@ -8,16 +8,26 @@ import java.util.List;
  * The configurations in a node's log, in the order of their indices. "A server always uses the latest configuration in
  * its log, regardless of whether the entry is committed" (§6); if that entry is deleted, the previous configuration
  * applies again.
- *
- * @param placed the configurations; the first is the one in effect where the log begins; never empty
  */
-public record Configurations(List<Placed> placed) {
+public final class Configurations {
 
     /** A configuration and the index of its entry; 0 for the initial one. */
     public record Placed(long index, Configuration configuration) {}
 
-    public Configurations {
-        placed = List.copyOf(placed);
+    private final List<Placed> placed;
+
+    // Nearly every step asks about the latest configuration.
+    private final Configuration latest;
+    private final long latestIndex;
+    private final int plainVoters;
+
+    private Configurations(List<Placed> placed) {
+        this.placed = List.copyOf(placed);
+        this.latest = placed.getLast().configuration();
+        this.latestIndex = placed.getLast().index();
+        this.plainVoters = latest.isJoint() || !latest.learners().isEmpty()
+                ? 0
+                : latest.voters().size();
     }
 
     /** Returns the configurations of a log that begins after an index, where this configuration was in effect. */
@@ -25,14 +35,24 @@ public record Configurations(List<Placed> placed) {
         return new Configurations(List.of(new Placed(index, configuration)));
     }
 
+    /** All configurations; the first is the one in effect where the log begins. Never empty. */
+    public List<Placed> placed() {
+        return placed;
+    }
+
+    /** The number of voters in the latest configuration; 0 if it is joint or has learners. */
+    public int plainVoters() {
+        return plainVoters;
+    }
+
     /** The latest configuration, which is the one in use. */
     public Configuration latest() {
-        return placed.get(placed.size() - 1).configuration();
+        return latest;
     }
 
     /** The index of the latest configuration's entry. */
     public long latestIndex() {
-        return placed.get(placed.size() - 1).index();
+        return latestIndex;
     }
 
     /** Returns the configuration in effect after the entry at an index. */
@@ -70,6 +90,9 @@ public record Configurations(List<Placed> placed) {
 
     /** Returns these without the configurations after an index; the first one always remains. */
     public Configurations truncate(long lastIndex) {
+        if (lastIndex >= latestIndex) {
+            return this;
+        }
         int last = placeAt(lastIndex);
         return last == placed.size() - 1 ? this : new Configurations(placed.subList(0, last + 1));
     }
@@ -78,5 +101,20 @@ public record Configurations(List<Placed> placed) {
     public Configurations compact(long index) {
         int first = placeAt(index);
         return first == 0 ? this : new Configurations(placed.subList(first, placed.size()));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Configurations configurations && placed.equals(configurations.placed);
+    }
+
+    @Override
+    public int hashCode() {
+        return placed.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return placed.toString();
     }
 }

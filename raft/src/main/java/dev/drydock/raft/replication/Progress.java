@@ -100,7 +100,7 @@ public record Progress(
 
     /** Returns the progress after sending a message without entries. */
     public Progress sentHeartbeat() {
-        return withSent(sent + 1);
+        return new Progress(matchIndex, nextIndex, probing, probe, sent + 1, answered, inflightBytes, marks, outgoing);
     }
 
     /** Marks the latest message as the one that confirms reads. */
@@ -121,6 +121,11 @@ public record Progress(
     /** Whether the follower has confirmed the leader since the current round of the lease was sent. */
     public boolean confirmsLease() {
         return answered >= marks.lease();
+    }
+
+    /** Whether this and another progress confirm the same: the reads, the lease, both or neither. */
+    public boolean confirmsAs(Progress other) {
+        return confirmsRead() == other.confirmsRead() && confirmsLease() == other.confirmsLease();
     }
 
     /** Whether the follower has replied since the last check of the quorum. */

@@ -50,6 +50,14 @@ public record Leader(
         return changed == progress ? this : LeaderBuilder.With.super.withProgress(changed);
     }
 
+    /** Returns this leader after it has sent entries, awaiting the disk's confirmation of an index. */
+    @SuppressWarnings("ReferenceEquality") // only saves a copy
+    public Leader sending(NodeMap<Progress> sent, long awaited) {
+        return sent == progress && awaited == awaitedIndex
+                ? this
+                : new Leader(sent, durableIndex, awaited, reads, lease, tasks);
+    }
+
     /** Returns this leader with a log that is durable up to an index, and no pending confirmation. */
     public Leader durable(long index) {
         return new Leader(progress, index, index, reads, lease, tasks);
