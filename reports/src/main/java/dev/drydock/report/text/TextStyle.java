@@ -4,6 +4,7 @@ import dev.drydock.record.Verdict;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.report.wording.RunOutcome;
+import java.util.regex.Pattern;
 
 /**
  * Capabilities of a terminal.
@@ -13,6 +14,8 @@ import dev.drydock.report.wording.RunOutcome;
  * @param width characters per line
  */
 public record TextStyle(boolean colour, boolean unicode, int width) {
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069]");
+
     /** Style for files, pipes and tests. */
     public static final TextStyle PLAIN = new TextStyle(false, true, 100);
 
@@ -50,7 +53,7 @@ public record TextStyle(boolean colour, boolean unicode, int width) {
 
     /** Removes control characters, and replaces characters that the terminal cannot display. */
     public String shown(String text) {
-        String safe = text.replaceAll("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069]", " ");
+        String safe = CONTROL.matcher(text).replaceAll(" ");
         if (unicode) {
             return safe;
         }

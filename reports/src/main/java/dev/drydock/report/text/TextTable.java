@@ -7,12 +7,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Text table with aligned columns. */
 public final class TextTable {
     private static final String GAP = "   ";
     private static final int MIN_ROOM = 20;
+    private static final Pattern NUMERIC = Pattern.compile("[-+> ]*[0-9][0-9.,]*( ?[%a-zA-Z/]{1,3})?|-|");
 
     private final List<List<Cell>> rows = new ArrayList<>();
     private final IntPredicate toTheRight;
@@ -153,7 +155,7 @@ public final class TextTable {
         return rows.stream()
                 .skip(1)
                 .filter(row -> column < row.size())
-                .allMatch(row -> row.get(column).text().matches("[-+> ]*[0-9][0-9.,]*( ?[%a-zA-Z/]{1,3})?|-|"));
+                .allMatch(row -> NUMERIC.matcher(row.get(column).text()).matches());
     }
 
     private static int length(String text) {
