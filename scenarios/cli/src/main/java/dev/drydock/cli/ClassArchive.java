@@ -18,6 +18,13 @@ final class ClassArchive {
             {:process 1, :type :invoke, :f :read, :value nil}
             """;
 
+    private static final String COMPOSE = """
+            services:
+              web:
+                image: web
+                deploy: { replicas: 2, resources: { reservations: { cpus: "0.5", memory: 256M } } }
+            """;
+
     private ClassArchive() {}
 
     /**
@@ -35,6 +42,14 @@ final class ClassArchive {
                     HISTORY + "{:process 1, :type :ok, :f :read, :value " + read + "}\n");
             execute("check", history.toString());
         }
+        Path compose = Files.writeString(folder.resolve("compose.yaml"), COMPOSE);
+        execute(
+                "place",
+                compose.toString(),
+                "--machines",
+                "2,cpu=1,memory=1GiB",
+                "--policy",
+                "swarm,kubernetes,best-fit");
         String record = folder.resolve("record").toString();
         execute("run", "leader-crash-five-regions", "--trials", "2", "--set", "duration=10s", "--out", record);
     }
