@@ -85,9 +85,14 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
         world = new World(simulation, machines, engine, course);
         faults = new MachineFaults(
                 simulation, machines, spec.machines().faults(), spec.measure().durationNanos());
+        List<ServingReplicas> serving = spec.workloads().stream()
+                .map(workload -> new ServingReplicas(machines))
+                .toList();
+        serving.forEach(engine::observe);
         orchestrator = spec.orchestrator().create(world, spec.workloads());
         for (WorkloadSpec workload : spec.workloads()) {
-            ReplicaMeter meter = new ReplicaMeter(simulation, machines, orchestrator, workload.name());
+            ReplicaMeter meter =
+                    new ReplicaMeter(simulation, serving.get(meters.size()), orchestrator, workload.name());
             machines.observe(meter);
             meters.add(meter);
             List<RouteListener> listeners = new ArrayList<>(List.of(meter));

@@ -7,7 +7,9 @@ import dev.drydock.sim.orchestration.Change;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Machines, the workloads on them, the orchestrator, and the changes and faults of a deployment. Immutable.
@@ -44,13 +46,12 @@ public record DeploymentSpec(
         if (workloads.isEmpty()) {
             throw new IllegalArgumentException("there are no workloads to deploy");
         }
-        List<String> names = new ArrayList<>();
+        Set<String> names = new LinkedHashSet<>();
         for (WorkloadSpec each : workloads) {
-            if (names.contains(each.name())) {
+            if (!names.add(each.name())) {
                 throw new IllegalArgumentException(
                         "names of workloads must be unique; there are two named '" + each.name() + "'");
             }
-            names.add(each.name());
         }
         for (PlannedUpgrade planned : upgrades) {
             planned.machines()
@@ -82,7 +83,7 @@ public record DeploymentSpec(
         return revisions;
     }
 
-    private static void requireNamed(String name, List<String> names) {
+    private static void requireNamed(String name, Set<String> names) {
         if (!names.contains(name)) {
             throw new IllegalArgumentException(
                     "unknown workload '" + name + "'; the workloads are " + String.join(", ", names));

@@ -7,7 +7,6 @@ import dev.drydock.record.ReplicaPoint;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.machine.MachineObserver;
-import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.RouteListener;
 import java.util.ArrayList;
@@ -25,11 +24,10 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     private static final int MAX_POINTS = 20_000;
 
     private final Simulation simulation;
-    private final Machines machines;
+    private final ServingReplicas replicas;
     private final Orchestrator orchestrator;
     private final String workload;
     private final List<ReplicaPoint> points = new ArrayList<>();
-    private List<Container> routed = List.of();
     private int wanted;
     private int serving;
     private long changed;
@@ -45,16 +43,16 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     private boolean degradedAtEnd;
     private boolean closed;
 
-    ReplicaMeter(Simulation simulation, Machines machines, Orchestrator orchestrator, String workload) {
+    ReplicaMeter(Simulation simulation, ServingReplicas replicas, Orchestrator orchestrator, String workload) {
         this.simulation = simulation;
-        this.machines = machines;
+        this.replicas = replicas;
         this.orchestrator = orchestrator;
         this.workload = workload;
     }
 
     @Override
-    public void routed(List<Container> replicas) {
-        routed = List.copyOf(replicas);
+    public void routed(List<Container> now) {
+        replicas.routed(now);
         update();
     }
 
@@ -63,13 +61,9 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
         update();
     }
 
-    private boolean serves(Container replica) {
-        return replica.answers() && machines.isReachable(replica.machine());
-    }
-
     /** True if at least one replica serves now. */
     boolean anyServes() {
-        return routed.stream().anyMatch(this::serves);
+        return replicas.count() > 0;
     }
 
     String workload() {
@@ -78,13 +72,7 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
 
     /** Returns the number of serving replicas on each machine. */
     int[] onMachines() {
-        int[] counts = new int[machines.size()];
-        for (Container replica : routed) {
-            if (serves(replica)) {
-                counts[replica.machine()]++;
-            }
-        }
-        return counts;
+        return replicas.onMachines();
     }
 
     /** Updates the counts, unless the load has ended. */
@@ -93,15 +81,9 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
             return;
         }
         int wantedNow = orchestrator.wanted(workload);
-        int servingNow = 0;
-        for (Container replica : routed) {
-            if (serves(replica)) {
-                servingNow++;
-            }
-        }
         accumulate();
         wanted = wantedNow;
-        serving = servingNow;
+        serving = replicas.count();
         most = Math.max(most, serving);
         mostWanted = Math.max(mostWanted, wanted);
         if (complete < 0 && serving >= wanted && wanted > 0) {

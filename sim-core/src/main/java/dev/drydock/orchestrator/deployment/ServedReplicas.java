@@ -3,6 +3,7 @@ package dev.drydock.orchestrator.deployment;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.service.ServerPool;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,25 +16,67 @@ final class ServedReplicas extends ReplicaServers {
     /** Numbers of the servers to which requests are routed, ascending. */
     private int[] routed = {};
 
+    private List<Container> replicas = List.of();
+    /** Servers whose containers are gone; each is forgotten once no requests are routed to it. */
+    private final List<Server> gone = new ArrayList<>();
+
     ServedReplicas(Machines machines, ServerPool pool) {
         super(machines, pool);
     }
 
     /** Routes requests to these replicas only. */
     @Override
-    public void routed(List<Container> replicas) {
-        int[] numbers = new int[replicas.size()];
-        for (int i = 0; i < numbers.length; i++) {
-            numbers[i] = server(replicas.get(i)).number;
-        }
-        Arrays.sort(numbers);
-        routed = numbers;
-        pool.list(numbers);
-        servers.values().removeIf(this::isForgotten);
+    public void routed(List<Container> now) {
+        RouteChange change = RouteChange.between(replicas, now);
+        replicas = List.copyOf(now);
+        int[] removed = numbers(change.removed());
+        int[] added = numbers(change.added());
+        routed = replaced(routed, removed, added);
+        pool.list(routed);
+        gone.removeIf(this::forget);
     }
 
-    private boolean isForgotten(Server server) {
-        return isGone(server.container) && Arrays.binarySearch(routed, server.number) < 0;
+    private int[] numbers(List<Container> containers) {
+        int[] numbers = new int[containers.size()];
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = server(containers.get(i)).number;
+        }
+        Arrays.sort(numbers);
+        return numbers;
+    }
+
+    /** Returns numbers without some of them and with others; all are ascending. */
+    static int[] replaced(int[] old, int[] removed, int[] added) {
+        int[] all = Arrays.copyOf(old, old.length - removed.length + Math.max(removed.length, added.length));
+        int size = old.length;
+        for (int i = removed.length - 1; i >= 0; i--) {
+            int at = Arrays.binarySearch(all, 0, size, removed[i]);
+            System.arraycopy(all, at + 1, all, at, --size - at);
+        }
+        for (int number : added) {
+            int found = Arrays.binarySearch(all, 0, size, number);
+            int at = found < 0 ? -found - 1 : found;
+            System.arraycopy(all, at, all, at + 1, size++ - at);
+            all[at] = number;
+        }
+        return size == all.length ? all : Arrays.copyOf(all, size);
+    }
+
+    /** Forgets a server if its container is gone and no requests are routed to it; returns true if so. */
+    private boolean forget(Server server) {
+        boolean forgotten = isGone(server.container) && Arrays.binarySearch(routed, server.number) < 0;
+        if (forgotten) {
+            servers.remove(server.container.id(), server);
+        }
+        return forgotten;
+    }
+
+    @Override
+    public void gone(Container container) {
+        Server server = servers.get(container.id());
+        if (server != null) {
+            gone.add(server);
+        }
     }
 
     private Server server(Container container) {
@@ -42,6 +85,9 @@ final class ServedReplicas extends ReplicaServers {
             return known;
         }
         Server server = open(container);
+        if (isGone(container)) {
+            gone.add(server);
+        }
         if (container.state() == Container.State.STOPPING) {
             pool.closes(server.number);
         } else if (!container.answers()) {
@@ -81,9 +127,7 @@ final class ServedReplicas extends ReplicaServers {
         Server server = servers.get(container.id());
         if (server != null) {
             end(server);
-            if (isForgotten(server)) {
-                servers.remove(container.id());
-            }
+            forget(server);
         }
     }
 

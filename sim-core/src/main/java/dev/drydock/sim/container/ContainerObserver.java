@@ -23,4 +23,7 @@ public interface ContainerObserver {
 
     /** The CPU that the container may use has changed. */
     default void cpuChanged(Container container) {}
+
+    /** Called when a container is removed, or lost with its machine; if it had a process, before {@link #ended}. */
+    default void gone(Container container) {}
 }

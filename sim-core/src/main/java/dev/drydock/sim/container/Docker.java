@@ -290,6 +290,7 @@ public final class Docker extends Entity implements Engine, MachineObserver {
         container.state = now;
         if (now == State.GONE) {
             there.get(container.machine()).remove(container.id());
+            observers.forEach(observer -> observer.gone(container));
         }
         answers(container, false);
         if (ran) {

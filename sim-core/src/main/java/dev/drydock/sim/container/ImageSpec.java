@@ -33,7 +33,11 @@ public record ImageSpec(String name, List<Layer> layers) {
     }
 
     public long bytes() {
-        return layers.stream().mapToLong(Layer::bytes).sum();
+        long sum = 0;
+        for (Layer layer : layers) {
+            sum += layer.bytes();
+        }
+        return sum;
     }
 
     /** The same under another name. */

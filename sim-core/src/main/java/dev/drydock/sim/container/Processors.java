@@ -51,12 +51,14 @@ final class Processors {
                 wants.add(want(container));
             }
         }
+        long spare = capacity - wants.stream().mapToLong(Want::millis).sum();
         List<Want> byLevel = new ArrayList<>(wants);
         byLevel.sort(Comparator.comparingDouble(Want::level));
         List<DockerContainer> changed = new ArrayList<>();
         for (Want want : wants) {
             long most = most(want.container);
-            long may = capacity == 0 ? most : (long) Math.min((double) most, allowance(want, byLevel, capacity));
+            boolean enough = capacity == 0 || most - want.millis <= spare;
+            long may = enough ? most : (long) Math.min((double) most, allowance(want, byLevel, capacity));
             if (want.container.cpuMillis != may) {
                 want.container.cpuMillis = may;
                 changed.add(want.container);

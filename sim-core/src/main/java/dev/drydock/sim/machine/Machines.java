@@ -11,6 +11,7 @@ public final class Machines {
     private final boolean[] up;
     private final boolean[] cut;
     private final List<MachineObserver> observers = new ArrayList<>();
+    private long changes;
 
     /** Creates machines that are all up. */
     public Machines(List<MachineSpec> specs) {
@@ -42,6 +43,11 @@ public final class Machines {
         return up[machine] && !cut[machine];
     }
 
+    /** Returns how often a machine has been turned off or on, or its network cut or restored. */
+    public long changes() {
+        return changes;
+    }
+
     /** Adds an observer; observers are notified in the order in which they were added. */
     public void observe(MachineObserver observer) {
         observers.add(observer);
@@ -51,6 +57,7 @@ public final class Machines {
     public void crash(int machine) {
         if (up[machine]) {
             up[machine] = false;
+            changes++;
             observers.forEach(observer -> observer.crashed(machine));
         }
     }
@@ -59,6 +66,7 @@ public final class Machines {
     public void restore(int machine) {
         if (!up[machine]) {
             up[machine] = true;
+            changes++;
             observers.forEach(observer -> observer.restored(machine));
         }
     }
@@ -67,6 +75,7 @@ public final class Machines {
     public void cut(int machine, boolean off) {
         if (cut[machine] != off) {
             cut[machine] = off;
+            changes++;
             observers.forEach(observer -> observer.cut(machine, off));
         }
     }

@@ -32,7 +32,9 @@ public record HostPorts(List<HostPort> all) {
 
     /** Returns the same ports on every address of the machine. */
     public HostPorts onEveryAddress() {
-        return new HostPorts(all.stream().map(HostPort::onEveryAddress).toList());
+        return isEmpty()
+                ? this
+                : new HostPorts(all.stream().map(HostPort::onEveryAddress).toList());
     }
 
     /** Returns the first of these ports that clashes with those of another replica on the same machine. */
