@@ -22,7 +22,7 @@ import dev.drydock.sim.orchestration.Decision;
 import dev.drydock.sim.orchestration.KubeTerms.PodTerm;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class SchedulerPlacer {
     private final NodeTable nodes;
     private final KubeScheduler scheduler;
     private final Preemption preemption;
-    private final boolean[] stale;
+    private final BitSet stale = new BitSet();
     private final Map<Revision, PodClass> classes = new LinkedHashMap<>();
     private final SortedMap<Long, Pod> placed = new TreeMap<>();
 
@@ -57,13 +57,12 @@ final class SchedulerPlacer {
                 simulation.stream("orchestrator/kubernetes/scheduler"));
         this.preemption = new Preemption(
                 scheduler, this::disruptionsAllowed, simulation.stream("orchestrator/kubernetes/preemption"));
-        this.stale = new boolean[nodes.size()];
-        Arrays.fill(stale, true);
+        api.nodes().forEach(node -> stale.set(node.machine()));
     }
 
     /** Updates the view of a machine after a pod arrived, started terminating or left, or the node changed. */
     void changed(int machine) {
-        stale[machine] = true;
+        stale.set(machine);
     }
 
     /** Removes a pod that is not pending; returns true if a node was reserved for it. */
@@ -76,12 +75,10 @@ final class SchedulerPlacer {
      * preempted.
      */
     OptionalInt place(Pod pod) {
-        for (int machine = 0; machine < stale.length; machine++) {
-            if (stale[machine]) {
-                refresh(machine);
-                stale[machine] = false;
-            }
+        for (int machine = stale.nextSetBit(0); machine >= 0; machine = stale.nextSetBit(machine + 1)) {
+            refresh(machine);
         }
+        stale.clear();
         PodClass kind = kind(pod);
         boolean explains = course.wantsDecisions();
         int machine = api.workload(pod.workload()).kind() == Kind.GLOBAL
@@ -114,24 +111,38 @@ final class SchedulerPlacer {
     }
 
     private void refresh(int machine) {
-        for (PlacedPod pod : nodes.podsOn(machine)) {
-            placed.remove(pod.id());
-        }
-        nodes.clear(machine);
         KubeNode node = api.node(machine);
         List<Taint> taints = new ArrayList<>(node.taints());
         boolean unschedulable = taints.removeIf(taint -> taint.key().equals(KubeNode.UNSCHEDULABLE));
         nodes.state(machine, taints, unschedulable);
-        for (Pod pod : api.podsOn(machine)) {
-            if (!pod.isFinished()) {
-                nodes.add(
-                        machine, new PlacedPod(pod.uid(), kind(pod), Math.max(0, pod.startedNanos()), pod.isEnding()));
+        List<PlacedPod> known = nodes.podsOn(machine);
+        List<Pod> pods = new ArrayList<>(api.podsOn(machine));
+        pods.removeIf(Pod::isFinished);
+        int same = 0;
+        while (same < Math.min(known.size(), pods.size()) && isCurrent(known.get(same), pods.get(same))) {
+            same++;
+        }
+        known.subList(same, known.size()).forEach(pod -> placed.remove(pod.id()));
+        nodes.keepFirst(machine, same);
+        for (int i = 0; i < pods.size(); i++) {
+            Pod pod = pods.get(i);
+            PodClass kind = i < same ? known.get(i).kind() : kind(pod);
+            if (i >= same) {
+                nodes.add(machine, new PlacedPod(pod.uid(), kind, start(pod), pod.isEnding()));
                 placed.put(pod.uid(), pod);
-                if (pod.phase() == Pod.Phase.RUNNING) {
-                    nodes.pulled(machine, kind(pod));
-                }
+            }
+            if (pod.phase() == Pod.Phase.RUNNING) {
+                nodes.pulled(machine, kind);
             }
         }
+    }
+
+    private static boolean isCurrent(PlacedPod known, Pod pod) {
+        return known.id() == pod.uid() && known.startNanos() == start(pod) && known.isTerminating() == pod.isEnding();
+    }
+
+    private static long start(Pod pod) {
+        return Math.max(0, pod.startedNanos());
     }
 
     /** Returns the scheduling properties of a pod. */

@@ -6,10 +6,13 @@ import dev.drydock.sim.orchestration.RolloutStatus;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import dev.drydock.sim.orchestration.World;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The API server and its etcd, as one store. Readers see a write at once, so controllers need no expectations, by
@@ -25,8 +28,11 @@ public final class ApiServer extends Entity {
     private final Simulation simulation;
     private final KubernetesOptions options;
     private final List<ApiWatcher> watchers = new ArrayList<>();
+    private final List<Consumer<Pod>> indexes = new ArrayList<>();
     private final SortedMap<String, Workload> workloads = new TreeMap<>();
-    private final SortedMap<String, SortedMap<Long, Pod>> byWorkload = new TreeMap<>();
+    /** Pods by workload and number, the oldest first. */
+    private final Map<String, Map<Long, Pod>> byWorkload = new LinkedHashMap<>();
+
     private final List<SortedMap<Long, Pod>> byMachine = new ArrayList<>();
     private final List<KubeNode> nodes = new ArrayList<>();
     private long uids;
@@ -60,6 +66,14 @@ public final class ApiServer extends Entity {
         watchers.add(watcher);
     }
 
+    /**
+     * Adds an index of pods. Unlike a watcher it gets a pod within every write, so it is as current as a read. It must
+     * not write or schedule anything.
+     */
+    public void index(Consumer<Pod> index) {
+        indexes.add(index);
+    }
+
     public long now() {
         return simulation.now();
     }
@@ -68,7 +82,7 @@ public final class ApiServer extends Entity {
     public Workload add(String name, Kind kind, int replicas, PodTemplate template) {
         Workload workload = new Workload(name, kind, replicas, template);
         workloads.put(name, workload);
-        byWorkload.put(name, new TreeMap<>());
+        byWorkload.put(name, new LinkedHashMap<>());
         return workload;
     }
 
@@ -198,7 +212,7 @@ public final class ApiServer extends Entity {
         if (quotas != null) {
             quotas.add(pod);
         }
-        simulation.schedule(this, options.hopNanos() + behindNanos, POD, 0, pod);
+        written(pod, behindNanos);
         return pod;
     }
 
@@ -263,7 +277,12 @@ public final class ApiServer extends Entity {
         if (quotas != null && (pod.isRemoved() || pod.isFinished())) {
             quotas.release(pod);
         }
-        simulation.schedule(this, options.hopNanos(), POD, 0, pod);
+        written(pod, 0);
+    }
+
+    private void written(Pod pod, long behindNanos) {
+        indexes.forEach(index -> index.accept(pod));
+        simulation.schedule(this, options.hopNanos() + behindNanos, POD, 0, pod);
     }
 
     @Override

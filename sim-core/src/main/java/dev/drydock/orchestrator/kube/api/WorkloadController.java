@@ -14,6 +14,7 @@ import java.util.TreeSet;
 public abstract class WorkloadController extends ClusterPart implements ApiWatcher {
     private static final int NOW = 0;
     private static final int LATER = 1;
+    private static final int WAKE_UP = 2;
 
     /** Delays between attempts double from the first to the last (DefaultControllerRateLimiter). */
     private static final long FIRST_RETRY_NANOS = 5_000_000L;
@@ -25,6 +26,9 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
 
     /** Workloads whose pods the API server refused in their last round. */
     private final SortedMap<String, Retry> retries = new TreeMap<>();
+
+    /** Times for which each workload is queued because pods become available then. */
+    private final SortedMap<String, Set<Long>> wakeUps = new TreeMap<>();
 
     private static final class Retry {
         private long delayNanos = FIRST_RETRY_NANOS;
@@ -69,9 +73,12 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
             queued.remove(workload.name());
             sync(workload);
             retryIfRefused(workload);
-        } else {
-            enqueue(workload);
+            return;
         }
+        if (kindOfEvent == WAKE_UP) {
+            wakeUps.get(workload.name()).remove(api.now());
+        }
+        enqueue(workload);
     }
 
     /** True if the API server admits another pod of a workload. If it does not, the workload is processed again later. */
@@ -112,8 +119,14 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
     /** Queues a workload for the time at which a ready pod becomes available. */
     protected final void enqueueWhenAvailable(Workload workload, Pod pod) {
         if (pod.isReady() && !isAvailable(workload, pod)) {
-            long due = pod.status().readySince() + workload.terms().minReadyNanos();
-            enqueueAfter(workload, due - api.now());
+            enqueueAt(workload, pod.status().readySince() + workload.terms().minReadyNanos());
+        }
+    }
+
+    /** Queues a workload for a future time, once however often that time is given. */
+    protected final void enqueueAt(Workload workload, long dueNanos) {
+        if (wakeUps.computeIfAbsent(workload.name(), name -> new TreeSet<>()).add(dueNanos)) {
+            simulation.schedule(this, dueNanos - api.now(), WAKE_UP, 0, workload);
         }
     }
 }

@@ -3,10 +3,11 @@ package dev.drydock.orchestrator.kube.deployment;
 import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.PriorityQueue;
 
 /**
  * The order in which a ReplicaSet deletes pods (kubernetes/kubernetes, pkg/controller/controller_utils.go,
@@ -15,31 +16,69 @@ import java.util.TreeMap;
  * order of magnitude to the base 2. The order of equals is arbitrary, here by a hash of the pod's number.
  */
 final class DeletionOrder {
-    private DeletionOrder() {}
+    /** Active pods of the Deployment by machine, during a call; otherwise 0. */
+    private final int[] onNode;
+
+    private long nowNanos;
+
+    DeletionOrder(int machines) {
+        onNode = new int[machines];
+    }
 
     /**
-     * Returns the pods in the order in which they are deleted.
+     * Returns the pods that are deleted first, in that order.
      *
-     * @param related all pods of the Deployment
+     * @param count at least 1
+     * @param related the active pods of each ReplicaSet of the Deployment
      */
-    static List<Pod> of(List<Pod> pods, List<Pod> related, long nowNanos) {
-        SortedMap<Integer, Integer> onNode = new TreeMap<>();
-        for (Pod pod : related) {
-            if (pod.isActive()) {
-                onNode.merge(pod.machine(), 1, Integer::sum);
+    List<Pod> first(int count, Collection<Pod> pods, List<Collection<Pod>> related, long now) {
+        nowNanos = now;
+        for (Collection<Pod> set : related) {
+            for (Pod pod : set) {
+                if (pod.isPlaced()) {
+                    onNode[pod.machine()]++;
+                }
             }
         }
-        List<Pod> sorted = new ArrayList<>(pods);
-        sorted.sort(Comparator.comparing(Pod::isPlaced)
-                .thenComparing(Pod::phase)
-                .thenComparing(Pod::isReady)
-                .thenComparingInt(pod -> -onNode.getOrDefault(pod.machine(), 0))
-                .thenComparingInt(
-                        pod -> pod.isReady() ? magnitude(nowNanos - pod.status().readySince()) : 0)
-                .thenComparingInt(pod -> -pod.status().restarts())
-                .thenComparingInt(pod -> magnitude(nowNanos - pod.createdNanos()))
-                .thenComparingLong(pod -> RandomStream.mix(pod.uid())));
-        return sorted;
+        Comparator<Pod> order = this::compare;
+        PriorityQueue<Pod> kept = new PriorityQueue<>(order.reversed());
+        for (Pod pod : pods) {
+            if (kept.size() < count) {
+                kept.add(pod);
+            } else if (compare(pod, kept.element()) < 0) {
+                kept.remove();
+                kept.add(pod);
+            }
+        }
+        List<Pod> first = new ArrayList<>(kept);
+        first.sort(order);
+        Arrays.fill(onNode, 0);
+        return first;
+    }
+
+    private int compare(Pod one, Pod other) {
+        int order = Boolean.compare(one.isPlaced(), other.isPlaced());
+        order = order != 0 ? order : one.phase().compareTo(other.phase());
+        order = order != 0 ? order : Boolean.compare(one.isReady(), other.isReady());
+        order = order != 0 ? order : Integer.compare(neighbours(other), neighbours(one));
+        order = order != 0 ? order : Integer.compare(readyFor(one), readyFor(other));
+        order = order != 0
+                ? order
+                : Integer.compare(other.status().restarts(), one.status().restarts());
+        order = order != 0 ? order : Integer.compare(age(one), age(other));
+        return order != 0 ? order : Long.compare(RandomStream.mix(one.uid()), RandomStream.mix(other.uid()));
+    }
+
+    private int neighbours(Pod pod) {
+        return pod.isPlaced() ? onNode[pod.machine()] : 0;
+    }
+
+    private int readyFor(Pod pod) {
+        return pod.isReady() ? magnitude(nowNanos - pod.status().readySince()) : 0;
+    }
+
+    private int age(Pod pod) {
+        return magnitude(nowNanos - pod.createdNanos());
     }
 
     private static int magnitude(long nanos) {

@@ -119,8 +119,8 @@ public final class DeploymentController extends WorkloadController {
             old.forEach(set -> size(workload, set, 0, limits));
             return;
         }
-        boolean oldRuns = api.pods(workload.name()).stream()
-                .anyMatch(pod -> pod.revision() != workload.revision() && !pod.isFinished());
+        boolean oldRuns = replicaSets.sets(workload.name()).stream()
+                .anyMatch(set -> set.revision != workload.revision() && set.pods.anyUnfinished());
         if (!oldRuns) {
             size(workload, newest, workload.replicas(), limits);
         }

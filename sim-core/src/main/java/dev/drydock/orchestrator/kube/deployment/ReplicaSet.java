@@ -16,7 +16,8 @@ final class ReplicaSet {
 
     int max;
     Status status = new Status(0, 0, 0);
-    private long pods;
+    final SetPods pods = new SetPods();
+    private long named;
 
     /** Status of its pods. */
     record Status(int replicas, int ready, int available) {}
@@ -33,6 +34,6 @@ final class ReplicaSet {
     }
 
     String nextPod() {
-        return name + "-" + ++pods;
+        return name + "-" + ++named;
     }
 }

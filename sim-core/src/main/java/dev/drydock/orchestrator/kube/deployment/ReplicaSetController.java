@@ -6,6 +6,7 @@ import dev.drydock.orchestrator.kube.api.Workload;
 import dev.drydock.orchestrator.kube.api.WorkloadController;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
  */
 final class ReplicaSetController extends WorkloadController {
     private final Consumer<Workload> statusChanged;
+    private final DeletionOrder deletions;
     private final SortedMap<String, List<ReplicaSet>> sets = new TreeMap<>();
 
     /**
@@ -26,6 +28,16 @@ final class ReplicaSetController extends WorkloadController {
     ReplicaSetController(ApiServer api, Consumer<Workload> statusChanged) {
         super(api, Kind.REPLICATED);
         this.statusChanged = statusChanged;
+        this.deletions = new DeletionOrder(api.nodes().size());
+        api.index(this::written);
+    }
+
+    private void written(Pod pod) {
+        for (ReplicaSet set : sets.getOrDefault(pod.workload(), List.of())) {
+            if (set.revision == pod.revision()) {
+                set.pods.written(pod);
+            }
+        }
     }
 
     /** Returns the ReplicaSets of a Deployment, the oldest first. */
@@ -40,18 +52,12 @@ final class ReplicaSetController extends WorkloadController {
 
     @Override
     protected void sync(Workload workload) {
-        List<Pod> pods = api.pods(workload.name());
         boolean changed = false;
         for (ReplicaSet set : sets(workload.name())) {
-            List<Pod> own = new ArrayList<>();
-            for (Pod pod : pods) {
-                if (pod.revision() == set.revision && pod.isActive()) {
-                    own.add(pod);
-                }
-            }
             // Pods created or deleted in this round count only in the status of the next.
-            ReplicaSet.Status status = status(workload, own);
-            manage(workload, set, own, pods);
+            ReplicaSet.Status status =
+                    set.pods.status(workload.terms().minReadyNanos(), api.now(), due -> enqueueAt(workload, due));
+            manage(workload, set);
             changed |= !status.equals(set.status);
             set.status = status;
         }
@@ -60,21 +66,13 @@ final class ReplicaSetController extends WorkloadController {
         }
     }
 
-    private ReplicaSet.Status status(Workload workload, List<Pod> pods) {
-        int ready = 0;
-        int available = 0;
-        for (Pod pod : pods) {
-            ready += pod.isReady() ? 1 : 0;
-            available += isAvailable(workload, pod) ? 1 : 0;
-            enqueueWhenAvailable(workload, pod);
-        }
-        return new ReplicaSet.Status(pods.size(), ready, available);
-    }
-
-    private void manage(Workload workload, ReplicaSet set, List<Pod> own, List<Pod> related) {
-        int missing = set.replicas - own.size();
+    private void manage(Workload workload, ReplicaSet set) {
+        int missing = set.replicas - set.pods.active().size();
         if (missing < 0) {
-            DeletionOrder.of(own, related, api.now()).subList(0, -missing).forEach(api::delete);
+            List<Collection<Pod>> related = sets(workload.name()).stream()
+                    .map(each -> each.pods.active())
+                    .toList();
+            deletions.first(-missing, set.pods.active(), related, api.now()).forEach(api::delete);
         }
         long behind = 0;
         int batch = 1;

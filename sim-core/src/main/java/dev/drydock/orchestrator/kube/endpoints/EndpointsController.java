@@ -9,7 +9,9 @@ import dev.drydock.sim.orchestration.RouteListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * EndpointSlices and kube-proxy. The ready pods of a workload are its endpoints; a deleted one is only used while there
@@ -20,51 +22,67 @@ public final class EndpointsController extends ClusterPart implements ApiWatcher
     private static final int WRITTEN = 0;
     private static final int PROGRAM = 1;
 
-    private final SortedMap<String, List<RouteListener>> listeners = new TreeMap<>();
-    private final SortedMap<String, List<Container>> slices = new TreeMap<>();
-    private final SortedMap<String, List<Container>> seen = new TreeMap<>();
-    private final SortedMap<String, List<Container>> rules = new TreeMap<>();
+    private final SortedMap<String, Service> services = new TreeMap<>();
+    /** Workloads whose endpoints kube-proxy has seen change since it last wrote its rules. */
+    private final SortedSet<String> outdated = new TreeSet<>();
+
     private long lastSync = Long.MIN_VALUE / 2;
     private boolean syncs;
 
-    /** The last written slice. */
-    private record Slice(String workload, List<Container> endpoints) {}
+    /** The endpoints of a workload with listeners, on their way to kube-proxy's rules. */
+    private static final class Service {
+        private final List<RouteListener> listeners = new ArrayList<>();
+        private final EndpointSlice slice = new EndpointSlice();
+        private final SortedMap<Long, Container> seen = new TreeMap<>();
+        private List<Container> rules = List.of();
+
+        private void put(Pod pod) {
+            List<Container> containers = pod.status().containers();
+            boolean serves = pod.isReady() && !pod.isFinished() && !pod.isRemoved() && !containers.isEmpty();
+            slice.put(pod.uid(), serves ? containers.getFirst() : null, pod.isEnding());
+        }
+    }
+
+    /** One write of a slice. */
+    private record Write(String workload, List<EndpointSlice.Change> changes) {}
 
     /** Creates the controller and starts watching the API server. */
     public EndpointsController(ApiServer api) {
         super(api);
         api.watch(this);
+        api.index(this::written);
+    }
+
+    private void written(Pod pod) {
+        Service service = services.get(pod.workload());
+        if (service != null) {
+            service.put(pod);
+        }
     }
 
     /** Sets the listener for a workload's routes. */
     public void route(String workload, RouteListener listener) {
-        listeners.computeIfAbsent(workload, name -> new ArrayList<>()).add(listener);
+        Service service = services.computeIfAbsent(workload, name -> new Service());
+        api.pods(workload).forEach(service::put);
+        service.listeners.add(listener);
     }
 
     @Override
     public void pod(Pod pod) {
-        String workload = pod.workload();
-        if (!listeners.containsKey(workload)) {
-            return;
-        }
-        List<Endpoint> slice = new ArrayList<>();
-        for (Pod each : api.pods(workload)) {
-            if (!each.isFinished() && !each.status().containers().isEmpty()) {
-                slice.add(Endpoint.of(each));
-            }
-        }
-        List<Container> endpoints = Endpoint.usable(slice);
-        if (!endpoints.equals(slices.getOrDefault(workload, List.of()))) {
-            slices.put(workload, endpoints);
-            simulation.schedule(this, options.hopNanos(), WRITTEN, 0, new Slice(workload, endpoints));
+        Service service = services.get(pod.workload());
+        List<EndpointSlice.Change> changes = service == null ? List.of() : service.slice.changes();
+        if (!changes.isEmpty()) {
+            simulation.schedule(this, options.hopNanos(), WRITTEN, 0, new Write(pod.workload(), changes));
         }
     }
 
     @Override
     protected void handle(int kind, long argument, Object payload) {
         if (kind == WRITTEN) {
-            Slice slice = (Slice) payload;
-            seen.put(slice.workload(), slice.endpoints());
+            Write write = (Write) payload;
+            Service service = services.get(write.workload());
+            write.changes().forEach(change -> change.applyTo(service.seen));
+            outdated.add(write.workload());
             if (!syncs) {
                 syncs = true;
                 long due = Math.max(
@@ -79,12 +97,14 @@ public final class EndpointsController extends ClusterPart implements ApiWatcher
     }
 
     private void program() {
-        for (var entry : seen.entrySet()) {
-            String workload = entry.getKey();
-            if (!entry.getValue().equals(rules.getOrDefault(workload, List.of()))) {
-                rules.put(workload, entry.getValue());
-                listeners.get(workload).forEach(listener -> listener.routed(entry.getValue()));
+        for (String workload : outdated) {
+            Service service = services.get(workload);
+            List<Container> rules = List.copyOf(service.seen.values());
+            if (!rules.equals(service.rules)) {
+                service.rules = rules;
+                service.listeners.forEach(listener -> listener.routed(rules));
             }
         }
+        outdated.clear();
     }
 }

@@ -6,7 +6,9 @@ import dev.drydock.protocol.placement.Taint;
 import dev.drydock.sim.orchestration.HostPort;
 import dev.drydock.sim.orchestration.HostPorts;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,7 +35,8 @@ public final class NodeInfo {
     final SortedMap<String, Long> others = new TreeMap<>();
     final List<PlacedPod> pods = new ArrayList<>();
     private final SortedSet<HostPort> ports = new TreeSet<>();
-    final SortedSet<String> images = new TreeSet<>();
+    /** Only looked up, never iterated. */
+    final Set<String> images = new HashSet<>();
 
     NodeInfo(int number, MachineSpec machine, long mostPods) {
         this.number = number;
@@ -61,17 +64,26 @@ public final class NodeInfo {
             throw new IllegalArgumentException("pod " + pod.id() + " is not on " + machine.name());
         }
         count(pod.kind(), -1);
-        ports.clear();
-        pods.forEach(each -> ports.addAll(each.kind().terms().ports().all()));
+        collectPorts();
     }
 
-    /** Removes and returns all pods. */
-    List<PlacedPod> clear() {
-        List<PlacedPod> all = List.copyOf(pods);
-        all.forEach(pod -> count(pod.kind(), -1));
-        pods.clear();
-        ports.clear();
-        return all;
+    /** Removes and returns all pods but the first {@code count}. */
+    List<PlacedPod> keepFirst(int count) {
+        List<PlacedPod> removed = new ArrayList<>();
+        while (pods.size() > count) {
+            removed.add(pods.remove(pods.size() - 1));
+        }
+        removed.forEach(pod -> count(pod.kind(), -1));
+        collectPorts();
+        return removed;
+    }
+
+    /** Finds the ports that are still in use after pods were removed. */
+    private void collectPorts() {
+        if (!ports.isEmpty()) {
+            ports.clear();
+            pods.forEach(each -> ports.addAll(each.kind().terms().ports().all()));
+        }
     }
 
     /** True if no pod here has a port that clashes with these. */

@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.kube.scheduling;
 
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Taint;
+import dev.drydock.sim.container.ImageSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,18 +23,19 @@ public final class NodeTable {
     private final Map<Group, Integer> index = new LinkedHashMap<>();
 
     /**
-     * The latest lookup in {@link #index} for each workload: comparing classes is expensive, and most pods have the
-     * same one.
+     * The latest two lookups in {@link #index} for each workload: comparing classes is expensive, and most pods have the
+     * class of the current revision or of the one before.
      */
-    private final Map<String, Lookup> staying = new HashMap<>();
+    private final Map<String, List<Lookup>> staying = new HashMap<>();
 
-    private final Map<String, Lookup> terminating = new HashMap<>();
+    private final Map<String, List<Lookup>> terminating = new HashMap<>();
 
     private final List<Group> groups = new ArrayList<>();
     private final Map<String, List<Integer>> byWorkload = new LinkedHashMap<>();
     private final List<int[]> counts = new ArrayList<>();
     private final List<Integer> totals = new ArrayList<>();
     private final SortedMap<String, Topology> topologies = new TreeMap<>();
+    private final SortedMap<String, Integer> nodesByImage = new TreeMap<>();
     private boolean anyTerms;
 
     private record Group(PodClass kind, boolean isTerminating) {}
@@ -152,9 +154,9 @@ public final class NodeTable {
         return List.copyOf(nodes.get(node).pods);
     }
 
-    /** Removes all pods from a node. */
-    public void clear(int node) {
-        nodes.get(node).clear().forEach(pod -> count(node, pod, -1));
+    /** Removes all pods from a node but the first {@code count}. */
+    public void keepFirst(int node, int count) {
+        nodes.get(node).keepFirst(count).forEach(pod -> count(node, pod, -1));
     }
 
     /** Sets the taints and the cordon of a node. */
@@ -176,13 +178,16 @@ public final class NodeTable {
 
     @SuppressWarnings("ReferenceEquality") // an equal class that is another object takes the slower way
     private int numberOf(PlacedPod pod) {
-        Map<String, Lookup> latest = pod.isTerminating() ? terminating : staying;
-        Lookup last = latest.get(pod.kind().workload());
-        if (last != null && last.kind() == pod.kind()) {
-            return last.number();
+        Map<String, List<Lookup>> latest = pod.isTerminating() ? terminating : staying;
+        List<Lookup> known = latest.getOrDefault(pod.kind().workload(), List.of());
+        for (Lookup each : known) {
+            if (each.kind() == pod.kind()) {
+                return each.number();
+            }
         }
         int number = numberOf(new Group(pod.kind(), pod.isTerminating()));
-        latest.put(pod.kind().workload(), new Lookup(pod.kind(), number));
+        Lookup made = new Lookup(pod.kind(), number);
+        latest.put(pod.kind().workload(), known.isEmpty() ? List.of(made) : List.of(made, known.getFirst()));
         return number;
     }
 
@@ -272,17 +277,15 @@ public final class NodeTable {
 
     /** Records that a node has pulled the images of a pod. */
     public void pulled(int node, PodClass kind) {
-        kind.images().forEach(image -> nodes.get(node).images.add(image.name()));
+        for (ImageSpec image : kind.images()) {
+            if (nodes.get(node).images.add(image.name())) {
+                nodesByImage.merge(image.name(), 1, Integer::sum);
+            }
+        }
     }
 
     /** Returns the number of nodes that have an image. */
     int having(String image) {
-        int having = 0;
-        for (NodeInfo node : nodes) {
-            if (node.images.contains(image)) {
-                having++;
-            }
-        }
-        return having;
+        return nodesByImage.getOrDefault(image, 0);
     }
 }

@@ -5,7 +5,6 @@ import dev.drydock.orchestrator.kube.scheduling.ClusterEvent.PodDeleted;
 import dev.drydock.orchestrator.kube.scheduling.ClusterEvent.TaintsChanged;
 import dev.drydock.sim.orchestration.KubeTerms.Spread;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.apache.commons.math3.util.FastMath;
@@ -205,11 +204,14 @@ final class PodTopologySpread implements Filter, Score {
 
     @Override
     public void normalise(long[] scores, int count) {
-        long[] counted = Arrays.stream(scores, 0, count)
-                .filter(score -> score != Long.MIN_VALUE)
-                .toArray();
-        long least = Arrays.stream(counted).min().orElse(0);
-        long most = Arrays.stream(counted).max().orElse(0);
+        long least = Long.MAX_VALUE;
+        long most = 0;
+        for (int i = 0; i < count; i++) {
+            if (scores[i] != Long.MIN_VALUE) {
+                least = Math.min(least, scores[i]);
+                most = Math.max(most, scores[i]);
+            }
+        }
         for (int i = 0; i < count; i++) {
             scores[i] = scores[i] == Long.MIN_VALUE ? 0 : most == 0 ? MOST : MOST * (most + least - scores[i]) / most;
         }
