@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.placement;
 
 import dev.drydock.protocol.placement.Demand;
 import dev.drydock.protocol.placement.MachineSpec;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The machine of each container. */
@@ -28,6 +29,16 @@ public record ContainerLayout(List<MachineSpec> machines, List<PlacedReplica> re
     /** Returns the number of pending replicas. */
     public int pending() {
         return (int) replicas.stream().filter(PlacedReplica::isPending).count();
+    }
+
+    /** Returns the replicas on each machine, by its number. */
+    public List<List<PlacedReplica>> byMachine() {
+        List<List<PlacedReplica>> all = new ArrayList<>();
+        machines.forEach(machine -> all.add(new ArrayList<>()));
+        replicas.stream()
+                .filter(replica -> !replica.isPending())
+                .forEach(replica -> all.get(replica.machine()).add(replica));
+        return all;
     }
 
     public List<PlacedReplica> on(int machine) {

@@ -1,15 +1,14 @@
 package dev.drydock.orchestrator.placement;
 
-import dev.drydock.protocol.placement.Demand;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
-import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Finds how many machines a scheduler needs so that no replica is pending. Machines are taken in order; additional ones
@@ -45,8 +44,9 @@ public final class MachinesNeeded {
             Scheduler scheduler, List<MachineSpec> machines, List<WorkloadSpec> workloads, int least, int most) {
         int low = Math.max(least, lowerBound(machines, workloads));
         int steps = steps(workloads);
+        Predicate<List<MachineSpec>> suffice = scheduler.suffice(workloads);
         for (int count = low; count <= Math.min(most, low + steps); count++) {
-            if (suffices(scheduler, first(machines, count), workloads)) {
+            if (suffice.test(first(machines, count))) {
                 return OptionalInt.of(count);
             }
         }
@@ -54,18 +54,18 @@ public final class MachinesNeeded {
         int enough = most;
         // Placing many replicas on many machines is slow, so the given number is tried first.
         if (steps < STEPS && not < machines.size() && machines.size() < most) {
-            if (suffices(scheduler, machines, workloads)) {
+            if (suffice.test(machines)) {
                 enough = machines.size();
             } else {
                 not = machines.size();
             }
         }
-        if (not == most || (enough == most && !suffices(scheduler, first(machines, most), workloads))) {
+        if (not == most || (enough == most && !suffice.test(first(machines, most)))) {
             return OptionalInt.empty();
         }
         while (enough - not > 1) {
             int middle = (enough + not) >>> 1;
-            if (suffices(scheduler, first(machines, middle), workloads)) {
+            if (suffice.test(first(machines, middle))) {
                 enough = middle;
             } else {
                 not = middle;
@@ -77,10 +77,6 @@ public final class MachinesNeeded {
     private static int steps(List<WorkloadSpec> workloads) {
         long replicas = workloads.stream().mapToLong(WorkloadSpec::replicas).sum();
         return (int) Math.min(STEPS, REPLICAS / Math.max(1, replicas));
-    }
-
-    private static boolean suffices(Scheduler scheduler, List<MachineSpec> machines, List<WorkloadSpec> workloads) {
-        return scheduler.place(machines, workloads, Course.SILENT).pending() == 0;
     }
 
     /** Returns the first machines, followed by copies of the last if there are fewer. */
@@ -99,19 +95,14 @@ public final class MachinesNeeded {
      */
     public static int lowerBound(List<MachineSpec> machines, List<WorkloadSpec> workloads) {
         Resources everywhere = Resources.NONE;
-        List<Demand> demands = new ArrayList<>();
         for (WorkloadSpec workload : workloads) {
             if (workload.kind() == WorkloadSpec.Kind.GLOBAL) {
                 everywhere = everywhere.plus(workload.requests());
-                continue;
-            }
-            for (int replica = 0; replica < workload.replicas(); replica++) {
-                demands.add(new Demand(workload.name(), replica, workload.requests()));
             }
         }
         Resources taken = everywhere;
         return LowerBound.machines(
-                demands,
+                PolicyScheduler.unbound(workloads),
                 machines.stream()
                         .map(machine -> MachineSpec.of(machine.name(), without(machine.capacity(), taken)))
                         .toList());

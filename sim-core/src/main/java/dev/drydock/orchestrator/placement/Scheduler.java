@@ -4,6 +4,7 @@ import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Places workloads onto empty machines in one go, as an orchestrator would at the start. */
 public interface Scheduler {
@@ -17,4 +18,9 @@ public interface Scheduler {
      * @param course receives each decision if it records decisions
      */
     ContainerLayout place(List<MachineSpec> machines, List<WorkloadSpec> workloads, Course course);
+
+    /** Returns a test that passes for machines on which {@link #place} would leave no replica pending. */
+    default Predicate<List<MachineSpec>> suffice(List<WorkloadSpec> workloads) {
+        return machines -> place(machines, workloads, Course.SILENT).pending() == 0;
+    }
 }

@@ -5,7 +5,6 @@ import dev.drydock.orchestrator.placement.policy.FlowPlacement.Place;
 import dev.drydock.protocol.placement.Fleet;
 import dev.drydock.protocol.placement.Resources;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +14,9 @@ final class FlowAssignment {
     private final Fleet fleet;
     private final int expected;
     private final List<Integer> counts = new ArrayList<>();
+    /** For each class, the number of its list of places. */
+    private final List<Integer> choices = new ArrayList<>();
+
     private final List<List<Place>> places = new ArrayList<>();
     private Resources least = Resources.NONE;
 
@@ -23,7 +25,18 @@ final class FlowAssignment {
         this.expected = classes;
     }
 
-    void add(int count, List<Place> where, Resources requests) {
+    /** Adds a list of places, which several classes may have, and returns its number. */
+    int offer(List<Place> where) {
+        places.add(where);
+        return places.size() - 1;
+    }
+
+    /**
+     * Adds a class.
+     *
+     * @param where number of its list of places
+     */
+    void add(int count, int where, Resources requests) {
         least = counts.isEmpty()
                 ? new Resources(requests.cpuMillis(), requests.memoryBytes(), requests.diskBytes())
                 : new Resources(
@@ -31,7 +44,7 @@ final class FlowAssignment {
                         Math.min(least.memoryBytes(), requests.memoryBytes()),
                         Math.min(least.diskBytes(), requests.diskBytes()));
         counts.add(count);
-        places.add(where);
+        choices.add(where);
     }
 
     /** Returns the machines of each class, in order of cost. */
@@ -48,31 +61,26 @@ final class FlowAssignment {
         int source = 0;
         int sink = 1;
         FlowNetwork network = new FlowNetwork(2 + expected + nodes.size());
-        List<int[]> arcs = new ArrayList<>();
+        List<FlowNetwork.Fan> fans = places.stream()
+                .map(of -> new FlowNetwork.Fan(
+                        of.stream()
+                                .mapToInt(place -> nodes.get(place.machine()))
+                                .toArray(),
+                        of.stream().mapToLong(Place::cost).toArray()))
+                .toList();
         for (int kind = 0; kind < expected; kind++) {
             network.arc(source, 2 + kind, counts.get(kind), 0);
-            int from = 2 + kind;
-            arcs.add(places.get(kind).stream()
-                    .mapToInt(place -> network.arc(from, nodes.get(place.machine()), 1, place.cost()))
-                    .toArray());
+            network.arcs(2 + kind, fans.get(choices.get(kind)));
         }
         nodes.forEach((machine, node) -> network.arc(node, sink, FlowPlacement.room(fleet, machine, least), 0));
         network.send(source, sink);
         List<int[]> machines = new ArrayList<>();
         for (int kind = 0; kind < expected; kind++) {
-            machines.add(chosen(places.get(kind), arcs.get(kind), network));
+            List<Place> of = places.get(choices.get(kind));
+            machines.add(network.flowing(2 + kind).stream()
+                    .mapToInt(index -> of.get(index).machine())
+                    .toArray());
         }
         return machines;
-    }
-
-    private static int[] chosen(List<Place> places, int[] arcs, FlowNetwork network) {
-        int[] chosen = new int[arcs.length];
-        int count = 0;
-        for (int i = 0; i < arcs.length; i++) {
-            if (network.flow(arcs[i]) > 0) {
-                chosen[count++] = places.get(i).machine();
-            }
-        }
-        return Arrays.copyOf(chosen, count);
     }
 }

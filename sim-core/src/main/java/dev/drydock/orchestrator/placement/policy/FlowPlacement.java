@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,6 +24,13 @@ final class FlowPlacement implements PlacementPolicy {
 
     /** Containers that are equal for a flow. */
     private record Alike(String group, Resources requests) {}
+
+    /**
+     * What the places of a class depend on.
+     *
+     * @param placed its group, if that has replicas on any machine
+     */
+    private record Offer(Optional<String> placed, Resources requests, int count) {}
 
     @Override
     public int place(List<Demand> pending, Fleet fleet, Randomness random) {
@@ -49,8 +57,14 @@ final class FlowPlacement implements PlacementPolicy {
                     .add(demand);
         }
         FlowAssignment assignment = new FlowAssignment(fleet, classes.size());
+        Map<Offer, Integer> offers = new LinkedHashMap<>();
         classes.forEach((alike, demands) -> {
-            List<Place> places = places(alike, fleet, demands.size(), pending.size());
+            Offer offer = new Offer(
+                    Optional.of(alike.group()).filter(group -> hasReplicas(group, fleet)),
+                    alike.requests(),
+                    demands.size());
+            int places = offers.computeIfAbsent(
+                    offer, any -> assignment.offer(places(alike, fleet, demands.size(), pending.size())));
             assignment.add(demands.size(), places, alike.requests());
         });
         List<int[]> machines = assignment.solve();
@@ -60,6 +74,15 @@ final class FlowPlacement implements PlacementPolicy {
             place(all.get(kind), machines.get(kind), fleet, waiting);
         }
         return waiting;
+    }
+
+    private static boolean hasReplicas(String group, Fleet fleet) {
+        for (int machine = 0; machine < fleet.size(); machine++) {
+            if (fleet.placedOf(machine, group) > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** When two flows meet on a machine the larger container goes first, because it fits on fewer others. */

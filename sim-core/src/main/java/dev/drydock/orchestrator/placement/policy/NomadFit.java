@@ -18,10 +18,12 @@ final class NomadFit implements Picker {
 
     private final Fleet fleet;
     private final boolean spread;
+    private final BestMachines machines;
 
     NomadFit(Fleet fleet, boolean spread) {
         this.fleet = fleet;
         this.spread = spread;
+        this.machines = new BestMachines(fleet, this::score);
     }
 
     /** Returns 0 for an empty machine and 18 for a full one. */
@@ -44,18 +46,12 @@ final class NomadFit implements Picker {
 
     @Override
     public int pick(Demand demand, Randomness random) {
-        int best = NO_MACHINE;
-        double highest = 0;
-        for (int machine = 0; machine < fleet.size(); machine++) {
-            if (fleet.fits(machine, demand.requests())) {
-                double score = score(demand.requests(), machine);
-                if (best == NO_MACHINE || score > highest) {
-                    best = machine;
-                    highest = score;
-                }
-            }
-        }
-        return best;
+        return machines.best(demand.requests());
+    }
+
+    @Override
+    public void changed(int machine) {
+        machines.changed(machine);
     }
 
     private double score(Resources requests, int machine) {

@@ -41,9 +41,10 @@ public final class Tetris extends Described<NoOptions> implements PlacementPolic
         @Override
         public int place(List<Demand> pending, Fleet fleet, Randomness random) {
             RequestClasses classes = RequestClasses.of(pending);
+            BestMachines search = new BestMachines(fleet, (requests, machine) -> score(requests, fleet, machine));
             int[] machines = new int[classes.count()];
             double[] scores = new double[classes.count()];
-            Arrays.setAll(machines, kind -> best(classes.requests(kind), fleet));
+            Arrays.setAll(machines, kind -> search.best(classes.requests(kind)));
             for (int kind = 0; kind < machines.length; kind++) {
                 scores[kind] = score(classes.requests(kind), fleet, machines[kind]);
             }
@@ -51,10 +52,11 @@ public final class Tetris extends Described<NoOptions> implements PlacementPolic
             for (int kind = highest(scores); kind != NO_MACHINE; kind = highest(scores)) {
                 int machine = machines[kind];
                 fleet.place(classes.take(kind), machine);
+                search.changed(machine);
                 placed++;
                 for (int other = 0; other < machines.length; other++) {
                     if (machines[other] == machine) {
-                        machines[other] = classes.isEmpty(other) ? NO_MACHINE : best(classes.requests(other), fleet);
+                        machines[other] = classes.isEmpty(other) ? NO_MACHINE : search.best(classes.requests(other));
                         scores[other] = score(classes.requests(other), fleet, machines[other]);
                     }
                 }
@@ -67,21 +69,6 @@ public final class Tetris extends Described<NoOptions> implements PlacementPolic
             for (int kind = 0; kind < scores.length; kind++) {
                 if (scores[kind] >= 0 && (best == NO_MACHINE || scores[kind] > scores[best])) {
                     best = kind;
-                }
-            }
-            return best;
-        }
-
-        private static int best(Resources requests, Fleet fleet) {
-            int best = NO_MACHINE;
-            double highest = 0;
-            for (int machine = 0; machine < fleet.size(); machine++) {
-                if (fleet.fits(machine, requests)) {
-                    double score = score(requests, fleet, machine);
-                    if (best == NO_MACHINE || score > highest) {
-                        best = machine;
-                        highest = score;
-                    }
                 }
             }
             return best;

@@ -3,6 +3,8 @@ package dev.drydock.orchestrator.placement.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.sim.random.RandomStream;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -89,5 +91,53 @@ class FlowNetworkTest {
         int arc = network.arc(0, 2, 5, 1);
         assertThat(network.send(0, 1)).isZero();
         assertThat(network.flow(arc)).isZero();
+    }
+
+    @Property(tries = 300)
+    void fansCarryTheSameFlowAsTheirArcsWould(@ForAll long seed) {
+        RandomStream random = new RandomStream(seed);
+        int senders = 1 + random.nextInt(10);
+        int receivers = 1 + random.nextInt(8);
+        FlowNetwork plain = new FlowNetwork(2 + senders + receivers);
+        FlowNetwork fanned = new FlowNetwork(2 + senders + receivers);
+        int[][] to = new int[3][1 + random.nextInt(10)];
+        long[][] cost = new long[3][to[0].length];
+        FlowNetwork.Fan[] fans = new FlowNetwork.Fan[3];
+        for (int fan = 0; fan < fans.length; fan++) {
+            Arrays.setAll(to[fan], i -> 2 + senders + random.nextInt(receivers));
+            Arrays.setAll(cost[fan], i -> random.nextInt(5));
+            fans[fan] = new FlowNetwork.Fan(to[fan], cost[fan]);
+        }
+        int[][] arcs = new int[senders][to[0].length];
+        for (int sender = 0; sender < senders; sender++) {
+            int supply = 1 + random.nextInt(3);
+            plain.arc(0, 2 + sender, supply, 0);
+            fanned.arc(0, 2 + sender, supply, 0);
+            fanned.arcs(2 + sender, fans[sender % 3]);
+            for (int i = 0; i < to[0].length; i++) {
+                arcs[sender][i] = plain.arc(2 + sender, to[sender % 3][i], 1, cost[sender % 3][i]);
+            }
+        }
+        for (int receiver = 0; receiver < receivers; receiver++) {
+            int room = random.nextInt(4);
+            plain.arc(2 + senders + receiver, 1, room, 0);
+            fanned.arc(2 + senders + receiver, 1, room, 0);
+        }
+
+        assertThat(fanned.send(0, 1)).isEqualTo(plain.send(0, 1));
+        assertThat(fanned.cost()).isEqualTo(plain.cost());
+        for (int sender = 0; sender < senders; sender++) {
+            int[] own = arcs[sender];
+            int[] targets = to[sender % 3];
+            assertThat(fanned.flowing(2 + sender).stream()
+                            .mapToInt(i -> targets[i])
+                            .sorted()
+                            .toArray())
+                    .isEqualTo(IntStream.range(0, own.length)
+                            .filter(i -> plain.flow(own[i]) > 0)
+                            .map(i -> targets[i])
+                            .sorted()
+                            .toArray());
+        }
     }
 }
