@@ -144,9 +144,12 @@ final class AgentDispatcher implements StateWatcher {
         if (connections[node].session != session) {
             return;
         }
-        statuses.add(() -> state.tasksOn(node).stream()
-                .filter(task -> task.id == id && now.isAfter(task.state))
-                .forEach(task -> state.observe(task, now, message)));
+        statuses.add(() -> {
+            SwarmTask task = state.find(id);
+            if (task != null && task.node == node && now.isAfter(task.state)) {
+                state.observe(task, now, message);
+            }
+        });
         if (statuses.size() == 1) {
             timers.after(spec.statusBatch().toNanos(), () -> {
                 List<Runnable> gathered = List.copyOf(statuses);

@@ -8,8 +8,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -23,8 +21,7 @@ final class ClusterState {
     private final Course course;
     private final List<SwarmNode> nodes = new ArrayList<>();
     private final SequencedMap<String, SwarmService> services = new LinkedHashMap<>();
-    private final SortedMap<Long, SwarmTask> tasks = new TreeMap<>();
-    private final SortedMap<String, SortedMap<Long, SwarmTask>> byService = new TreeMap<>();
+    private final TaskIndex tasks;
     private final List<Consumer<StateWatcher>> events = new ArrayList<>();
     private List<StateWatcher> watchers = List.of();
     private long lastTask;
@@ -34,6 +31,7 @@ final class ClusterState {
         this.timers = timers;
         this.store = store;
         this.course = course;
+        this.tasks = new TaskIndex(machines.size());
         for (MachineSpec machine : machines) {
             nodes.add(new SwarmNode(nodes.size(), machine.name()));
         }
@@ -91,19 +89,33 @@ final class ClusterState {
     }
 
     Collection<SwarmTask> tasks() {
-        return tasks.values();
+        return tasks.all();
     }
 
     Collection<SwarmTask> tasksOf(String service) {
-        return byService.getOrDefault(service, new TreeMap<>()).values();
+        return tasks.of(service);
+    }
+
+    List<SwarmTask> tasksIn(SwarmService.SlotKey slot) {
+        return tasks.in(slot);
     }
 
     List<SwarmTask> tasksOn(int node) {
-        return tasks.values().stream().filter(task -> task.node == node).toList();
+        return tasks.on(node);
+    }
+
+    /** Returns the task with this id, or null. */
+    SwarmTask find(long id) {
+        return tasks.task(id);
+    }
+
+    /** Returns the number of a service's tasks that run and are wanted. */
+    int available(String service) {
+        return tasks.available(service);
     }
 
     boolean has(SwarmTask task) {
-        return tasks.containsKey(task.id);
+        return find(task.id) != null;
     }
 
     void add(SwarmService service) {
@@ -143,13 +155,19 @@ final class ClusterState {
     void create(SwarmTask task) {
         task.created = timers.now();
         task.observe(TaskState.NEW, "created", task.created);
-        tasks.put(task.id, task);
-        byService.computeIfAbsent(task.service, name -> new TreeMap<>()).put(task.id, task);
+        tasks.add(task);
         events.add(watcher -> watcher.created(task));
+    }
+
+    /** Sets the node of a task that has none, or confirms the one that it has. */
+    void assign(SwarmTask task, int node) {
+        task.node = node;
+        tasks.assigned(task);
     }
 
     void observe(SwarmTask task, TaskState state, String message) {
         task.observe(state, message, timers.now());
+        tasks.changed(task);
         events.add(watcher -> watcher.updated(task));
     }
 
@@ -157,13 +175,13 @@ final class ClusterState {
     void desire(SwarmTask task, TaskState state) {
         if (has(task) && task.desired.isBefore(state)) {
             task.desired = state;
+            tasks.changed(task);
             events.add(watcher -> watcher.updated(task));
         }
     }
 
     void delete(SwarmTask task) {
-        if (tasks.remove(task.id) != null) {
-            byService.get(task.service).remove(task.id);
+        if (tasks.remove(task)) {
             events.add(watcher -> watcher.deleted(task));
         }
     }

@@ -137,10 +137,7 @@ final class GlobalOrchestrator implements StateWatcher {
     }
 
     private List<SwarmTask> updatable(SwarmService service, int node) {
-        List<SwarmTask> there = state.tasksOf(service.name).stream()
-                .filter(task -> task.node == node)
-                .toList();
-        return restarts.updatable(there, service);
+        return restarts.updatable(state.tasksIn(new SwarmService.SlotKey(service.name, 0, node)), service);
     }
 
     private void add(SwarmService service, int node) {

@@ -130,9 +130,7 @@ final class ReplicatedOrchestrator implements StateWatcher {
         }
         state.update(() -> {
             for (int slot : missing) {
-                List<SwarmTask> there = state.tasksOf(service.name).stream()
-                        .filter(task -> task.slot == slot)
-                        .toList();
+                List<SwarmTask> there = state.tasksIn(new SlotKey(service.name, slot, -1));
                 if (restarts.updatable(there, service).isEmpty()) {
                     state.create(state.task(service, slot, -1, TaskState.RUNNING));
                 }

@@ -29,6 +29,9 @@ final class RestartSupervisor implements StateWatcher {
     private final Course course;
     private final Obstacles obstacles;
     private final SortedMap<Long, Delay> delays = new TreeMap<>();
+    /** Delays by the id of the task that has to stop first, then by the id of the new task. */
+    private final SortedMap<Long, SortedMap<Long, Delay>> waitingFor = new TreeMap<>();
+
     private final SortedMap<SlotKey, History> histories = new TreeMap<>();
 
     /** Restarts of one slot under one version of its service. */
@@ -180,6 +183,7 @@ final class RestartSupervisor implements StateWatcher {
         Delay delay = new Delay(fresh, waits ? old : null, whenDone);
         delays.put(fresh.id, delay);
         if (waits) {
+            waitingFor.computeIfAbsent(old.id, id -> new TreeMap<>()).put(fresh.id, delay);
             long timeout = Math.max(OLD_TASK_TIMEOUT, delayNanos);
             delay.timers.add(timers.after(timeout, () -> stopped(delay)));
         }
@@ -221,17 +225,15 @@ final class RestartSupervisor implements StateWatcher {
 
     @Override
     public void updated(SwarmTask task) {
-        if (task.hasEnded()) {
-            for (Delay delay : List.copyOf(delays.values())) {
-                if (delay.old == task) {
-                    stopped(delay);
-                }
-            }
+        SortedMap<Long, Delay> waiting = task.hasEnded() ? waitingFor.remove(task.id) : null;
+        if (waiting != null) {
+            waiting.values().forEach(this::stopped);
         }
     }
 
     @Override
     public void deleted(SwarmTask task) {
+        waitingFor.remove(task.id);
         cancel(task);
     }
 

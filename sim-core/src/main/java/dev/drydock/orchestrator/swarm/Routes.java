@@ -5,7 +5,9 @@ import dev.drydock.sim.machine.MachineObserver;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.orchestration.RouteListener;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,6 +27,9 @@ final class Routes implements MachineObserver {
     private static final class Route {
         private final SortedMap<Long, Container> running = new TreeMap<>();
         private final List<Container> known = new ArrayList<>();
+        /** Ids of the known containers. Only looked up, never iterated. */
+        private final Set<Long> knownIds = new HashSet<>();
+
         private final List<RouteListener> listeners = new ArrayList<>();
 
         private void publish() {
@@ -63,13 +68,11 @@ final class Routes implements MachineObserver {
             return;
         }
         boolean runs = route.running.containsKey(container.id());
-        boolean changed = false;
-        if (!runs) {
-            changed = route.known.remove(container);
-        } else if (!route.known.contains(container)) {
-            changed = route.known.add(container);
-        }
-        if (changed) {
+        if (runs && route.knownIds.add(container.id())) {
+            route.known.add(container);
+            route.publish();
+        } else if (!runs && route.knownIds.remove(container.id())) {
+            route.known.remove(container);
             route.publish();
         }
     }
@@ -102,7 +105,7 @@ final class Routes implements MachineObserver {
                 return;
             }
             for (Route route : routes.values()) {
-                if (route.known.removeIf(each -> each.machine() == machine)) {
+                if (route.known.removeIf(each -> each.machine() == machine && route.knownIds.remove(each.id()))) {
                     route.publish();
                 }
             }

@@ -8,10 +8,12 @@ import dev.drydock.orchestrator.swarm.scheduling.TaskGroup;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.Decision;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -22,6 +24,9 @@ import java.util.TreeSet;
  * others in groups of one service and version (swarmkit, {@code manager/scheduler/scheduler.go}).
  */
 final class SchedulerLoop implements StateWatcher {
+    /** Name of the random stream that breaks ties between nodes. */
+    static final String STREAM = "orchestrator/scheduler";
+
     private static final String ASSIGNED = "scheduler assigned task to node";
     private static final String CONFIRMED = "scheduler confirmed task can run on preassigned node";
 
@@ -32,7 +37,9 @@ final class SchedulerLoop implements StateWatcher {
     private final Obstacles obstacles;
     private final List<NodeInfo> nodes;
     private final SwarmScheduler scheduler;
-    private final SortedMap<Long, TaskState> known = new TreeMap<>();
+    /** Ids of the tasks that use resources or need a node. Only looked up, never iterated. */
+    private final Set<Long> known = new HashSet<>();
+
     private final SortedMap<Long, SwarmTask> unassigned = new TreeMap<>();
     private final SortedMap<Long, SwarmTask> preassigned = new TreeMap<>();
     private final SortedMap<Long, Boolean> bound = new TreeMap<>();
@@ -57,7 +64,7 @@ final class SchedulerLoop implements StateWatcher {
         for (SwarmNode node : state.nodes()) {
             nodes.get(node.number).open(node.isOpen());
         }
-        this.scheduler = new SwarmScheduler(nodes, timers.simulation.stream("orchestrator/scheduler"));
+        this.scheduler = new SwarmScheduler(nodes, timers.simulation.stream(STREAM));
         for (SwarmTask task : state.tasks()) {
             if (task.state != TaskState.PENDING || !task.desired.isAfter(TaskState.COMPLETE)) {
                 required |= learn(task);
@@ -100,7 +107,7 @@ final class SchedulerLoop implements StateWatcher {
         if (task.state.isBefore(TaskState.PENDING) || task.hasEnded()) {
             return false;
         }
-        known.put(task.id, task.state);
+        known.add(task.id);
         if (task.node < 0) {
             unassigned.put(task.id, task);
             return true;
@@ -115,7 +122,7 @@ final class SchedulerLoop implements StateWatcher {
     }
 
     private boolean forget(SwarmTask task) {
-        if (!known.containsKey(task.id)) {
+        if (!known.contains(task.id)) {
             return false;
         }
         boolean failed = task.state == TaskState.FAILED || task.state == TaskState.REJECTED;
@@ -266,7 +273,7 @@ final class SchedulerLoop implements StateWatcher {
         } else {
             if (made.node >= 0) {
                 preassigned.remove(task.id);
-                task.node = made.node;
+                state.assign(task, made.node);
             }
             state.observe(task, made.state, made.message);
         }

@@ -232,9 +232,7 @@ public final class Swarm implements Orchestrator, Store.Leadership {
     @Override
     public int available(String workload) {
         require(workload);
-        return (int) state.tasksOf(workload).stream()
-                .filter(task -> task.state == TaskState.RUNNING && task.isRunnable())
-                .count();
+        return state.available(workload);
     }
 
     @Override

@@ -21,6 +21,9 @@ final class SwarmTask {
     /** Time at which it entered its state, by the manager's clock. */
     long since;
 
+    /** True while the {@link TaskIndex} counts it as available. */
+    boolean available;
+
     SwarmTask(long id, SwarmService service, int slot, int node, TaskState desired) {
         this.id = id;
         this.service = service.name;

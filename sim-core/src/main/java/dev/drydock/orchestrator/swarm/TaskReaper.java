@@ -67,15 +67,9 @@ final class TaskReaper implements StateWatcher {
     private void reap() {
         List<SwarmTask> these = new ArrayList<>(removed.values());
         removed.clear();
-        SortedMap<SlotKey, List<SwarmTask>> slots = new TreeMap<>();
-        for (SwarmTask task : state.tasks()) {
-            SlotKey slot = state.service(task.service).key(task);
-            if (dirty.contains(slot)) {
-                slots.computeIfAbsent(slot, key -> new ArrayList<>()).add(task);
-            }
-        }
+        List<SlotKey> slots = List.copyOf(dirty);
         dirty.clear();
-        slots.forEach((slot, tasks) -> these.addAll(surplus(slot, tasks)));
+        slots.forEach(slot -> these.addAll(surplus(slot, state.tasksIn(slot))));
         if (!these.isEmpty()) {
             state.update(() -> these.forEach(state::delete));
         }

@@ -26,10 +26,11 @@ final class DecisionTree {
                 .toList();
         for (NodeInfo node : all) {
             DecisionTree leaf = root;
-            leaf.tasks += node.active(group.service());
+            int active = node.active(group.service());
+            leaf.tasks += active;
             for (String label : labels) {
                 leaf = leaf.next.computeIfAbsent(node.label(label), value -> new DecisionTree());
-                leaf.tasks += node.active(group.service());
+                leaf.tasks += active;
             }
             if (filters.passes(node)) {
                 leaf.nodes.add(node);

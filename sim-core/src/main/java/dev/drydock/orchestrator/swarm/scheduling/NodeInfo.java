@@ -6,6 +6,8 @@ import dev.drydock.sim.machine.NodeLabels;
 import dev.drydock.sim.orchestration.HostPort;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,7 +29,9 @@ public final class NodeInfo {
     private final MachineSpec spec;
     private final boolean manager;
     private final SortedMap<Long, Footprint> tasks = new TreeMap<>();
-    private final SortedMap<String, Integer> activeByService = new TreeMap<>();
+    /** Only looked up, never iterated. */
+    private final Map<String, Integer> activeByService = new HashMap<>();
+
     private final SortedMap<String, Deque<Long>> failures = new TreeMap<>();
     private final SortedMap<HostPort, Integer> ports = new TreeMap<>();
     private final SortedMap<String, Long> takenOthers = new TreeMap<>();
@@ -133,7 +137,11 @@ public final class NodeInfo {
     boolean hasRoomFor(Resources wanted) {
         return wanted.cpuMillis() <= freeCpuMillis
                 && wanted.memoryBytes() <= freeMemoryBytes
-                && wanted.others().entrySet().stream().allMatch(each -> each.getValue() <= freeOther(each.getKey()));
+                && (wanted.others().isEmpty() || hasOthersFor(wanted));
+    }
+
+    private boolean hasOthersFor(Resources wanted) {
+        return wanted.others().entrySet().stream().allMatch(each -> each.getValue() <= freeOther(each.getKey()));
     }
 
     private long freeOther(String name) {
@@ -193,7 +201,7 @@ public final class NodeInfo {
 
     /** Returns the number of tasks of this service and version that failed here in the last five minutes. */
     public int recentFailures(TaskGroup group, long now) {
-        Deque<Long> times = failures.get(key(group));
+        Deque<Long> times = failures.isEmpty() ? null : failures.get(key(group));
         if (times == null) {
             return 0;
         }

@@ -3,12 +3,14 @@ package dev.drydock.orchestrator.swarm.scheduling;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.sim.orchestration.Decision.Look;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
@@ -39,7 +41,7 @@ public final class SwarmScheduler {
      * Result of scheduling.
      *
      * @param nodes number of each task's node, or -1
-     * @param explanation why a task has no node
+     * @param explanation why a task has no node; empty if all have one
      */
     public record Placement(List<Integer> nodes, String explanation) {
         public Placement {
@@ -86,32 +88,26 @@ public final class SwarmScheduler {
     }
 
     private static Look look(NodeInfo node, TaskGroup group, long now) {
-        int failures = node.recentFailures(group, now);
-        int counted = failures >= MAX_FAILURES ? failures : 0;
+        Rank rank = Rank.of(node, group, now);
         SortedMap<String, Double> scores = new TreeMap<>();
-        scores.put("recent failures", 0.0 - counted);
-        scores.put("tasks of the service", 0.0 - node.active(group.service()));
-        scores.put("tasks", 0.0 - node.active());
-        double total = -(counted * 1e12 + node.active(group.service()) * 1e6 + node.active());
+        scores.put("recent failures", 0.0 - rank.failures());
+        scores.put("tasks of the service", 0.0 - rank.ofService());
+        scores.put("tasks", 0.0 - rank.tasks());
+        double total = -(rank.failures() * 1e12 + rank.ofService() * 1e6 + rank.tasks());
         return new Look(node.number(), "", scores, total + 0.0);
     }
 
-    private static Comparator<NodeInfo> order(TaskGroup group, long now) {
-        return Comparator.<NodeInfo>comparingInt(node -> {
-                    int failures = node.recentFailures(group, now);
-                    return failures >= MAX_FAILURES ? failures : 0;
-                })
-                .thenComparingInt(node -> node.active(group.service()))
-                .thenComparingInt(NodeInfo::active);
-    }
-
-    private List<NodeInfo> shuffled() {
-        List<NodeInfo> order = new ArrayList<>(nodes);
-        for (int last = order.size() - 1; last > 0; last--) {
+    /** Returns the indexes of the nodes in random order. */
+    private int[] shuffled() {
+        int[] order = new int[nodes.size()];
+        for (int i = 0; i < order.length; i++) {
+            order[i] = i;
+        }
+        for (int last = order.length - 1; last > 0; last--) {
             int other = random.nextInt(last + 1);
-            NodeInfo swapped = order.get(last);
-            order.set(last, order.get(other));
-            order.set(other, swapped);
+            int swapped = order[last];
+            order[last] = order[other];
+            order[other] = swapped;
         }
         return order;
     }
@@ -122,6 +118,7 @@ public final class SwarmScheduler {
         private final List<Long> tasks;
         private final LongConsumer before;
         private final Pipeline filters;
+        private final Function<NodeInfo, Rank> ranks;
         private final Comparator<NodeInfo> order;
         private final List<Integer> placed = new ArrayList<>();
 
@@ -130,11 +127,24 @@ public final class SwarmScheduler {
             this.tasks = tasks;
             this.before = before;
             this.filters = new Pipeline(group);
-            this.order = order(group, now);
+            this.ranks = node -> Rank.of(node, group, now);
+            this.order = Comparator.comparing(ranks);
         }
 
         Placement run() {
-            onSubtree(tasks.size(), DecisionTree.of(shuffled(), group, filters));
+            int[] shuffled = shuffled();
+            if (!group.preferences().isEmpty()) {
+                List<NodeInfo> all =
+                        Arrays.stream(shuffled).mapToObj(nodes::get).toList();
+                onSubtree(tasks.size(), DecisionTree.of(all, group, filters));
+            } else if (!tasks.isEmpty()) {
+                onNodes(
+                        tasks.size(),
+                        BestNodes.of(nodes.toArray(new NodeInfo[0]), shuffled, tasks.size(), ranks, filters));
+            }
+            if (placed.size() == tasks.size()) {
+                return new Placement(placed, "");
+            }
             while (placed.size() < tasks.size()) {
                 placed.add(NOWHERE);
             }

@@ -1,0 +1,108 @@
+package dev.drydock.orchestrator.swarm;
+
+import dev.drydock.orchestrator.placement.ContainerLayout;
+import dev.drydock.orchestrator.placement.OrchestratorScheduler;
+import dev.drydock.orchestrator.placement.Scheduler;
+import dev.drydock.orchestrator.swarm.scheduling.NodeInfo;
+import dev.drydock.orchestrator.swarm.scheduling.SwarmScheduler;
+import dev.drydock.orchestrator.swarm.scheduling.TaskGroup;
+import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.orchestration.Course;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Places workloads by simulating Swarm, but asks only its scheduler whether machines are enough, which a search for
+ * their number does many times.
+ *
+ * <p>With the default options, all tasks of the first deployment reach the scheduler in one batch, and every task that
+ * gets a node runs. So the scheduler alone, with the same random numbers, makes the same decisions.
+ *
+ * @param seed seed of the orchestrator's random draws
+ */
+public record SwarmPlacement(SwarmFactory factory, long seed) implements Scheduler {
+    /** The tasks of a replicated service. */
+    private record Service(TaskGroup group, int replicas) {}
+
+    @Override
+    public String name() {
+        return factory.name();
+    }
+
+    @Override
+    public ContainerLayout place(List<MachineSpec> machines, List<WorkloadSpec> workloads, Course course) {
+        return new OrchestratorScheduler(name(), factory, seed).place(machines, workloads, course);
+    }
+
+    @Override
+    public Predicate<List<MachineSpec>> suffice(List<WorkloadSpec> workloads) {
+        Predicate<List<MachineSpec>> simulated = Scheduler.super.suffice(workloads);
+        if (!factory.spec().equals(SwarmSpec.DEFAULTS)) {
+            return simulated;
+        }
+        List<TaskGroup> global = new ArrayList<>();
+        List<Service> replicated = new ArrayList<>();
+        for (WorkloadSpec workload : workloads) {
+            SwarmServiceSpec spec = Derivation.service(workload);
+            TaskGroup group = spec.task().group(workload.name(), 0);
+            if (Derivation.isGlobal(workload)) {
+                global.add(group);
+            } else if (spec.replicas() > 0) {
+                replicated.add(new Service(group, spec.replicas()));
+            }
+        }
+        return machines -> {
+            Batch batch = new Batch(machines);
+            if (!global.stream().allMatch(batch::confirms)) {
+                return false;
+            }
+            for (Service service : replicated) {
+                if (!batch.assigns(service)) {
+                    // Spreading over labels can leave a task for the next batch although a node has room.
+                    return batch.hasRoomFor(service.group()) && simulated.test(machines);
+                }
+            }
+            return true;
+        };
+    }
+
+    /** The first batch of tasks on empty machines. */
+    private final class Batch {
+        private final List<NodeInfo> nodes;
+        private final SwarmScheduler scheduler;
+        private long lastTask;
+
+        Batch(List<MachineSpec> machines) {
+            nodes = Managers.machines(machines, factory.spec().managerCount());
+            scheduler = new SwarmScheduler(nodes, new Simulation(seed).stream(SchedulerLoop.STREAM));
+        }
+
+        /** Adds the tasks of a global service; returns false if one does not fit on its node. */
+        boolean confirms(TaskGroup group) {
+            for (NodeInfo node : nodes) {
+                boolean wanted = group.constraints().stream().allMatch(each -> each.holds(node));
+                if (wanted && scheduler.confirm(group, ++lastTask, node).nodes().getFirst() < 0) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /** Adds the tasks of a replicated service; returns false if one gets no node. */
+        boolean assigns(Service service) {
+            List<Long> tasks = new ArrayList<>();
+            while (tasks.size() < service.replicas()) {
+                tasks.add(++lastTask);
+            }
+            return scheduler.schedule(service.group(), tasks, 0).nodes().getLast() >= 0;
+        }
+
+        boolean hasRoomFor(TaskGroup group) {
+            return scheduler.looks(group, 0).stream()
+                    .anyMatch(look -> look.refusedBy().isEmpty());
+        }
+    }
+}
