@@ -14,6 +14,8 @@ final class Amounts {
     private static final Pattern DURATION_PART =
             Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h|d|w)");
     private static final Pattern SIZE = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([kKmMgGtTpP])?[iI]?[bB]?");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d{1,2})?");
+    private static final Pattern WHOLE = Pattern.compile("[-+]?\\d{1,18}");
     private static final Map<String, BigDecimal> NANOS = Map.of(
             "ns", BigDecimal.ONE,
             "us", new BigDecimal("1e3"),
@@ -63,14 +65,14 @@ final class Amounts {
 
     /** Parses a decimal number of at most 40 characters. */
     static Optional<BigDecimal> number(String text) {
-        return text.length() <= LONGEST && text.matches("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d{1,2})?")
+        return text.length() <= LONGEST && NUMBER.matcher(text).matches()
                 ? Optional.of(new BigDecimal(text))
                 : Optional.empty();
     }
 
     /** Parses a whole number. */
     static OptionalLong whole(String text) {
-        return text.matches("[-+]?\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
+        return WHOLE.matcher(text).matches() ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
     }
 
     /** Parses a number of cores into thousandths; any number above 0 gives at least one. */

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Reads {@code deploy} and {@code restart} as docker/cli does when it creates a Swarm service. */
 final class DeployReader {
     private static final int MOST = 1_000_000;
+    private static final Pattern LIMITED_RESTARTS = Pattern.compile("on-failure:\\d{1,6}");
     private static final Map<String, FailureAction> ACTIONS = words(
             List.of("pause", "continue", "rollback"),
             List.of(FailureAction.PAUSE, FailureAction.CONTINUE, FailureAction.ROLLBACK));
@@ -156,7 +158,7 @@ final class DeployReader {
         if (text.equals("false") || restart.isUnset()) {
             return RestartPolicy.NO;
         }
-        if (text.matches("on-failure:\\d{1,6}")) {
+        if (LIMITED_RESTARTS.matcher(text).matches()) {
             return new RestartPolicy(RestartPolicy.Mode.ON_FAILURE, Integer.parseInt(text.substring(11)));
         }
         return new RestartPolicy(restart.choice(POLICIES, RestartPolicy.Mode.NO), 0);

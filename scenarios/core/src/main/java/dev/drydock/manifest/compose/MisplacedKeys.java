@@ -6,7 +6,8 @@ import java.util.Map;
 
 /** Moves keys from a wrong place in a service to the right one, and reports it. */
 final class MisplacedKeys {
-    private static final Map<String, String> PLACES = places();
+    /** The right place of a key by its wrong one, which is split at the dots. */
+    private static final Map<List<String>, String> PLACES = places();
 
     private final Findings findings;
 
@@ -14,7 +15,7 @@ final class MisplacedKeys {
         this.findings = findings;
     }
 
-    private static Map<String, String> places() {
+    private static Map<List<String>, String> places() {
         Map<String, String> places = new LinkedHashMap<>();
         for (String key : List.of(
                 "replicas",
@@ -52,18 +53,20 @@ final class MisplacedKeys {
         places.put("net", "network_mode");
         places.put("log_driver", "logging.driver");
         places.put("log_opt", "logging.options");
-        return places;
+        Map<List<String>, String> split = new LinkedHashMap<>();
+        places.forEach((wrong, right) -> split.put(List.of(wrong.split("\\.", -1)), right));
+        return split;
     }
 
     /** Returns the service with every key in its place; a key that is already in the right place takes precedence. */
     Tree.Keys put(Tree.Keys service, String path) {
         Tree.Keys now = service;
-        for (Map.Entry<String, String> each : PLACES.entrySet()) {
-            List<String> from = List.of(each.getKey().split("\\.", -1));
+        for (Map.Entry<List<String>, String> each : PLACES.entrySet()) {
+            List<String> from = each.getKey();
             Tree.Entry entry = entry(now, from);
             if (entry != null) {
                 String last = from.get(from.size() - 1);
-                findings.refused(entry.key(), path + "." + each.getKey(), text(last, each.getValue()));
+                findings.refused(entry.key(), path + "." + String.join(".", from), text(last, each.getValue()));
                 now = insert(remove(now, from), List.of(each.getValue().split("\\.", -1)), entry);
             }
         }

@@ -40,6 +40,13 @@ record Part(Findings findings, Spot spot, String path, Optional<Tree> tree) {
         return entry == null ? new Part(findings, spot, below, Optional.empty()) : of(findings, entry, below);
     }
 
+    /** True if this is a map with the key, even without a value. */
+    boolean has(String key) {
+        return tree.isPresent()
+                && tree.get() instanceof Tree.Keys keys
+                && keys.entries().containsKey(key);
+    }
+
     /** The value of each key of this map; empty for anything else. */
     Map<String, Part> keys() {
         Map<String, Part> parts = new LinkedHashMap<>();

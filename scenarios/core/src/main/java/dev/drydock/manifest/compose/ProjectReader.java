@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Converts the services of a project to workloads. */
 final class ProjectReader {
     static final int MOST_PORTS = 500_000;
 
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]+");
     private static final List<String> SECTIONS =
             List.of("services", "include", "networks", "volumes", "configs", "secrets", "models");
     private static final Set<String> ALWAYS = Set.of("default", "host", "none", "bridge");
@@ -81,7 +83,7 @@ final class ProjectReader {
         Set<String> others = new TreeSet<>();
         services.entries().forEach((name, entry) -> {
             Part service = Part.of(findings, entry, "services." + name);
-            if (!name.matches("[a-zA-Z0-9._-]+")) {
+            if (!NAME.matcher(name).matches()) {
                 service.error(
                         "'" + name + "' is not a valid name for a service: use letters, digits, '.', '_' and '-'");
                 return;
@@ -141,7 +143,7 @@ final class ProjectReader {
 
     private static void defined(Part root, String section, String name, Part at) {
         boolean always = section.equals("networks") && ALWAYS.contains(name);
-        if (!always && !at.isUnset() && !root.at(section).keys().containsKey(name)) {
+        if (!always && !at.isUnset() && !root.at(section).has(name)) {
             at.refused("'" + name + "' is not defined below '" + section
                     + ":' at the top level; the model does not need it, but Docker rejects the file");
         }

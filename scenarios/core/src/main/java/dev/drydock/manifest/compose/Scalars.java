@@ -5,6 +5,8 @@ import java.util.regex.Pattern;
 
 /** The types of scalars in Compose files; numbers and booleans can also be written as texts. */
 final class Scalars {
+    private static final Pattern TRUE_OR_FALSE = Pattern.compile("(?i)true|false|yes|no|on|off|y|n|t|f|1|0");
+
     private Scalars() {}
 
     /** True if a text is valid for this type. */
@@ -73,7 +75,7 @@ final class Scalars {
     }
 
     static boolean isTruth(String text) {
-        return text.matches("(?i)true|false|yes|no|on|off|y|n|t|f|1|0");
+        return TRUE_OR_FALSE.matcher(text).matches();
     }
 
     static boolean truth(String text) {

@@ -23,7 +23,7 @@ record FileOrigin(Origin origin, Optional<YamlKind> other) {
     private static final String KUSTOMIZE = "kustomize.config.k8s.io/";
 
     static FileOrigin of(ScenarioText file) {
-        Set<String> keys = DocumentStream.topKeys(file, CLEAR::contains);
+        Set<String> keys = mayBeManifest(file.text()) ? DocumentStream.topKeys(file, CLEAR::contains) : Set.of();
         boolean manifest = keys.isEmpty()
                 ? VERSION.matcher(file.text()).find()
                 : keys.contains("apiVersion") || (keys.contains("kind") && !keys.contains("services"));
@@ -34,5 +34,10 @@ record FileOrigin(Origin origin, Optional<YamlKind> other) {
                 ? Optional.empty()
                 : YamlKind.inPlaceOfManifest(file);
         return new FileOrigin(manifest ? Origin.KUBERNETES : Origin.COMPOSE, other);
+    }
+
+    /** False if a text cannot contain the keys of a manifest, not even spelled with escapes, so it need not be parsed. */
+    private static boolean mayBeManifest(String text) {
+        return text.contains("apiVersion") || text.contains("kind") || text.contains("\\");
     }
 }

@@ -41,6 +41,12 @@ public final class Manifests {
 
     /** Like the other method, for the files of a scenario. */
     public static Imported read(List<Path> files, ImportOptions options, ScenarioFiles source) {
+        return source instanceof RememberedManifests remembered
+                ? remembered.imported(files, options, () -> parse(files, options, source))
+                : parse(files, options, source);
+    }
+
+    private static Imported parse(List<Path> files, ImportOptions options, ScenarioFiles source) {
         Given given = new Given(files, source);
         List<Finding> findings = given.errors();
         Origin origin = given.manifests.isEmpty() && !given.anyLarge ? Origin.COMPOSE : Origin.KUBERNETES;

@@ -4,6 +4,7 @@ import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.files.Manifests;
+import dev.drydock.manifest.files.RememberedManifests;
 import dev.drydock.manifest.scenario.ImportedScenario;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.protocol.InputException;
@@ -13,6 +14,7 @@ import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlPrinter;
@@ -177,14 +179,13 @@ public record PlaceInput(
             Optional<String> machines,
             String orchestrators,
             Protocols protocols) {
-        Imported imported = Manifests.read(files, reading);
-        if (!imported.isAccepted()) {
-            int more = imported.errors().size() - 1;
-            throw new InputException(imported.errors().getFirst().headline()
-                    + (more > 0 ? " (and " + more + " more: `drydock import` lists them)" : ""));
-        }
-        if (imported.workloads().isEmpty()) {
-            throw new InputException(imported.explaining("the files must contain a workload to place"));
+        String name = String.join(" ", files.stream().map(Path::toString).toList());
+        List<Path> absolute = files.stream().map(Path::toAbsolutePath).toList();
+        ScenarioFiles source = new RememberedManifests(name);
+        Imported imported = Manifests.read(absolute, reading, source);
+        if (!imported.isAccepted() || imported.workloads().isEmpty()) {
+            // Messages name the files as the user did.
+            throw refusal(Manifests.read(files, reading));
         }
         boolean kubernetes = imported.origin() == Imported.Origin.KUBERNETES;
         StringBuilder text = new StringBuilder("scenario: placement\nabout: Where does it go?\nduration: 10m\n");
@@ -193,14 +194,11 @@ public record PlaceInput(
         }
         text.append("nodes:\n  ")
                 .append(kubernetes ? "kubernetes: " : "compose: ")
-                .append(YamlPrinter.flow(files.stream()
-                        .map(file -> file.toAbsolutePath().toString())
-                        .toList()))
+                .append(YamlPrinter.flow(absolute.stream().map(Path::toString).toList()))
                 .append("\n  orchestrator: ")
                 .append(kubernetes && protocols.orchestrators().containsKey("kubernetes") ? "kubernetes" : "swarm");
         reading.inScenario().forEach((key, value) -> text.append("\n  " + key + ": " + YamlPrinter.flow(value)));
-        String name = String.join(" ", files.stream().map(Path::toString).toList());
-        ScenarioText scenario = new ScenarioText(name, text.append('\n').toString());
+        ScenarioText scenario = new ScenarioText(name, text.append('\n').toString(), source);
         PlaceInput input = kubernetes
                 ? PlaceManifests.read(scenario, machines, orchestrators, protocols)
                 : ofScenario(scenario, machines, Optional.of(orchestrators), protocols);
@@ -214,5 +212,15 @@ public record PlaceInput(
                 kubernetes ? REQUESTS : "deploy.resources.reservations",
                 !kubernetes && imported.workloads().stream().noneMatch(ImportedScenario::isForSwarm),
                 input.omissions());
+    }
+
+    /** Explains why files with errors, or without workloads, cannot be placed. */
+    private static InputException refusal(Imported imported) {
+        if (imported.isAccepted()) {
+            return new InputException(imported.explaining("the files must contain a workload to place"));
+        }
+        int more = imported.errors().size() - 1;
+        return new InputException(imported.errors().getFirst().headline()
+                + (more > 0 ? " (and " + more + " more: `drydock import` lists them)" : ""));
     }
 }

@@ -33,7 +33,7 @@ final class PlaceLabels {
         List<String> notes = new ArrayList<>(missing(results));
         for (PlaceResult result : results) {
             List<WorkloadSpec> all = result.deployment().workloads();
-            List<String> left = left(result);
+            Set<String> left = left(result);
             for (WorkloadSpec workload : all) {
                 KubeTerms terms = workload.kube().orElse(KubeTerms.DEFAULT);
                 for (PodTerm term : terms.affinity().requiredPods()) {
@@ -81,9 +81,9 @@ final class PlaceLabels {
     }
 
     /** Workloads with missing replicas, or with none although they should run on each machine. */
-    private static List<String> left(PlaceResult result) {
+    private static Set<String> left(PlaceResult result) {
         ContainerLayout layout = result.layout();
-        List<String> left = new ArrayList<>(layout.on(ContainerLayout.NOWHERE).stream()
+        Set<String> left = new TreeSet<>(layout.on(ContainerLayout.NOWHERE).stream()
                 .map(PlacedReplica::demand)
                 .map(Demand::group)
                 .toList());
@@ -102,7 +102,7 @@ final class PlaceLabels {
         Map<Missing, TreeSet<String>> pending = new LinkedHashMap<>();
         for (PlaceResult result : results) {
             List<MachineSpec> machines = result.deployment().machines().machines();
-            List<String> left = left(result);
+            Set<String> left = left(result);
             for (WorkloadSpec workload : result.deployment().workloads()) {
                 Optional<Missing> label = workload.kube()
                         .filter(terms -> left.contains(workload.name()))

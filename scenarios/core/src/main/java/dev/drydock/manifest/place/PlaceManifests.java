@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the manifests of a scenario once for all orchestrators. A list of orchestrators in a scenario creates variants,
- * each of which would read the manifests again, which takes seconds for those of a whole cluster.
+ * Builds the deployment of a scenario's manifests once for all orchestrators. A list of orchestrators in a scenario creates
+ * variants, each of which would build and check it again, which takes seconds for the manifests of a whole cluster.
  */
 final class PlaceManifests {
     /** Deployment used for validating the chosen orchestrators, which does not depend on the manifests. */

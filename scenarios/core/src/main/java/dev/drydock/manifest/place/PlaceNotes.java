@@ -57,8 +57,9 @@ public final class PlaceNotes {
                             assumed.get().amounts().memoryBytes())
                     + " (--each), or its limits if they are lower, unless the file states its needs.");
         } else if (assumed.isEmpty()) {
+            Set<String> limited = new TreeSet<>(limits);
             List<String> silent = AssumedNeeds.silent(input.cases().getFirst().deployment()).stream()
-                    .filter(name -> !limits.contains(name))
+                    .filter(name -> !limited.contains(name))
                     .toList();
             if (!silent.isEmpty() && !nothingIsKnown(input.cases())) {
                 notes.add("The files do not state what " + WorkloadNames.of(silent)
@@ -164,8 +165,9 @@ public final class PlaceNotes {
     /** One row for each machine, with the amount that each container could use if they shared it evenly. */
     private static Block layout(ContainerLayout layout) {
         List<List<Cell>> rows = new ArrayList<>();
-        for (int machine = 0; machine < layout.machines().size(); machine++) {
-            List<PlacedReplica> replicas = layout.on(machine);
+        List<List<PlacedReplica>> byMachine = layout.byMachine();
+        for (int machine = 0; machine < byMachine.size(); machine++) {
+            List<PlacedReplica> replicas = byMachine.get(machine);
             MachineSpec spec = layout.machines().get(machine);
             rows.add(PlaceText.cells(
                     spec.name(),

@@ -9,6 +9,8 @@ import dev.drydock.orchestrator.placement.Packing;
 import dev.drydock.orchestrator.placement.PlacementSpec;
 import dev.drydock.orchestrator.placement.PolicyScheduler;
 import dev.drydock.orchestrator.placement.Scheduler;
+import dev.drydock.orchestrator.swarm.SwarmFactory;
+import dev.drydock.orchestrator.swarm.SwarmPlacement;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
 import dev.drydock.scenario.Deployed.Chosen;
@@ -100,7 +102,9 @@ record PlaceResult(
                     protocols.placements().get(chosen.policy().get());
             return new PolicyScheduler(spec(provider, chosen.options()), seed);
         }
-        return new OrchestratorScheduler(chosen.name(), chosen.factory(), seed);
+        return chosen.factory() instanceof SwarmFactory swarm
+                ? new SwarmPlacement(swarm, seed)
+                : new OrchestratorScheduler(chosen.name(), chosen.factory(), seed);
     }
 
     @SuppressWarnings("unchecked") // The options were parsed into the provider's own record type.

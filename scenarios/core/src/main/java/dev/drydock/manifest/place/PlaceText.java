@@ -70,10 +70,11 @@ final class PlaceText {
     /** One row for each machine, and what is pending. */
     static Block layout(ContainerLayout layout) {
         List<List<Cell>> rows = new ArrayList<>();
-        for (int machine = 0; machine < layout.machines().size(); machine++) {
+        List<List<PlacedReplica>> byMachine = layout.byMachine();
+        for (int machine = 0; machine < byMachine.size(); machine++) {
             MachineSpec spec = layout.machines().get(machine);
             Resources used = Resources.NONE;
-            List<PlacedReplica> replicas = layout.on(machine);
+            List<PlacedReplica> replicas = byMachine.get(machine);
             for (PlacedReplica replica : replicas) {
                 used = used.plus(replica.demand().requests());
             }

@@ -351,7 +351,9 @@ final class ContainerNeeds implements RemarkRule {
     }
 
     private static void check(VariantView view, String prefix, Workload part) {
-        OF_WORKLOADS.forEach(need -> need.check(part, prefix, view));
+        if (view.has(prefix.substring(0, prefix.length() - 1))) {
+            OF_WORKLOADS.forEach(need -> need.check(part, prefix, view));
+        }
         QueueScaling.check(view, prefix, part.spec());
     }
 }

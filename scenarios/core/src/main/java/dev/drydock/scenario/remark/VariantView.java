@@ -45,6 +45,11 @@ final class VariantView {
         return value(key).filter(value -> !value.isFromModel()).isPresent();
     }
 
+    /** True if the document has the key, whatever its source. */
+    boolean has(String key) {
+        return value(key).isPresent();
+    }
+
     /** Returns the keys that are set and match a path, in which {@code []} matches every element of a list. */
     List<String> matching(String path) {
         int list = path.indexOf("[]");
