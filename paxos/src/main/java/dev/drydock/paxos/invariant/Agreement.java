@@ -6,15 +6,14 @@ import java.util.Optional;
 
 /**
  * Agreement: only a single value is chosen ("Paxos Made Simple", section 2.1), so that no two nodes ever learn
- * different values for one slot. Remembers the values of the slots that are not yet in the snapshots of all nodes.
+ * different values for one slot. Remembers the values of the slots that some node may still learn.
  *
  * @param <S> the state of one node
  * @param <B> the numbers of proposals
  * @param <V> the values
  */
 public final class Agreement<S, B extends Comparable<B>, V> extends NewsLaw<S, B, V> {
-    private final SlotMemory<V> learned = new SlotMemory<>();
-    private final Floor floor = new Floor();
+    private final GroupMemory<V> learned = new GroupMemory<>();
 
     /** Creates the invariant for one run. */
     public Agreement(Changes<S, B, V> changes) {
@@ -24,7 +23,10 @@ public final class Agreement<S, B extends Comparable<B>, V> extends NewsLaw<S, B
     @Override
     Optional<String> check(NodeId node, S state, News<B, V> news) {
         Optional<String> broken = compare(node, news);
-        learned.forgetUpTo(floor.with(node, evidence().snapshotSlot(state)));
+        learned.snapshot(node, evidence().snapshotSlot(state));
+        if (!news.learned().isEmpty()) {
+            learned.seen(node);
+        }
         return broken;
     }
 

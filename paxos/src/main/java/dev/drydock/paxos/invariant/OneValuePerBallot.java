@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * One Value per Ballot: different proposals have different numbers ("Paxos Made Simple", section 2.2), so that no two
  * acceptors ever accept different values under one ballot, unless the ballot is fast. Remembers the ballots of the
- * slots that are not yet in the snapshots of all nodes.
+ * slots that some node may still accept.
  *
  * @param <S> the state of one node
  * @param <B> the numbers of proposals
@@ -17,8 +17,7 @@ public final class OneValuePerBallot<S, B extends Comparable<B>, V> extends News
     /** A proposal for a slot, and those seen before it; null if there are none. */
     private record Seen<B, V>(B ballot, V value, Seen<B, V> earlier) {}
 
-    private final SlotMemory<Seen<B, V>> accepted = new SlotMemory<>();
-    private final Floor floor = new Floor();
+    private final GroupMemory<Seen<B, V>> accepted = new GroupMemory<>();
 
     /** Creates the invariant for one run. */
     public OneValuePerBallot(Changes<S, B, V> changes) {
@@ -28,7 +27,10 @@ public final class OneValuePerBallot<S, B extends Comparable<B>, V> extends News
     @Override
     Optional<String> check(NodeId node, S state, News<B, V> news) {
         Optional<String> broken = compare(node, news);
-        accepted.forgetUpTo(floor.with(node, evidence().snapshotSlot(state)));
+        accepted.snapshot(node, evidence().snapshotSlot(state));
+        if (!news.accepted().isEmpty()) {
+            accepted.seen(node);
+        }
         return broken;
     }
 

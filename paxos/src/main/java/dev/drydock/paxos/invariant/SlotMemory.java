@@ -1,23 +1,23 @@
 package dev.drydock.paxos.invariant;
 
 /**
- * What an invariant remembers about the slots that it has not forgotten yet. They are kept in a ring, which grows to
- * the distance from the first to the last of them.
+ * What an invariant remembers about slots that it forgets in order. They are kept in a ring, which grows to the
+ * distance from the first to the last of them.
  *
  * @param <T> what is remembered about one slot
  */
-public final class SlotMemory<T> {
+final class SlotMemory<T> {
     private Object[] ring = new Object[16];
     private long forgotten;
 
     /** Returns what is remembered about a slot, or null. */
     @SuppressWarnings("unchecked") // nothing else is stored
-    public T find(long slot) {
+    T find(long slot) {
         return slot <= forgotten || slot - forgotten > ring.length ? null : (T) ring[place(slot, ring)];
     }
 
     /** Remembers something about a slot, unless the slot has been forgotten. */
-    public void put(long slot, T what) {
+    void put(long slot, T what) {
         if (slot > forgotten) {
             if (slot - forgotten > ring.length) {
                 grow(Math.toIntExact(Long.highestOneBit(slot - forgotten - 1) << 1));
@@ -34,7 +34,7 @@ public final class SlotMemory<T> {
     }
 
     /** Forgets all slots up to this one, for good. */
-    public void forgetUpTo(long slot) {
+    void forgetUpTo(long slot) {
         for (long next = Math.min(slot, forgotten + ring.length); next > forgotten; next--) {
             ring[place(next, ring)] = null;
         }

@@ -21,7 +21,8 @@ import net.jqwik.api.constraints.Size;
 class TallyTest {
     private static final Quorums QUORUMS = Quorums.of(5, 0, 0);
     private static final Ballot BALLOT = new Ballot(1, 1);
-    private static final List<Round> ROUNDS = List.of(Round.classic(BALLOT), Round.fast(BALLOT), Round.recovery(BALLOT));
+    private static final List<Round> ROUNDS =
+            List.of(Round.classic(BALLOT), Round.fast(BALLOT), Round.recovery(BALLOT));
 
     /** Each number stands for one of five acceptors, one of three values and one of three rounds. */
     @Property(tries = 200)

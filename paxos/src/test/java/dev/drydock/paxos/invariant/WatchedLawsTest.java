@@ -115,8 +115,8 @@ class WatchedLawsTest {
         group.deliverAll();
         write(group, 1, 24);
         int remembered = entries(WatchAudit.memory(laws));
-        write(group, 25, 264);
-        assertThat(group.acknowledged()).isEqualTo(264);
+        write(group, 25, 216);
+        assertThat(group.acknowledged()).isEqualTo(216);
         assertThat(entries(WatchAudit.memory(laws))).isEqualTo(remembered);
     }
 

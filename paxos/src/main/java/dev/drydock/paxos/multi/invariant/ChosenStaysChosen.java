@@ -3,11 +3,10 @@ package dev.drydock.paxos.multi.invariant;
 import dev.drydock.paxos.Ballot;
 import dev.drydock.paxos.Lists;
 import dev.drydock.paxos.invariant.Changes;
-import dev.drydock.paxos.invariant.Floor;
+import dev.drydock.paxos.invariant.GroupMemory;
 import dev.drydock.paxos.invariant.News;
 import dev.drydock.paxos.invariant.News.Accepted;
 import dev.drydock.paxos.invariant.News.Learned;
-import dev.drydock.paxos.invariant.SlotMemory;
 import dev.drydock.paxos.multi.MultiPaxosState;
 import dev.drydock.paxos.multi.log.Proposal;
 import dev.drydock.paxos.multi.log.Value;
@@ -22,17 +21,16 @@ import java.util.Optional;
 /**
  * P2b: if a proposal with value v is chosen, then every higher-numbered proposal issued by any proposer has value v
  * ("Paxos Made Simple", section 2.2). Checked when a leader finds a value chosen in its ballot, and when a leader
- * proposes. Remembers the leaders' proposals, and the ballots of chosen values, for slots that not all nodes have
- * trimmed.
+ * proposes. Remembers the leaders' proposals, and the ballots of chosen values, for the slots that some node may
+ * still accept or learn.
  */
 public final class ChosenStaysChosen implements Invariant<MultiPaxosState> {
 
     private record Chosen(Ballot ballot, Value value) {}
 
     private final transient Changes<MultiPaxosState, Ballot, Value> changes;
-    private final SlotMemory<Chosen> chosen = new SlotMemory<>();
-    private final SlotMemory<List<Accepted<Ballot, Value>>> proposed = new SlotMemory<>();
-    private final Floor floor = new Floor();
+    private final GroupMemory<Chosen> chosen = new GroupMemory<>();
+    private final GroupMemory<List<Accepted<Ballot, Value>>> proposed = new GroupMemory<>();
 
     /** Creates the invariant for one run. */
     public ChosenStaysChosen(Changes<MultiPaxosState, Ballot, Value> changes) {
@@ -57,19 +55,23 @@ public final class ChosenStaysChosen implements Invariant<MultiPaxosState> {
 
     @Override
     public Optional<String> stepped(NodeId node, MultiPaxosState before, MultiPaxosState after) {
-        Optional<String> broken = after.role() instanceof Leader ? check(node, before, after) : Optional.empty();
+        News<Ballot, Value> news = changes.between(before, after);
+        Optional<String> broken = after.role() instanceof Leader ? check(node, before, after, news) : Optional.empty();
         forgetTrimmed(node, after);
+        if (!news.accepted().isEmpty() || !news.learned().isEmpty()) {
+            chosen.seen(node);
+            proposed.seen(node);
+        }
         return broken;
     }
 
     private void forgetTrimmed(NodeId node, MultiPaxosState state) {
-        long trimmed = floor.with(node, state.log().trimmed());
-        chosen.forgetUpTo(trimmed);
-        proposed.forgetUpTo(trimmed);
+        chosen.snapshot(node, state.log().trimmed());
+        proposed.snapshot(node, state.log().trimmed());
     }
 
-    private Optional<String> check(NodeId node, MultiPaxosState before, MultiPaxosState leader) {
-        News<Ballot, Value> news = changes.between(before, leader);
+    private Optional<String> check(
+            NodeId node, MultiPaxosState before, MultiPaxosState leader, News<Ballot, Value> news) {
         Ballot ballot = leader.promisedBallot();
         List<String> broken = new ArrayList<>();
         if (before.role() instanceof Leader && before.promisedBallot().equals(ballot)) {
