@@ -22,6 +22,17 @@ public final class Lists {
         return (List<E>) List.of(longer);
     }
 
+    /** Returns an immutable list with another element at an index, {@code 0 <= index < list.size()}. */
+    @SuppressWarnings("unchecked") // it holds only elements
+    public static <E> List<E> with(List<E> list, int index, E element) {
+        if (list.size() == 1) {
+            return List.of(element);
+        }
+        Object[] changed = list.toArray();
+        changed[index] = element;
+        return (List<E>) List.of(changed);
+    }
+
     /** Whether a node is in a list. Takes constant time if the list is n1, n2, n3 and so on up to that node. */
     public static boolean has(List<NodeId> nodes, NodeId node) {
         int number = node.number();

@@ -23,6 +23,9 @@ class ListsTest {
             nodes = Lists.plus(nodes, node);
             plain.add(node);
             assertThat(nodes).isEqualTo(plain);
+            nodes = Lists.with(nodes, number % nodes.size(), node);
+            plain.set(number % plain.size(), node);
+            assertThat(nodes).isEqualTo(plain);
         }
     }
 }

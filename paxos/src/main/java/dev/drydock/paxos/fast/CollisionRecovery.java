@@ -8,6 +8,7 @@ import dev.drydock.paxos.log.DecidedLog;
 import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.collection.NodeMap;
 import java.util.List;
 
 /**
@@ -42,20 +43,16 @@ final class CollisionRecovery {
     FastState recoverFromCollision(FastState state, Leading leading, long slot, Effects<FastMessage> effects) {
         Round fast = Round.fast(leading.ballot());
         Tally tally = state.tally(slot);
-        if (leading.proposals().contains(slot)
-                || tally.casts().size() < state.quorums().classic()) {
+        int voters = tally.voters(fast);
+        if (voters < state.quorums().classic() || leading.proposals().contains(slot)) {
             return state;
         }
-        int voted = 0;
-        int mayFollow = leading.up().count(up -> up);
-        for (Tally.Cast cast : tally.casts()) {
-            if (cast.vote().round().equals(fast)) {
-                voted++;
-                mayFollow -= leading.up().get(cast.acceptor()).orElse(false) ? 1 : 0;
-            }
+        int mayFollow = state.group().size() - voters;
+        NodeMap<Boolean> up = leading.up();
+        for (int place = 0; place < up.size(); place++) {
+            mayFollow -= up.valueAt(place) || tally.has(up.nodes().get(place), fast) ? 0 : 1;
         }
-        return voted >= state.quorums().classic()
-                        && tally.agreement(fast) + mayFollow < state.quorums().fast()
+        return tally.agreement(fast) + mayFollow < state.quorums().fast()
                 ? recover(state, leading, slot, effects)
                 : state;
     }

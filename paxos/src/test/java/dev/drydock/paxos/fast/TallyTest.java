@@ -50,6 +50,7 @@ class TallyTest {
             assertThat(tally.in(round)).isEqualTo(inRound);
             assertThat(tally.has(acceptor, round))
                     .isEqualTo(latest.get(acceptor).round().equals(round));
+            assertThat(tally.voters(round)).isEqualTo(inRound.size());
             assertThat(tally.agreement(round)).isEqualTo(most);
             assertThat(Vote.mostFrequent(inRound))
                     .isEqualTo(inRound.stream()
