@@ -152,6 +152,11 @@ final class EventList {
         return true;
     }
 
+    /** Shows the first entries of the middle rung. */
+    void preview(int most, MiddleRung.Viewer viewer) {
+        middle.preview(most, viewer);
+    }
+
     private boolean heapFirst() {
         if (heap.size() == 0) {
             return false;

@@ -47,19 +47,15 @@ final class EventRun {
             recentre();
         }
         long[] w = words;
-        int end = tail;
-        int stop = Math.max(head, end - REACH_WORDS);
-        int at = end;
-        while (at > stop && EventList.precedes(time, sequence, w, at - EventList.WORDS)) {
-            at -= EventList.WORDS;
-        }
-        if (at == stop && at > head && EventList.precedes(time, sequence, w, at - EventList.WORDS)) {
+        int at = tail;
+        if (at - head > REACH_WORDS && EventList.precedes(time, sequence, w, at - REACH_WORDS - EventList.WORDS)) {
             return false;
         }
-        for (int i = end - 1; i >= at; i--) {
-            w[i + EventList.WORDS] = w[i];
+        tail = at + EventList.WORDS;
+        while (at != head && EventList.precedes(time, sequence, w, at - EventList.WORDS)) {
+            EventList.put(w, at, w[at - 4], w[at - 3], w[at - 2], w[at - 1]);
+            at -= EventList.WORDS;
         }
-        tail = end + EventList.WORDS;
         EventList.put(w, at, time, sequence, what, argument);
         return true;
     }

@@ -91,6 +91,24 @@ final class MiddleRung {
         return true;
     }
 
+    /** Looks at the last two words of entries. */
+    interface Viewer {
+        void entry(long what, long argument);
+    }
+
+    /** Shows up to this number of entries, bucket by bucket. */
+    void preview(int most, Viewer viewer) {
+        int left = Math.min(most, count);
+        for (int w = word; left > 0; w++) {
+            for (long bits = occupied[w]; bits != 0 && left > 0; bits &= bits - 1) {
+                int node = heads[(w << 6) + Long.numberOfTrailingZeros(bits)];
+                for (; node != 0 && left > 0; node = links[node], left--) {
+                    viewer.entry(slab[node * EventList.WORDS + 2], slab[node * EventList.WORDS + 3]);
+                }
+            }
+        }
+    }
+
     /** Returns the first non-empty bucket, which must exist; its bit is the lowest of the current word. */
     private int firstBucket() {
         int w = word;

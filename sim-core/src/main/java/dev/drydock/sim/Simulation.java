@@ -22,7 +22,6 @@ public final class Simulation implements World {
     private static final int TARGET_SHIFT = 9;
     private static final int TARGETS = 1 << 23;
     private static final int SLOT_SHIFT = 32;
-    private static final EventHook[] NO_HOOKS = {};
     /** The simulation checks whether it should be aborted after each such number of events, a power of two. */
     private static final int LOOK_EVERY = 1 << 12;
     /** Up to this number of idle entries it never pays to clear them out. */
@@ -41,7 +40,9 @@ public final class Simulation implements World {
     private final Standstill standstill = new Standstill();
     private Entity[] entities = new Entity[16];
     private int entityCount;
-    private EventHook[] hooks = NO_HOOKS;
+    /** All hooks as one; null if there is none. */
+    private EventHook hooks;
+
     private long now;
     private long sequence;
     private long events;
@@ -227,10 +228,27 @@ public final class Simulation implements World {
         return OptionalLong.empty();
     }
 
+    /**
+     * Shows some of the next events, roughly in order, so that their data can be loaded into the processor's cache. It
+     * leaves out timers, and events that are not close at hand.
+     */
+    public void preview(int most, EventPreview preview) {
+        calendar.preview(most, (what, argument) -> {
+            if (!isTimer(what)) {
+                preview.comes(entities[(int) what >>> TARGET_SHIFT], (int) what & (KINDS - 1), argument);
+            }
+        });
+    }
+
     /** Adds a hook that runs after every event, after the hooks added before. */
     public void afterEachEvent(EventHook hook) {
-        hooks = Arrays.copyOf(hooks, hooks.length + 1);
-        hooks[hooks.length - 1] = hook;
+        EventHook earlier = hooks;
+        hooks = earlier == null
+                ? hook
+                : (target, kind) -> {
+                    earlier.after(target, kind);
+                    hook.after(target, kind);
+                };
     }
 
     /**
@@ -282,8 +300,8 @@ public final class Simulation implements World {
             Entity target = entities[(int) what >>> TARGET_SHIFT];
             int kind = (int) what & (KINDS - 1);
             target.handle(kind, argument, payload);
-            if (hooks.length != 0) {
-                runHooks(target, kind);
+            if (hooks != null) {
+                hooks.after(target, kind);
             }
             return true;
         }
@@ -305,12 +323,6 @@ public final class Simulation implements World {
             taken.add(timers.due(timer), outcome, taken.what, taken.argument);
         }
         return outcome == TimerTable.FIRES;
-    }
-
-    private void runHooks(Entity target, int kind) {
-        for (EventHook hook : hooks) {
-            hook.after(target, kind);
-        }
     }
 
     /** Runs the next event if it is due by this time. Otherwise moves the clock to this time and returns false. */

@@ -54,6 +54,23 @@ class SimulationTest {
     }
 
     @Test
+    void aPreviewShowsEventsThatAreToComeAndChangesNothing() {
+        for (int i = 1; i <= 2_000; i++) {
+            long time = 769L * i % 2_003;
+            simulation.schedule(entity, time, 3, time);
+        }
+        List<Integer> sizes = new ArrayList<>();
+        while (simulation.step()) {
+            List<Long> shown = new ArrayList<>();
+            simulation.preview(5, (target, kind, argument) -> shown.add(argument));
+            assertThat(shown).doesNotHaveDuplicates().allMatch(argument -> argument > simulation.now());
+            sizes.add(shown.size());
+        }
+        assertThat(sizes).contains(5).allMatch(size -> size <= 5);
+        assertThat(happened).hasSize(2_000);
+    }
+
+    @Test
     void aSimulationThatNobodyWantsIsGivenUp() {
         then = argument -> simulation.schedule(entity, 1, 0, argument + 1);
         simulation.schedule(entity, 1, 0, 1);

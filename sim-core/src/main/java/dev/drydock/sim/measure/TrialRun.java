@@ -153,7 +153,9 @@ public final class TrialRun {
         simulation.giveUpWhen(aborted);
         return located(seed, number, () -> {
             while (step()) {
-                // Every event may be the last.
+                if (stage != Stage.REST && !measure.untilLeader()) {
+                    simulation.runUntil(stageEnd());
+                }
             }
             return outcome(seed, number);
         });

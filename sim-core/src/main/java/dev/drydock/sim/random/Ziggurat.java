@@ -31,6 +31,8 @@ final class Ziggurat {
     private static final double[] EXPONENTIAL_WIDTH = new double[LAYERS];
 
     private static final double[] NORMAL_WIDTH = new double[LAYERS];
+    /** The density at each edge. */
+    private static final double[] EXPONENTIAL_HEIGHT = new double[LAYERS + 1];
 
     static {
         double r = EXPONENTIAL_TAIL;
@@ -40,6 +42,9 @@ final class Ziggurat {
         for (int i = 1; i < LAYERS - 1; i++) {
             double x = EXPONENTIAL_EDGE[i];
             EXPONENTIAL_EDGE[i + 1] = -FastMath.log(FastMath.exp(-x) + area / x);
+        }
+        for (int i = 0; i <= LAYERS; i++) {
+            EXPONENTIAL_HEIGHT[i] = FastMath.exp(-EXPONENTIAL_EDGE[i]);
         }
         NORMAL_EDGE[0] = NORMAL_AREA / bell(NORMAL_TAIL);
         NORMAL_EDGE[1] = NORMAL_TAIL;
@@ -78,8 +83,8 @@ final class Ziggurat {
             // The exponential distribution is memoryless: its tail is distributed like the whole.
             return EXPONENTIAL_TAIL + exponential(random);
         }
-        double floor = FastMath.exp(-EXPONENTIAL_EDGE[layer]);
-        double ceiling = FastMath.exp(-EXPONENTIAL_EDGE[layer + 1]);
+        double floor = EXPONENTIAL_HEIGHT[layer];
+        double ceiling = EXPONENTIAL_HEIGHT[layer + 1];
         boolean under = floor + random.nextDouble() * (ceiling - floor) < FastMath.exp(-x);
         return under ? x : exponential(random);
     }
