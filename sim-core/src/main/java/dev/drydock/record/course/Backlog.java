@@ -40,9 +40,9 @@ final class Backlog {
         return inFlight;
     }
 
-    void arrived(long now) {
+    void arrived(long now, long count) {
         if (now >= start && now - start < PARTS * part) {
-            arrivals[(int) ((now - start) / part)]++;
+            arrivals[(int) ((now - start) / part)] += count;
         }
     }
 

@@ -45,6 +45,11 @@ final class IntervalMeans {
         }
     }
 
+    /** Returns when the next interval starts or the last one ends; {@link Long#MAX_VALUE} after that. */
+    long next() {
+        return next;
+    }
+
     List<Double> means() {
         return means;
     }

@@ -1,6 +1,5 @@
 package dev.drydock.record.course;
 
-import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.SeriesPoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,7 @@ final class ServiceSeries {
 
     private final long interval;
     private final long end;
-    private final Histogram latencies = new Histogram(SIGNIFICANT_DIGITS);
+    private final QuickHistogram spans = new QuickHistogram(SIGNIFICANT_DIGITS);
     private final List<SeriesPoint> points = new ArrayList<>();
     private long from;
     private long failed;
@@ -23,17 +22,19 @@ final class ServiceSeries {
         this.end = end;
     }
 
-    /** Records the end of a request, which must be before the end of the series. */
-    void ended(long now, long span, Ended ended) {
+    /** Records a success, which must be before the end of the series. */
+    void succeeded(long now, long span) {
         if (now >= from + interval) {
             advance(now);
         }
-        if (ended == Ended.OK) {
-            latencies.recordValue(span);
-            sum += span;
-        } else {
-            failed++;
-        }
+        spans.record(span);
+        sum += span;
+    }
+
+    /** Records a failure, which must be before the end of the series. */
+    void failed(long now) {
+        advance(now);
+        failed++;
     }
 
     /** Returns all intervals up to a time. */
@@ -52,6 +53,7 @@ final class ServiceSeries {
     }
 
     private void next() {
+        Histogram latencies = spans.histogram();
         long ok = latencies.getTotalCount();
         points.add(new SeriesPoint(
                 from,

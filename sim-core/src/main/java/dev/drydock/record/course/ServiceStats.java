@@ -14,11 +14,9 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Statistics of one service's requests. Covers those that arrived between the end of the warm-up and the end of the
- * load, whenever they ended.
+ * load, whenever they ended. Arrivals and ends must be recorded in the order of their times.
  */
 public final class ServiceStats {
-    private static final int SIGNIFICANT_DIGITS = 3;
-
     /** The last tenth of the load decides whether the service has recovered. */
     private static final int LAST = 10;
 
@@ -27,9 +25,7 @@ public final class ServiceStats {
 
     private final long warmup;
     private final long end;
-    private final Histogram sojourn = new Histogram(SIGNIFICANT_DIGITS);
-    private final Histogram wait = new Histogram(SIGNIFICANT_DIGITS);
-    private final ServiceSeries series;
+    private final Answers answers;
     private final long interval;
     private final IntervalMeans inFlight;
     private final Backlog backlog;
@@ -37,10 +33,7 @@ public final class ServiceStats {
     private final long lastPart;
     private long offeredLast;
     private long okLast;
-    private double sojournSum;
-    private double waitSum;
     private long measured;
-    private long failed;
     private long okInTime;
     private long begun;
     private long over;
@@ -50,11 +43,18 @@ public final class ServiceStats {
     private double areaAtWarmup;
     private double areaAtEnd;
 
+    /** The next time at which an interval or a part of the trial starts. */
+    private long boundary;
+    /** Number of the requests that have begun, and are counted for their part of the trial. */
+    private long tallied;
+    /** Number of successes that are not yet counted for their part of the trial. */
+    private long untalliedOk;
+
     /** Creates statistics for this part of the trial. */
     public ServiceStats(Window window) {
         this.warmup = window.warmupNanos();
         this.end = window.endNanos();
-        this.series = new ServiceSeries(window.intervalNanos(), end);
+        this.answers = new Answers(window);
         this.interval = window.intervalNanos();
         this.inFlight = new IntervalMeans(0, interval, end);
         this.backlog = new Backlog(end);
@@ -65,33 +65,19 @@ public final class ServiceStats {
     public void began(long now) {
         note(now);
         begun++;
-        if (now >= warmup && now < end) {
-            measured++;
-        }
-        offeredLast += now >= lastPart && now < end ? 1 : 0;
-        backlog.arrived(now);
     }
 
     /** Records the end of a request with its time of arrival and its waiting time at servers. */
     public void ended(long now, long arrived, long waited, Ended ended) {
         note(now);
         over++;
-        long span = now - arrived;
-        overArea += span;
-        if (now <= end) {
-            series.ended(now, span, ended);
+        overArea += now - arrived;
+        if (ended == Ended.OK) {
+            untalliedOk++;
+            answers.succeeded(now, arrived, waited);
+        } else {
+            answers.failed(now, arrived);
         }
-        if (arrived >= warmup && arrived < end) {
-            if (ended == Ended.OK) {
-                succeeded(span, waited);
-            } else {
-                failed++;
-            }
-        }
-        if (ended == Ended.OK && now >= warmup && now < end) {
-            okInTime++;
-        }
-        okLast += ended == Ended.OK && now >= lastPart && now < end ? 1 : 0;
     }
 
     /** Records, after the trial, a request that has not ended, with how long it is known to have waited. */
@@ -101,19 +87,43 @@ public final class ServiceStats {
         }
     }
 
-    private void succeeded(long span, long waited) {
-        sojourn.recordValue(span);
-        sojournSum += span;
-        wait.recordValue(waited);
-        waitSum += waited;
-    }
-
     /** Adds the time since the number of requests last changed to the integral. */
     private void note(long now) {
-        inFlight.advance(now, begun - over, changed, area);
-        backlog.inFlight().advance(now, begun - over, changed, area);
+        if (now >= boundary) {
+            cross(now);
+        }
         area += (double) (begun - over) * (now - changed);
         changed = now;
+    }
+
+    /** Closes the intervals and the parts of the trial that have ended by now. */
+    private void cross(long now) {
+        tally();
+        inFlight.advance(now, begun - over, changed, area);
+        backlog.inFlight().advance(now, begun - over, changed, area);
+        boundary = Math.min(inFlight.next(), backlog.inFlight().next());
+        if (now < warmup) {
+            boundary = Math.min(boundary, warmup);
+        }
+        if (now < lastPart) {
+            boundary = Math.min(boundary, lastPart);
+        }
+    }
+
+    /** Counts the latest arrivals and successes for their parts of the trial. No boundary lies between them. */
+    private void tally() {
+        long arrivals = begun - tallied;
+        if (changed >= warmup && changed < end) {
+            measured += arrivals;
+            okInTime += untalliedOk;
+        }
+        if (changed >= lastPart && changed < end) {
+            offeredLast += arrivals;
+            okLast += untalliedOk;
+        }
+        backlog.arrived(changed, arrivals);
+        tallied = begun;
+        untalliedOk = 0;
     }
 
     /** Marks the end of the warm-up. */
@@ -151,17 +161,17 @@ public final class ServiceStats {
 
     /** Returns the sojourn times of successful requests, in nanoseconds. */
     public Histogram sojourn() {
-        return sojourn;
+        return answers.sojourn();
     }
 
     /** Returns the waiting times of successful requests in servers' queues, in nanoseconds. */
     public Histogram waiting() {
-        return wait;
+        return answers.waiting();
     }
 
     /** Returns the series up to a time, after which nothing more may be recorded. */
     public List<SeriesPoint> series(long until) {
-        return series.close(until);
+        return answers.series(until);
     }
 
     /**
@@ -170,6 +180,9 @@ public final class ServiceStats {
      * @param prefix prefix of their names: empty, or the service's name and a dot
      */
     public void measure(String prefix, Map<String, Double> measures) {
+        tally();
+        Histogram sojourn = sojourn();
+        long failed = answers.failures();
         double seconds = (end - warmup) / 1e9;
         long ok = sojourn.getTotalCount();
         measures.put(prefix + Measures.ARRIVALS, measured / seconds);
@@ -186,13 +199,15 @@ public final class ServiceStats {
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
             LatencyFigures.measure(
-                    prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, sojourn, sojournSum / ok, measures);
-            LatencyFigures.measure(prefix + Measures.WAIT, Measures.SERVICE_FIGURES, wait, waitSum / ok, measures);
+                    prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, sojourn, answers.sojournSum() / ok, measures);
+            LatencyFigures.measure(
+                    prefix + Measures.WAIT, Measures.SERVICE_FIGURES, waiting(), answers.waitSum() / ok, measures);
         }
     }
 
     /** Adds whether the service has recovered, which only services with callers or admission report. */
     public void measureRecovery(String prefix, Map<String, Double> measures) {
+        tally();
         if (offeredLast > 0) {
             measures.put(prefix + Measures.RECOVERED, okLast >= WELL * offeredLast ? 1.0 : 0.0);
         }
@@ -205,6 +220,9 @@ public final class ServiceStats {
      * @param offered number of requests that were to arrive, also during the warm-up
      */
     public void record(String service, String prefix, long offered, Recording recording) {
+        tally();
+        Histogram sojourn = sojourn();
+        long failed = answers.failures();
         long ok = sojourn.getTotalCount();
         recording.add(new Accounting(service, offered - (begun - measured), ok, 0, failed, unanswered.count()));
         List<Double> rounded = inFlight.means().stream()

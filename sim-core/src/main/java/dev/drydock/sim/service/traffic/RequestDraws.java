@@ -20,14 +20,13 @@ import java.util.function.Function;
 public final class RequestDraws {
     private final ArrivalSpec spec;
     private final RandomStream arriving;
-    private final Distribution work;
-    private final RandomStream works;
+    private final Samples work;
     private final KeySource keys;
     private final RandomStream seeds;
     private final WeightedChoice priorities;
     private final RandomStream ranks;
     private final RandomStream thinking;
-    /** Work of each arrival, from a trace that contains it. */
+    /** Work of each arrival, from a trace that contains it; null without one. */
     private final List<Long> recorded;
 
     private int count;
@@ -36,8 +35,7 @@ public final class RequestDraws {
     public RequestDraws(ServiceSpec service, Function<String, RandomStream> streams) {
         TrafficSpec traffic = service.traffic().orElseThrow();
         String name = "service/" + service.streamName() + "/";
-        this.work = service.work();
-        this.works = streams.apply(name + "work");
+        this.work = new Samples(service.work(), streams.apply(name + "work"));
         this.keys = new KeySource(traffic.keys(), streams.apply(name + "keys"));
         this.seeds = streams.apply(name + "parts");
         this.ranks = streams.apply(name + "priorities");
@@ -45,7 +43,8 @@ public final class RequestDraws {
         this.thinking = streams.apply(name + "thinking");
         this.arriving = streams.apply(name + "arrivals");
         this.spec = arrivals(service, traffic);
-        this.recorded = spec instanceof ArrivalSpec.Trace trace ? trace.workNanos() : List.of();
+        this.recorded =
+                spec instanceof ArrivalSpec.Trace trace && !trace.workNanos().isEmpty() ? trace.workNanos() : null;
     }
 
     /**
@@ -112,7 +111,7 @@ public final class RequestDraws {
 
     /** Draws the properties of the next request to arrive. */
     public void next(RequestDraw demand, boolean needsSeed) {
-        demand.work = recorded.isEmpty() ? work.sample(works) : recorded.get(count++);
+        demand.work = recorded == null ? work.next() : recorded.get(count++);
         demand.key = keys.next();
         demand.priority = priorities == null ? 0 : priorities.sample(ranks);
         if (needsSeed) {

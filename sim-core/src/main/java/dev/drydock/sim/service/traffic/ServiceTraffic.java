@@ -25,6 +25,13 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
     private final long end;
     private long sent;
 
+    /** Arrival times that are drawn ahead, for the same reason as {@link Samples}. */
+    private final long[] times = new long[Samples.BATCH];
+
+    private int drawn;
+    private int taken;
+    private boolean drawnAll;
+
     /**
      * Creates the traffic of a service.
      *
@@ -67,10 +74,21 @@ public final class ServiceTraffic extends Entity implements RequestOrigin {
     }
 
     private void next() {
-        long at = arrivals.next();
-        if (at < end) {
-            simulation.schedule(this, at - simulation.now(), ARRIVAL, 0);
+        if (taken < drawn || drawTimes()) {
+            simulation.schedule(this, times[taken++] - simulation.now(), ARRIVAL, 0);
         }
+    }
+
+    /** Draws the next batch of arrival times; returns false if none is left before the end. */
+    private boolean drawTimes() {
+        taken = 0;
+        drawn = 0;
+        while (drawn < times.length && !drawnAll) {
+            times[drawn] = arrivals.next();
+            drawnAll = times[drawn] >= end;
+            drawn += drawnAll ? 0 : 1;
+        }
+        return drawn > 0;
     }
 
     private void think(int client) {

@@ -1,0 +1,72 @@
+package dev.drydock.record.course;
+
+import java.util.Arrays;
+import org.HdrHistogram.Histogram;
+
+/**
+ * A histogram that records a value with a few instructions. It counts in the same buckets as a {@link Histogram},
+ * and brings one up to date when that is read.
+ */
+final class QuickHistogram {
+    private static final long[] NONE = {};
+
+    private final Histogram histogram;
+    /** Each power of two has 2^bits buckets. Values below twice that number have a bucket each. */
+    private final int bits;
+    /** The values that are not in the histogram yet, by bucket. */
+    private long[] counts = NONE;
+
+    private boolean pending;
+
+    QuickHistogram(int significantDigits) {
+        this.histogram = new Histogram(significantDigits);
+        int exact = 0;
+        while (histogram.sizeOfEquivalentValueRange(2L << exact) == 1) {
+            exact++;
+        }
+        this.bits = exact;
+    }
+
+    /** Records a value, which must not be negative. */
+    void record(long value) {
+        int shift = 63 - bits - Long.numberOfLeadingZeros(value | 1L << bits);
+        int bucket = (shift << bits) + (int) (value >> shift);
+        if (value < 0 || bucket >= counts.length) {
+            grow(value, shift);
+        }
+        counts[bucket]++;
+        pending = true;
+    }
+
+    private void grow(long value, int shift) {
+        if (value < 0) {
+            throw new IllegalArgumentException("a time must be at least 0, not " + value + " ns");
+        }
+        counts = Arrays.copyOf(counts, (shift + 2) << bits);
+    }
+
+    /** Returns the histogram of the values so far; always the same object. */
+    Histogram histogram() {
+        if (pending) {
+            int top = counts.length - 1;
+            while (counts[top] == 0) {
+                top--;
+            }
+            // The largest first and then the smallest, so that the histogram's size and extremes change only once.
+            move(top);
+            for (int bucket = 0; bucket < top; bucket++) {
+                if (counts[bucket] != 0) {
+                    move(bucket);
+                }
+            }
+            pending = false;
+        }
+        return histogram;
+    }
+
+    private void move(int bucket) {
+        int shift = Math.max(0, (bucket >> bits) - 1);
+        histogram.recordValueWithCount((long) (bucket - (shift << bits)) << shift, counts[bucket]);
+        counts[bucket] = 0;
+    }
+}

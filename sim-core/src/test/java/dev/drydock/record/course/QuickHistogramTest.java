@@ -1,0 +1,45 @@
+package dev.drydock.record.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.nio.ByteBuffer;
+import java.util.SplittableRandom;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Test;
+
+class QuickHistogramTest {
+    private static byte[] bytes(Histogram histogram) {
+        ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
+        byte[] bytes = new byte[histogram.encodeIntoByteBuffer(buffer)];
+        buffer.get(0, bytes);
+        return bytes;
+    }
+
+    @Property(tries = 40)
+    void equalsAPlainHistogramWheneverItIsRead(@ForAll @IntRange(min = 2, max = 3) int digits, @ForAll long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        QuickHistogram quick = new QuickHistogram(digits);
+        Histogram plain = new Histogram(digits);
+        int bits = random.nextInt(1, 63);
+        for (int round = 0; round < 3; round++) {
+            for (int i = random.nextInt(200); i > 0; i--) {
+                long power = 1L << random.nextInt(bits);
+                long value = random.nextBoolean() ? random.nextLong(power) : power + random.nextInt(-1, 2);
+                quick.record(value);
+                plain.recordValue(value);
+            }
+            assertThat(quick.histogram().getMinValue()).isEqualTo(plain.getMinValue());
+            assertThat(quick.histogram().getMaxValue()).isEqualTo(plain.getMaxValue());
+            assertThat(ByteBuffer.wrap(bytes(quick.histogram()))).isEqualTo(ByteBuffer.wrap(bytes(plain)));
+        }
+    }
+
+    @Test
+    void refusesANegativeTime() {
+        assertThatIllegalArgumentException().isThrownBy(() -> new QuickHistogram(3).record(-1));
+    }
+}
