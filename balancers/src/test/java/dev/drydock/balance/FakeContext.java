@@ -1,6 +1,7 @@
 package dev.drydock.balance;
 
 import dev.drydock.protocol.balance.Context;
+import dev.drydock.protocol.balance.LoadChanges;
 import dev.drydock.protocol.balance.Randomness;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,6 +17,10 @@ public final class FakeContext implements Context {
     public int[] requests = new int[64];
     public long[] work = new long[64];
     public double[] speeds = DoubleStream.generate(() -> 1).limit(64).toArray();
+    public LoadChanges changes;
+    /** Number of questions about requests or work. */
+    public long reads;
+
     public boolean watched;
     public String explained;
 
@@ -39,12 +44,19 @@ public final class FakeContext implements Context {
 
     @Override
     public int requestsAt(int server) {
+        reads++;
         return requests[server];
     }
 
     @Override
     public long workAt(int server) {
+        reads++;
         return work[server];
+    }
+
+    @Override
+    public LoadChanges changes() {
+        return changes;
     }
 
     @Override

@@ -19,7 +19,6 @@ public final class Outstanding implements SteadyMetric {
     private final int itself;
     private Servers servers = Servers.alike(0);
     private int[] outstanding = {};
-    private double[] loads = {};
 
     /** Creates the metric without the request to be placed. */
     public Outstanding() {
@@ -37,10 +36,6 @@ public final class Outstanding implements SteadyMetric {
     public void servers(Servers among, long now) {
         servers = among;
         outstanding = Arrays.copyOf(outstanding, Math.max(outstanding.length, among.limit()));
-        loads = Arrays.copyOf(loads, outstanding.length);
-        for (int server = 0; server < among.limit(); server++) {
-            measure(server);
-        }
     }
 
     @Override
@@ -50,7 +45,7 @@ public final class Outstanding implements SteadyMetric {
 
     @Override
     public double load(int server) {
-        return loads[server];
+        return (outstanding[server] + itself) / servers.weight(server);
     }
 
     @Override
@@ -71,16 +66,10 @@ public final class Outstanding implements SteadyMetric {
     @Override
     public void started(int server, long now) {
         outstanding[server]++;
-        measure(server);
     }
 
     @Override
     public void finished(int server, Ended ended, long latencyNanos, long now) {
         outstanding[server]--;
-        measure(server);
-    }
-
-    private void measure(int server) {
-        loads[server] = (outstanding[server] + itself) / servers.weight(server);
     }
 }

@@ -11,6 +11,8 @@ final class Choices {
     /** All servers in any order; the first ones are the last that were drawn. */
     private final int[] order;
 
+    private boolean shuffled;
+
     private final Servers servers;
     private final boolean weighted;
     private final AliasTable table;
@@ -97,15 +99,20 @@ final class Choices {
     private int pair(Randomness random, int[] drawn) {
         int first = random.nextInt(order.length);
         int second = random.nextInt(order.length - 1);
-        drawn[0] = order[first];
-        drawn[1] = order[second < first ? second : second + 1];
+        drawn[0] = at(first);
+        drawn[1] = at(second < first ? second : second + 1);
         return 2;
+    }
+
+    /** Returns an element of {@link #order}, without reading that large array if possible. */
+    private int at(int index) {
+        return shuffled ? order[index] : servers.at(index);
     }
 
     private int independent(int avoid, Randomness random, int[] drawn) {
         int count = 0;
         while (count < d) {
-            int server = order[random.nextInt(order.length)];
+            int server = at(random.nextInt(order.length));
             if (server != avoid) {
                 drawn[count++] = server;
             }
@@ -115,6 +122,7 @@ final class Choices {
 
     /** The first steps of a Fisher-Yates shuffle, which are fair whatever the initial order. */
     private int distinct(int avoid, Randomness random, int[] drawn) {
+        shuffled = true;
         int count = 0;
         for (int i = 0; i < order.length && count < d; i++) {
             int other = i + random.nextInt(order.length - i);

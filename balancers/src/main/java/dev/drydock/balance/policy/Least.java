@@ -14,14 +14,15 @@ import java.time.Duration;
 import java.util.function.IntFunction;
 
 /**
- * The server with the lowest load by some metric, found by looking at all. Ties are broken at random, in proportion to
- * the weights if the metric uses them.
+ * The server with the lowest load by some metric, found by looking at all unless a {@link LoadOrder} knows it. Ties are
+ * broken at random, in proportion to the weights if the metric uses them.
  */
 public final class Least implements Policy {
     private final LoadMetric metric;
     private final boolean weighted;
     private final boolean afterwards;
     private final String rule;
+    private final LoadOrder order;
     private Servers servers = Servers.alike(0);
     private Ties ties = new Ties(0);
 
@@ -38,6 +39,7 @@ public final class Least implements Policy {
         this.metric = metric;
         this.afterwards = afterwards;
         this.rule = rule;
+        this.order = new LoadOrder(metric, afterwards);
         this.weighted = metric.weights() == Policy.Weights.CURRENT;
     }
 
@@ -50,6 +52,7 @@ public final class Least implements Policy {
     public void servers(Servers among, long now) {
         servers = among;
         metric.servers(among, now);
+        order.servers(among);
         ties = new Ties(among.count());
     }
 
@@ -59,6 +62,11 @@ public final class Least implements Policy {
             return NOBODY;
         }
         int avoid = Avoid.of(request, servers);
+        int known = avoid == NOBODY && !context.isWatched() ? order.pick(request, context) : NOBODY;
+        return known == NOBODY ? scan(avoid, request, context) : known;
+    }
+
+    private int scan(int avoid, Request request, Context context) {
         ties.begin();
         for (int i = 0; i < servers.count(); i++) {
             int server = servers.at(i);

@@ -33,7 +33,7 @@ class TournamentTest {
         Arrays.fill(loads, ABSENT);
         for (int i = 0; i < 200; i++) {
             int number = world.nextInt(limit);
-            loads[number] = world.nextInt(4) == 0 ? ABSENT : world.nextInt(3);
+            loads[number] = world.nextInt(4) == 0 ? ABSENT : world.nextInt(-2, 3);
             set(tournament, number, loads[number], world.nextInt(1, 5));
             double least = Arrays.stream(loads).min().orElseThrow();
             if (least != ABSENT) {

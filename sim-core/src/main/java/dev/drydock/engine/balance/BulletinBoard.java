@@ -2,6 +2,7 @@ package dev.drydock.engine.balance;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
+import dev.drydock.protocol.balance.LoadChanges;
 import dev.drydock.protocol.balance.Randomness;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +21,8 @@ public final class BulletinBoard {
     private long[] work;
     /** When each server sent its latest report. */
     private long[] sent;
+    /** Null until it is asked for. */
+    private LoadLog log;
 
     /**
      * Creates a board without reports.
@@ -50,6 +53,14 @@ public final class BulletinBoard {
     /** Returns the time that a server needs for its requests, in nanoseconds, according to its latest report. */
     public long workAt(int server) {
         return work[server];
+    }
+
+    /** Returns the log of reports, which starts with the first call. */
+    public LoadChanges changes() {
+        if (log == null) {
+            log = new LoadLog(sent.length, server -> false);
+        }
+        return log;
     }
 
     /**
@@ -89,6 +100,9 @@ public final class BulletinBoard {
             sent[server] = sentAt;
             requests[server] = held;
             work[server] = busyNanos;
+            if (log != null) {
+                log.add(server);
+            }
         }
     }
 

@@ -24,8 +24,8 @@ public abstract class PendingRequest implements Request {
     private int avoid = Policy.NOBODY;
     /** True if the next attempt avoids all servers at which one is under way, and another server is left. */
     private boolean avoidsCopies;
-    /** Servers to which it was sent; only tracked with a caller. */
-    private final TriedServers tried = new TriedServers();
+    /** Servers to which it was sent; null without a caller. */
+    private TriedServers tried;
 
     /** Timers, created on first use; null before. */
     private Timer[] timers;
@@ -105,6 +105,9 @@ public abstract class PendingRequest implements Request {
     void reset(Dispatcher<?, ?> at) {
         balancer = at;
         attempts = 0;
+        if (tried == null) {
+            tried = new TriedServers();
+        }
         tried.clear();
     }
 

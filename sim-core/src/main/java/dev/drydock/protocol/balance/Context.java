@@ -36,6 +36,14 @@ public interface Context {
     }
 
     /**
+     * Returns the log of changes to what this context knows of servers, which starts with the first call and is always
+     * the same object; null if there is none for this choice, so that the policy must look at the servers themselves.
+     */
+    default LoadChanges changes() {
+        return null;
+    }
+
+    /**
      * Sends a probe to a server, independently of any request. The answer is passed to {@link Policy#probed}, unless it
      * is lost.
      */

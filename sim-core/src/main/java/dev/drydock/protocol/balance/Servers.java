@@ -13,6 +13,11 @@ public final class Servers {
     private final Server[] all;
     private final int[] eligible;
     private final boolean[] contained;
+    /** Number of leading indices that are their server's number, which spares large sets a cache miss. */
+    private final int gapless;
+    /** The weight of every server, eligible or not; 0 if they differ. */
+    private final double commonWeight;
+
     private final double totalWeight;
     private final int listed;
     private final boolean panic;
@@ -58,11 +63,24 @@ public final class Servers {
         this.eligible = eligible;
         this.contained = new boolean[all.length];
         double sum = 0;
+        int leading = 0;
         for (int number : eligible) {
             contained[number] = true;
+            leading += number == leading ? 1 : 0;
             sum += all[number].weight();
         }
         this.totalWeight = sum;
+        this.gapless = leading;
+        this.commonWeight = commonWeight(all);
+    }
+
+    private static double commonWeight(Server[] all) {
+        for (Server server : all) {
+            if (server.weight() != all[0].weight()) {
+                return 0;
+            }
+        }
+        return all.length == 0 ? 0 : all[0].weight();
     }
 
     /**
@@ -126,7 +144,7 @@ public final class Servers {
      * Returns the number of an eligible server; numbers ascend with the index, which runs from 0 to {@link #count} - 1.
      */
     public int at(int index) {
-        return eligible[index];
+        return index >= 0 && index < gapless ? index : eligible[index];
     }
 
     /** Returns the number of listed servers, healthy or not: the total to which limits in percent refer. */
@@ -158,7 +176,7 @@ public final class Servers {
     }
 
     public double weight(int number) {
-        return all[number].weight();
+        return commonWeight > 0 && number >= 0 && number < all.length ? commonWeight : all[number].weight();
     }
 
     public int zone(int number) {

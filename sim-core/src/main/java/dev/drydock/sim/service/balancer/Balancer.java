@@ -5,6 +5,7 @@ import dev.drydock.engine.balance.Roster;
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Load;
+import dev.drydock.protocol.balance.LoadChanges;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.Setup;
@@ -22,7 +23,6 @@ import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.AttemptWork;
-import dev.drydock.sim.service.traffic.RequestOrigin;
 import dev.drydock.sim.trace.Tracing;
 import java.util.List;
 
@@ -274,6 +274,12 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         }
     }
 
+    @Override
+    public long prefetch(Job job) {
+        SimRequest request = request(job.request);
+        return request.arrived + request.tag;
+    }
+
     /** Handles an answer that has arrived. */
     void arrived(Job job, Ended ended) {
         if (job.request == Job.NOBODY) {
@@ -294,7 +300,9 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         SimRequest request = request(job.request);
         request.waited += job.waited;
         Load load = job.load;
-        job.load = null;
+        if (load != null) {
+            job.load = null;
+        }
         jobs.close(job);
         answered(request, job, ended, load);
     }
@@ -361,10 +369,9 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         if (request.misled != null && (ended.isOk() || ended == Ended.CANCELLED)) {
             all.lists.spared(request.misled);
         }
-        RequestOrigin origin = request.origin;
-        request.origin = null;
+        request.inProgress = false;
         all.requests.close(request.number());
-        origin.done(request.tag, ended, request.waited);
+        request.origin.done(request.tag, ended, request.waited);
     }
 
     @Override
@@ -399,6 +406,11 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     @Override
     public long workAt(int server) {
         return information.workAt(server);
+    }
+
+    @Override
+    public LoadChanges changes() {
+        return information.changes();
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class Balancers implements RequestTarget {
     ListStats lists;
 
     private final List<TimelineEvent> timeline = new ArrayList<>();
-    private final List<Balancer> all;
+    private final Balancer[] all;
     private final BalancerChoice spread;
 
     /**
@@ -94,10 +94,10 @@ public final class Balancers implements RequestTarget {
         this.endpoints =
                 spec.balancer().connections().isPresent() ? new Endpoints(simulation, spec, window, servers) : null;
         this.all = create(count);
-        reports.listeners(all);
+        reports.listeners(all());
     }
 
-    private List<Balancer> create(int count) {
+    private Balancer[] create(int count) {
         boolean shares = spec.balancer()
                 .connections()
                 .filter(connections -> connections.sharesProxy(spec.balancer().policy()))
@@ -114,7 +114,7 @@ public final class Balancers implements RequestTarget {
                 proxies.putIfAbsent(zone, balancer);
             }
         }
-        return List.copyOf(created);
+        return created.toArray(Balancer[]::new);
     }
 
     /** Sets what counts the requests that wrong lists cost; null for nothing. */
@@ -124,9 +124,9 @@ public final class Balancers implements RequestTarget {
 
     /** Starts the balancers, which learn their servers from this discovery. */
     public void start(Discovery discovery) {
-        all.forEach(Balancer::start);
-        for (int number = 0; number < all.size(); number++) {
-            discovery.subscribe(spec.name(), number, all.get(number).roster()::listed);
+        all().forEach(Balancer::start);
+        for (int number = 0; number < all.length; number++) {
+            discovery.subscribe(spec.name(), number, all[number].roster()::listed);
         }
     }
 
@@ -139,10 +139,9 @@ public final class Balancers implements RequestTarget {
     public SimRequest open(RequestDraw demand, RequestOrigin origin, int tag) {
         long now = simulation.now();
         SimRequest request = requests.open();
-        Balancer balancer = all.get(spread.next(demand.key));
-        request.arrives(demand, balancer, now);
+        Balancer balancer = all[spread.next(demand.key)];
+        request.arrives(demand, origin, balancer, now);
         balancer.receives(request);
-        request.origin = origin;
         request.tag = tag;
         if (stats != null) {
             stats.began(now);
@@ -152,7 +151,7 @@ public final class Balancers implements RequestTarget {
 
     /** Returns all balancers, by number. */
     public List<Balancer> all() {
-        return all;
+        return List.of(all);
     }
 
     /** Returns the zones of the service. */
@@ -182,12 +181,12 @@ public final class Balancers implements RequestTarget {
 
     /** Starts tracing attempts. */
     public void trace(Tracing tracing) {
-        all.forEach(balancer -> balancer.trace(tracing));
+        all().forEach(balancer -> balancer.trace(tracing));
     }
 
     /** Starts to report everything to a witness, which knows the service by this number. */
     public void watch(ServiceWitness witness, int service) {
-        all.forEach(balancer -> balancer.watch(witness, service));
+        all().forEach(balancer -> balancer.watch(witness, service));
     }
 
     /** Returns the timeline of all balancers, in order. */
@@ -202,11 +201,11 @@ public final class Balancers implements RequestTarget {
 
     /** Returns when each request in progress arrived. */
     public LongStream arrivals() {
-        return requests.all().filter(request -> request.origin != null).mapToLong(request -> request.arrived);
+        return requests.all().filter(request -> request.inProgress).mapToLong(request -> request.arrived);
     }
 
     /** Returns how often circuit breakers have opened. */
     public long breakerOpenings() {
-        return all.stream().mapToLong(Dispatcher::breakerOpenings).sum();
+        return all().stream().mapToLong(Dispatcher::breakerOpenings).sum();
     }
 }

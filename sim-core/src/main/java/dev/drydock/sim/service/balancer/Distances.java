@@ -32,7 +32,7 @@ public final class Distances {
     }
 
     private boolean crosses(int server) {
-        return zones.ofServer(server) != zone;
+        return zones.areSeveral() && zones.ofServer(server) != zone;
     }
 
     /** Counts an attempt sent to a server. */

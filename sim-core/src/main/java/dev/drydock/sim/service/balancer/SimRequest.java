@@ -17,10 +17,12 @@ public final class SimRequest extends PendingRequest {
     private Balancer balancer;
     /** Time it waited at servers, in attempts that were answered. */
     long waited;
-    /** Is notified when the request is over, with the tag by which it knows the request; null after that. */
+    /** Is notified when the request is over, with the tag by which it knows the request. */
     RequestOrigin origin;
 
     int tag;
+    /** False once the request is over. */
+    boolean inProgress;
     /** The mistake of a list that misled one of its attempts; null if none did. */
     ListStats.Mistake misled;
 
@@ -28,14 +30,20 @@ public final class SimRequest extends PendingRequest {
         super(number);
     }
 
-    void arrives(RequestDraw demand, Balancer at, long now) {
+    @SuppressWarnings("ReferenceEquality") // Balancers and origins are told apart by identity.
+    void arrives(RequestDraw demand, RequestOrigin from, Balancer at, long now) {
         about(demand.key, demand.priority);
         arrived = now;
         work = demand.work;
         seed = demand.seed;
         waited = 0;
-        misled = null;
-        balancer = at;
+        inProgress = true;
+        // Reads are cheaper than writing unchanged references, which the garbage collector has to note.
+        if (balancer != at || origin != from || misled != null) {
+            balancer = at;
+            origin = from;
+            misled = null;
+        }
     }
 
     /** Hands the request to its balancer. */

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.information;
 
+import dev.drydock.protocol.balance.LoadChanges;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.InformationSpec;
@@ -12,6 +13,11 @@ public interface Information {
 
     /** Returns how long a server would need for the requests it holds, in nanoseconds, as far as known. */
     long workAt(int server);
+
+    /** Returns the log of changes to this information; null if it has none. */
+    default LoadChanges changes() {
+        return null;
+    }
 
     /** Starts the reports. */
     default void start() {}
@@ -46,6 +52,11 @@ public interface Information {
             @Override
             public long workAt(int server) {
                 return servers.at(server).workLeft();
+            }
+
+            @Override
+            public LoadChanges changes() {
+                return servers.changes();
             }
         };
     }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.information;
 
+import dev.drydock.protocol.balance.LoadChanges;
 import dev.drydock.sim.service.server.SimServers;
 import java.util.function.Supplier;
 
@@ -40,6 +41,11 @@ final class OnDemandInformation implements Information {
     @Override
     public long workAt(int server) {
         return started().workAt(server);
+    }
+
+    @Override
+    public LoadChanges changes() {
+        return started().changes();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.information;
 
 import dev.drydock.engine.balance.BulletinBoard;
+import dev.drydock.protocol.balance.LoadChanges;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.Distribution;
@@ -38,6 +39,11 @@ final class ReportedInformation extends Entity implements Information {
     @Override
     public long workAt(int server) {
         return board.workAt(server);
+    }
+
+    @Override
+    public LoadChanges changes() {
+        return board.changes();
     }
 
     @Override

@@ -42,8 +42,8 @@ public final class Job extends Attempt {
     long deadline;
     /** When it started to wait, or when its {@link #work} was last updated in service. */
     long since;
-    /** Its neighbours in a {@link JobList}: in one word, so that they share a cache line. */
-    long links;
+    /** Row of the job before it in a {@link JobList}. */
+    int previous;
 
     /** Time it was on a core, once it has left; only for services whose callers may give up. */
     public long spent;
@@ -87,6 +87,11 @@ public final class Job extends Attempt {
 
     Job(int row) {
         this.row = row;
+    }
+
+    /** Reads fields from each of its cache lines, for the {@link Prefetcher}. */
+    long prefetch() {
+        return work + since + plan + state;
     }
 
     /** Returns true if it will never be answered. */

@@ -4,13 +4,11 @@ import java.util.List;
 
 /** Jobs in order of arrival; any of them can be removed in constant time. */
 final class JobList extends OrderedJobs {
-    private static final int NONE = -1;
-    private static final int NEXT_BITS = 32;
-    private static final long NEXT = 0xffff_ffffL;
-
     private final Jobs jobs;
-    private int first = NONE;
-    private int last = NONE;
+    /** Rows of the ends, if there are any jobs. Links that lead beyond the ends are not kept up to date. */
+    private int first;
+
+    private int last;
     private int size;
 
     JobList(Jobs jobs) {
@@ -19,44 +17,26 @@ final class JobList extends OrderedJobs {
 
     @Override
     void add(Job job) {
-        job.links = links(last, NONE);
-        if (last == NONE) {
+        if (size++ == 0) {
             first = job.row;
         } else {
-            Job before = jobs.at(last);
-            before.links = links(previous(before), job.row);
+            jobs.link(last, job);
         }
         last = job.row;
-        size++;
     }
 
     @Override
     void remove(Job job) {
-        int before = previous(job);
-        int after = next(job);
-        if (before == NONE) {
-            first = after;
-        } else {
-            jobs.at(before).links = links(previous(jobs.at(before)), after);
+        if (--size == 0) {
+            return;
         }
-        if (after == NONE) {
-            last = before;
+        if (job.row == first) {
+            first = jobs.next(first);
+        } else if (job.row == last) {
+            last = job.previous;
         } else {
-            jobs.at(after).links = links(before, next(jobs.at(after)));
+            jobs.link(job.previous, jobs.at(jobs.next(job.row)));
         }
-        size--;
-    }
-
-    private static long links(int previous, int next) {
-        return (long) previous << NEXT_BITS | (next & NEXT);
-    }
-
-    private static int previous(Job job) {
-        return (int) (job.links >> NEXT_BITS);
-    }
-
-    private static int next(Job job) {
-        return (int) job.links;
     }
 
     /** Removes and returns the first job; there must be one. */
@@ -76,12 +56,12 @@ final class JobList extends OrderedJobs {
 
     /** Returns the first job, or null. */
     Job first() {
-        return first == NONE ? null : jobs.at(first);
+        return size == 0 ? null : jobs.at(first);
     }
 
     /** Returns the job after this one, or null. */
     Job after(Job job) {
-        return next(job) == NONE ? null : jobs.at(next(job));
+        return job.row == last ? null : jobs.at(jobs.next(job.row));
     }
 
     @Override

@@ -16,4 +16,13 @@ public interface JobSender {
 
     /** A job that was no longer needed has ended. */
     void abandoned(Job job);
+
+    /**
+     * Reads what it will need when a job has left, only to load that into the processor's cache.
+     *
+     * @return any number that depends on what was read
+     */
+    default long prefetch(Job job) {
+        return 0;
+    }
 }

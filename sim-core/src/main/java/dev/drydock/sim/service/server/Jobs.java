@@ -1,14 +1,24 @@
 package dev.drydock.sim.service.server;
 
 import dev.drydock.sim.Simulation;
+import java.util.Arrays;
 
 /** Attempts of one service that are in progress; a job is an attempt as a server sees it. */
 public final class Jobs {
     private final Simulation simulation;
-    private final Rows<Job> rows = new Rows<>(Job::new);
+    private final Rows<Job> rows = new Rows<>(this::create);
+    /** By row: the row after it in its {@link JobList}. Is apart from the jobs, so that appending touches no other job. */
+    private int[] next = {};
 
     Jobs(Simulation simulation) {
         this.simulation = simulation;
+    }
+
+    private Job create(int row) {
+        if (row == next.length) {
+            next = Arrays.copyOf(next, 2 * row + 1);
+        }
+        return new Job(row);
     }
 
     /**
@@ -20,10 +30,14 @@ public final class Jobs {
      * @param work in nanoseconds of a core of speed 1
      * @param deadline when its caller stops waiting, as far as its server knows; {@link Long#MAX_VALUE} for never
      */
+    @SuppressWarnings("ReferenceEquality") // Senders are told apart by identity.
     public Job open(JobSender sender, int request, int number, int server, long work, long deadline) {
         Job job = rows.open();
         job.identify(number, server, simulation.now());
-        job.sender = sender;
+        // A read is cheaper than writing an unchanged reference, which the garbage collector has to note.
+        if (job.sender != sender) {
+            job.sender = sender;
+        }
         job.request = request;
         job.work = work;
         job.deadline = deadline;
@@ -43,6 +57,17 @@ public final class Jobs {
     /** Returns the job in a row, in use or not. */
     public Job at(int row) {
         return rows.at(row);
+    }
+
+    /** Makes a job the successor of a row in a list. */
+    void link(int row, Job job) {
+        next[row] = job.row;
+        job.previous = row;
+    }
+
+    /** Returns the successor of a row in its list; any number if it has none. */
+    int next(int row) {
+        return next[row];
     }
 
     /** Returns the job of a {@linkplain Job#handle handle}; null if it has ended. */

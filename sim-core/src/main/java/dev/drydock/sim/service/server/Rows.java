@@ -24,39 +24,36 @@ public final class Rows<R> {
     @SuppressWarnings("unchecked") // Nothing but rows is put into the array.
     public Rows(IntFunction<R> make) {
         this.make = make;
-        this.rows = (R[]) new Object[0];
+        this.rows = (R[]) new Object[FIRST_CAPACITY];
     }
 
     /** Takes a free row. */
     public R open() {
-        if (freeCount > 0) {
-            return rows[free[--freeCount]];
-        }
+        return freeCount > 0 ? rows[free[--freeCount]] : create();
+    }
+
+    private R create() {
         if (used == rows.length) {
-            rows = Arrays.copyOf(rows, Math.max(FIRST_CAPACITY, 2 * used));
-            for (int row = used; row < rows.length; row++) {
-                rows[row] = make.apply(row);
-            }
+            rows = Arrays.copyOf(rows, 2 * used);
+            free = new int[rows.length];
         }
+        rows[used] = make.apply(used);
         return rows[used++];
     }
 
     /** Frees a row. */
     public void close(int row) {
-        if (freeCount == free.length) {
-            free = Arrays.copyOf(free, 2 * freeCount);
-        }
         free[freeCount++] = row;
     }
 
-    /** Returns the row with a number, in use or not. */
+    /** Returns a row that was taken before, whether or not it is still in use. */
     public R at(int row) {
         return rows[row];
     }
 
-    /** Returns all rows, in use or not. */
+    /** Returns all rows that were ever taken. */
     public Stream<R> all() {
-        return Arrays.stream(rows);
+        return Arrays.stream(rows, 0, used);
     }
 
     /** Returns the number of rows in use. */

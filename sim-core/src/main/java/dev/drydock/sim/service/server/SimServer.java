@@ -7,7 +7,6 @@ import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.spec.ServerSpec;
-import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.SpeedChanges;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -66,13 +65,7 @@ public abstract class SimServer extends Entity {
         this.jobs = all.jobs;
         this.number = number;
         this.spec = spec;
-        ServersSpec alike = all.spec.servers();
-        this.intake = new Intake(
-                spec.cores(),
-                alike.queue().orElse(Integer.MAX_VALUE),
-                alike.admission()
-                        .map(rules -> rules.create(simulation.stream(streamName() + "/admission")))
-                        .orElse(null));
+        this.intake = all.intake(this);
         this.opened = simulation.now();
         this.occupancy = new Occupancy(opened);
         this.usual = spec.speed();
@@ -187,6 +180,7 @@ public abstract class SimServer extends Entity {
     /** Registers a job at the server. */
     final void enter(Job job) {
         occupancy.enter(simulation.now());
+        all.logLoad(number);
         requests += job.request >= Job.NOBODY ? 1 : 0;
         if (job.request != Job.PROBE) {
             all.holds(number, 1);
@@ -212,6 +206,7 @@ public abstract class SimServer extends Entity {
     /** Removes a job from the server. */
     final void exit(Job job) {
         occupancy.exit(simulation.now());
+        all.logLoad(number);
         if (job.request != Job.PROBE) {
             all.holds(number, -1);
         }
@@ -250,6 +245,8 @@ public abstract class SimServer extends Entity {
                 exit(job);
             }
             default -> {
+                // The next job starts before this one has left, and its sender may choose a server at once.
+                all.logLoad(number);
                 takeOut(job);
                 exit(job);
                 rejectRefused();
@@ -295,6 +292,7 @@ public abstract class SimServer extends Entity {
     public final void usual(double speed) {
         usual = speed;
         speedChanged();
+        all.logSpeed(this);
     }
 
     /** Sets the speed as a share of the usual speed, apart from faults. */
@@ -339,6 +337,7 @@ public abstract class SimServer extends Entity {
             settle();
             rate = next;
             plan();
+            all.logSpeed(this);
             all.observer.changed(this);
         }
     }

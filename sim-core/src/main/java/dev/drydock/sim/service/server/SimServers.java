@@ -1,14 +1,19 @@
 package dev.drydock.sim.service.server;
 
+import dev.drydock.engine.balance.LoadLog;
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.engine.server.Condition;
+import dev.drydock.engine.server.Intake;
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.protocol.balance.LoadChanges;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Discovery;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The servers of one service, by number, and the jobs that are there or in transit. */
 public final class SimServers {
@@ -17,10 +22,22 @@ public final class SimServers {
     /** Whether senders may cancel jobs. */
     final boolean hasCaller;
 
+    /** Whether cores wait for other services. */
+    final boolean holdsCore;
+
     final Jobs jobs;
+    /** By number of cores: the intake that all such servers share if they have no rules of admission. */
+    private final Map<Integer, Intake> intakes = new TreeMap<>();
+
+    /** Null if there are few servers. */
+    final Prefetcher prefetcher;
+
     private SimServer[] servers;
     /** Number of requests at each server: in one array, as policies read many of them. */
     private int[] requests;
+
+    /** Null until it is asked for. */
+    private LoadLog log;
 
     ServerObserver observer;
     ConditionListener conditions = (server, condition) -> {};
@@ -33,13 +50,26 @@ public final class SimServers {
         this.simulation = simulation;
         this.spec = spec;
         this.hasCaller = spec.withdraws() || spec.balancer().connections().isPresent();
+        this.holdsCore = spec.calls().holdsCore();
         this.jobs = new Jobs(simulation);
         List<ServerSpec> first = spec.servers().containers().isPresent()
                 ? List.of()
                 : spec.servers().servers();
+        this.prefetcher = first.size() >= Prefetcher.FROM_SERVERS ? new Prefetcher(this) : null;
         this.requests = new int[first.size()];
         this.servers = new SimServer[first.size()];
         Arrays.setAll(servers, number -> SimServer.of(this, number, first.get(number)));
+    }
+
+    /** Returns the intake for a new server. */
+    Intake intake(SimServer server) {
+        int capacity = spec.servers().queue().orElse(Integer.MAX_VALUE);
+        return spec.servers()
+                .admission()
+                .map(rules -> rules.create(simulation.stream(server.streamName() + "/admission")))
+                .map(rules -> new Intake(server.spec.cores(), capacity, rules))
+                .orElseGet(
+                        () -> intakes.computeIfAbsent(server.spec.cores(), cores -> new Intake(cores, capacity, null)));
     }
 
     /** Adds a server, which has not started yet. */
@@ -48,6 +78,7 @@ public final class SimServers {
         servers = Arrays.copyOf(servers, number + 1);
         requests = Arrays.copyOf(requests, number + 1);
         servers[number] = SimServer.of(this, number, server);
+        logSpeed(servers[number]);
         observer.opened(servers[number]);
         conditions.became(number, Condition.WELL);
         return servers[number];
@@ -89,7 +120,7 @@ public final class SimServers {
     void leave(Job job, Ended ended) {
         if (job.request == Job.PROBE) {
             jobs.close(job);
-        } else if (ended == Ended.OK && asksOthers(job) && !holdsCore()) {
+        } else if (ended == Ended.OK && asksOthers(job) && !holdsCore) {
             downstream.call(job);
         } else {
             answer(job, ended);
@@ -101,14 +132,9 @@ public final class SimServers {
         return downstream != null && job.request >= Job.NOBODY && !job.poisoned;
     }
 
-    /** Returns true if cores wait for other services. */
-    boolean holdsCore() {
-        return spec.calls().holdsCore();
-    }
-
     /** Ends a job after enough of its calls to other services were answered. */
     public void called(Job job, Ended ended) {
-        if (holdsCore()) {
+        if (holdsCore) {
             at(job.server()).resume(job, ended);
         } else {
             answer(job, ended);
@@ -148,6 +174,29 @@ public final class SimServers {
     /** Changes the number of requests at a server. */
     void holds(int server, int more) {
         requests[server] += more;
+    }
+
+    /** Returns the log of changes to the servers' loads and speeds, which starts with the first call. */
+    public LoadChanges changes() {
+        if (log == null) {
+            log = new LoadLog(servers.length, server -> servers[server].present() > 0);
+            all().forEach(this::logSpeed);
+        }
+        return log;
+    }
+
+    /** Logs that a job enters or leaves a server. */
+    void logLoad(int server) {
+        if (log != null) {
+            log.add(server);
+        }
+    }
+
+    /** Logs the speed of a server. */
+    void logSpeed(SimServer server) {
+        if (log != null) {
+            log.add(server.number, server.rate() / server.usual());
+        }
     }
 
     /** Gives a server work whose result is not needed. */

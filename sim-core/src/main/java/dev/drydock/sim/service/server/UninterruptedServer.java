@@ -9,12 +9,14 @@ import java.util.List;
 final class UninterruptedServer extends SimServer {
     private static final int PLAN_SHIFT = 32;
 
+    private final int cores;
     private final boolean byPriority;
     private final boolean newestFirst;
     private final OrderedJobs queue;
     private final JobList running;
+    /** Null unless cores wait for other services. */
     private final JobList calling;
-    /** Jobs that reached the front of the queue but are not served, until they are rejected. */
+    /** Jobs that reached the front of the queue but are not served, until they are rejected; null without rules of admission. */
     private final JobList refused;
 
     /** Work of all jobs here; for jobs in service, as of their last update. */
@@ -25,18 +27,19 @@ final class UninterruptedServer extends SimServer {
     UninterruptedServer(SimServers all, int number, ServerSpec spec) {
         super(all, number, spec);
         Discipline discipline = all.spec.servers().discipline();
+        this.cores = spec.cores();
         this.byPriority = discipline == Discipline.PRIORITY;
         this.newestFirst = discipline == Discipline.LIFO;
         this.queue = byPriority ? new JobHeap() : new JobList(jobs);
         this.running = new JobList(jobs);
-        this.calling = new JobList(jobs);
-        this.refused = new JobList(jobs);
+        this.calling = all.holdsCore ? new JobList(jobs) : null;
+        this.refused = all.spec.servers().admission().isPresent() ? new JobList(jobs) : null;
     }
 
     @Override
     void admit(Job job) {
         backlog += job.work;
-        if (busy() == spec.cores()) {
+        if (busy() == cores) {
             job.state = Job.WAITING;
             if (byPriority) {
                 job.rank = job.priority;
@@ -72,9 +75,12 @@ final class UninterruptedServer extends SimServer {
 
     @Override
     void served(long plan) {
+        if (all.prefetcher != null) {
+            all.prefetcher.served();
+        }
         Job job = jobs.at((int) plan);
         if (job.plan == (int) (plan >> PLAN_SHIFT)) {
-            if (all.holdsCore()) {
+            if (all.holdsCore) {
                 hold(job);
             } else {
                 end(job);
@@ -82,6 +88,17 @@ final class UninterruptedServer extends SimServer {
                 rejectRefused();
             }
         }
+    }
+
+    /** Reads what the end of a job needs of this server, for the {@link Prefetcher}. */
+    long prefetch() {
+        return backlog + taken() + busy() + waiting() + running.size() + all.requestsAt(number);
+    }
+
+    /** Reads the job that is probably served next, for the {@link Prefetcher}. */
+    long prefetchNext() {
+        Job next = queue instanceof JobList list ? list.first() : null;
+        return next == null ? 0 : next.prefetch() + jobs.next(next.row);
     }
 
     /** Keeps the core of a job whose work is done until other services have answered. */
@@ -150,7 +167,7 @@ final class UninterruptedServer extends SimServer {
      */
     @Override
     void rejectRefused() {
-        while (refused.size() > 0) {
+        while (refused != null && refused.size() > 0) {
             all.leave(refused.take(), Ended.REJECTED);
         }
     }
@@ -182,7 +199,9 @@ final class UninterruptedServer extends SimServer {
         running.drainTo(out);
         out.subList(before, out.size()).forEach(job -> job.plan++);
         int served = out.size();
-        calling.drainTo(out);
+        if (calling != null) {
+            calling.drainTo(out);
+        }
         out.subList(served, out.size()).forEach(this::abandonCalls);
         queue.drainTo(out);
         busy(-busy());

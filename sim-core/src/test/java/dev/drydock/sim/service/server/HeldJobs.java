@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.server;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Gives tests of other packages access to the jobs of servers. */
@@ -11,6 +12,7 @@ public final class HeldJobs {
     public static List<Job> among(Jobs jobs, int most) {
         return IntStream.range(0, most)
                 .mapToObj(jobs::at)
+                .takeWhile(Objects::nonNull)
                 .filter(job -> job.state != Job.AWAY)
                 .toList();
     }
