@@ -5,13 +5,10 @@ import dev.drydock.paxos.epaxos.EPaxosMessage.Commit;
 import dev.drydock.paxos.epaxos.EPaxosRecord.Checkpointed;
 import dev.drydock.paxos.epaxos.EPaxosRecord.InstanceChanged;
 import dev.drydock.paxos.epaxos.EPaxosState.Rounds;
-import dev.drydock.paxos.epaxos.EPaxosState.Waits;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.collection.LongMap;
-import dev.drydock.protocol.collection.NodeMap;
-import dev.drydock.protocol.collection.SharedList;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,11 +35,11 @@ final class Boot {
         Replicas replicas = new Replicas(start.self(), start.members());
         return new EPaxosState(
                 replicas,
-                NodeMap.of(replicas.all(), Space.EMPTY),
+                Spaces.empty(replicas.size()),
                 Conflicts.none(replicas.size()),
                 LongMap.empty(),
                 LongMap.empty(),
-                new Waits(0, LongMap.empty(), SharedList.empty()),
+                Waits.NONE,
                 Checkpoints.none(replicas),
                 new Rounds(0, Deps.none(replicas.size())));
     }
@@ -91,7 +88,7 @@ final class Boot {
         boolean led = instance.replica().equals(step.replicas().self())
                 && state.promised().equals(Ballot.NONE);
         if (state.isCommitted()) {
-            execution.onCommitted(step, instance);
+            execution.onReplayed(step, instance);
         } else if (led && state.status() == Status.PRE_ACCEPTED) {
             preAcceptance.resume(step, instance, state.attributes());
         } else if (led && state.status() == Status.ACCEPTED) {
@@ -106,18 +103,12 @@ final class Boot {
     private static void restore(Step step, Checkpointed first) {
         step.effects().restore(first.checkpoint().machine());
         EPaxosState state = step.state().withConflicts(first.checkpoint().conflicts());
-        NodeMap<Space> spaces = state.spaces().map((replica, space) -> {
-            int place = step.replicas().place(replica);
+        for (int place = 0; place < step.replicas().size(); place++) {
             long executed = first.checkpoint().executed().at(place);
-            return new Space(
-                    LongMap.empty(),
-                    executed,
-                    executed,
-                    executed,
-                    executed,
-                    first.trimmed().at(place));
-        });
-        step.become(state.withSpaces(spaces).withCheckpoints(state.checkpoints().durable(first.checkpoint())));
+            long trimmed = first.trimmed().at(place);
+            state = state.withSpace(place, new Space(LongMap.empty(), executed, executed, executed, executed, trimmed));
+        }
+        step.become(state.withCheckpoints(state.checkpoints().durable(first.checkpoint())));
     }
 
     private static void keep(Step step, Instance instance, InstanceState state) {

@@ -30,12 +30,12 @@ final class CatchUp {
                 .last()
                 .map(Checkpoint::executed)
                 .orElse(Deps.none(state.replicas().size()));
-        step.sendToPeers(new Progress(state.committed(), durable));
-        for (NodeId peer : state.replicas().all()) {
-            Deps theirs = state.checkpoints().committed().get(peer).orElseThrow();
-            List<Instance> lacking = peer.equals(state.replicas().self()) ? List.of() : lacking(state, theirs);
-            if (!lacking.isEmpty()) {
-                step.send(peer, new Fetch(lacking));
+        Deps committed = state.committed();
+        step.sendToPeers(new Progress(committed, durable));
+        for (int place = 0; place < state.replicas().size(); place++) {
+            Deps theirs = state.checkpoints().committed().valueAt(place);
+            if (place != state.replicas().place() && !theirs.isWithin(committed)) {
+                step.send(state.replicas().all().get(place), new Fetch(lacking(state, theirs)));
             }
         }
     }
@@ -47,7 +47,7 @@ final class CatchUp {
             Space space = state.space(place);
             for (long number = space.committed() + 1; number <= theirs.at(place) && lacking.size() < BATCH; number++) {
                 if (!space.isCommitted(number)) {
-                    lacking.add(new Instance(state.replicas().all().get(place), number));
+                    lacking.add(state.replicas().instance(place, number));
                 }
             }
         }

@@ -60,7 +60,7 @@ final class Checkpointing {
             for (long number = space.executed() + 1; number <= space.highest(); number++) {
                 if (space.isExecuted(number)) {
                     beyond.add(new Commit(
-                            new Instance(state.replicas().all().get(place), number),
+                            state.replicas().instance(place, number),
                             space.get(number).value()));
                 }
             }
@@ -91,7 +91,7 @@ final class Checkpointing {
             for (long number = space.trimmed() + 1; number <= space.highest(); number++) {
                 InstanceState kept = space.get(number);
                 if (kept != null) {
-                    Instance instance = new Instance(state.replicas().all().get(place), number);
+                    Instance instance = state.replicas().instance(place, number);
                     records.add(new InstanceChanged(instance, written(state, instance, kept)));
                 }
             }
@@ -126,9 +126,8 @@ final class Checkpointing {
             droppable = droppable.union(atAMajority(state));
         }
         for (int place = 0; place < droppable.size(); place++) {
-            NodeId replica = state.replicas().all().get(place);
             Space trimmed = step.state().space(place).trimmed(droppable.at(place));
-            step.become(step.state().withSpaces(step.state().spaces().with(replica, trimmed)));
+            step.become(step.state().withSpace(place, trimmed));
         }
     }
 
@@ -180,15 +179,14 @@ final class Checkpointing {
             jump(step, place, theirs, again);
         }
         theirs.beyond().forEach(commit -> executedThere(step, commit));
-        again.forEach(instance -> execution.execute(step, instance));
-        execution.resumeAll(step);
+        execution.onRestored(step, again);
     }
 
     private static void jump(Step step, int place, Checkpoint theirs, List<Instance> again) {
         NodeId replica = step.replicas().all().get(place);
         Space space = step.state().space(place);
         long upTo = theirs.executed().at(place);
-        step.become(step.state().withSpaces(step.state().spaces().with(replica, space.restartedAt(upTo))));
+        step.become(step.state().withSpace(place, space.restartedAt(upTo)));
         for (long number = space.trimmed() + 1; number <= space.highest(); number++) {
             InstanceState known = space.get(number);
             Instance instance = new Instance(replica, number);

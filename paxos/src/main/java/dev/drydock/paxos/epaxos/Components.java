@@ -1,134 +1,213 @@
 package dev.drydock.paxos.epaxos;
 
-import java.util.ArrayDeque;
+import dev.drydock.protocol.ClientRequest;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
- * Finds the strongly connected components of a command's dependency graph, and reports each after all components that
- * it leads to (Tarjan, "Depth-First Search and Linear Graph Algorithms", 1972). The search keeps its own stack, so that
- * long chains of dependencies cannot overflow the thread's. It ends at the first dependency that is not committed;
- * components completed by then have been reported.
+ * Finds the strongly connected components of a command's dependency graph, and has each executed after all components
+ * that it leads to (Tarjan, "Depth-First Search and Linear Graph Algorithms", 1972). The search keeps its own stacks,
+ * so that long chains of dependencies cannot overflow the thread's. It ends at the first dependency that is not
+ * committed; components completed by then have been executed.
  *
  * <p>A command has an edge to the last interfering instance of each replica among its dependencies that waits for
  * execution. Earlier ones of that replica are reached from there, because each depends on the one before it. This
  * avoids most edges and gives the same components.
+ *
+ * <p>The searches of one object share the graph, so the state must not change between them except by execution.
  */
 final class Components {
+    /** The result of a search is worth storing if it has entered at least this many vertices. */
+    private static final int LONG_SEARCH = 8;
 
-    private static final class Visit {
+    /** A committed instance with its state. */
+    record Member(Instance instance, InstanceState known) {}
+
+    private static final class Vertex {
         private final Instance instance;
-        private final List<Instance> edges;
-        private int next;
-        private final int index;
-        private int lowLink;
-        private boolean told;
 
-        Visit(Instance instance, List<Instance> edges, int index) {
+        /** Null until the instance has been looked up. */
+        private List<Vertex> edges;
+
+        private InstanceState known;
+
+        /** The instance itself if it is not committed, or its first dependency that is not known; or null. */
+        private Instance missing;
+
+        private boolean executed;
+
+        /** When a search last entered it, counted across all searches; 0 if none has. */
+        private long index;
+
+        private long lowLink;
+        private int nextEdge;
+        private Vertex belowOnPath;
+        private Vertex belowInOpen;
+
+        Vertex(Instance instance) {
             this.instance = instance;
-            this.edges = edges;
-            this.index = index;
-            this.lowLink = index;
         }
     }
 
-    private final EPaxosState state;
-    private final Consumer<List<Instance>> told;
-    private final Deque<Visit> path = new ArrayDeque<>();
-    private final Deque<Visit> open = new ArrayDeque<>();
-    private final Map<Instance, Visit> visits = new HashMap<>();
-    private Instance missing;
+    private final Step step;
+    private final BiConsumer<Step, List<Member>> execute;
+    private final Map<Instance, Vertex> vertices = new HashMap<>();
+    private long entered;
+    private boolean tookBlocker;
 
-    Components(EPaxosState state, Consumer<List<Instance>> told) {
-        this.state = state;
-        this.told = told;
+    /** The top of the stack of vertices that lead from the root to where the search is. */
+    private Vertex path;
+
+    /** The top of the stack of vertices whose component is not complete. */
+    private Vertex open;
+
+    Components(Step step, BiConsumer<Step, List<Member>> execute) {
+        this.step = step;
+        this.execute = execute;
     }
 
     /**
-     * Reports the components reachable from an instance. Returns the first dependency that is not committed or not
-     * known, or null.
+     * Executes the components reachable from an instance, unless it is executed. Returns the first dependency that is
+     * not committed or not known, or null.
      */
     Instance visit(Instance root) {
-        enter(root);
-        while (!path.isEmpty() && missing == null) {
-            Visit visit = path.peek();
-            if (visit.next < visit.edges.size()) {
-                follow(visit, visit.edges.get(visit.next++));
+        return search(root, false);
+    }
+
+    /**
+     * Does what {@link #visit} does, for an instance that has just been committed. No earlier search has passed through
+     * it, so from a direct dependency it would only repeat that dependency's own search. It takes that search's result
+     * from {@link Waits#blockers} instead, and a growing chain is not walked again for every link.
+     */
+    Instance visitCommitted(Instance root) {
+        Instance missing = search(root, true);
+        if (missing != null && (tookBlocker || entered >= LONG_SEARCH)) {
+            step.become(step.state().withWaits(step.state().waits().blocked(root, missing)));
+        }
+        return missing;
+    }
+
+    private Instance search(Instance root, boolean justCommitted) {
+        long first = entered + 1;
+        path = null;
+        open = null;
+        Vertex known = vertices.get(root);
+        Instance missing = enter(known == null ? new Vertex(root) : known);
+        while (path != null && missing == null) {
+            Vertex from = path;
+            if (from.nextEdge == from.edges.size()) {
+                leave(from);
+                continue;
+            }
+            Vertex to = from.edges.get(from.nextEdge++);
+            if (to.executed) {
+                continue;
+            }
+            if (to.index >= first) {
+                from.lowLink = Math.min(from.lowLink, to.index);
             } else {
-                leave(visit);
+                boolean onlyRootIsOpen = open.index == first;
+                Instance blocker = justCommitted && onlyRootIsOpen ? blocker(to.instance) : null;
+                tookBlocker = blocker != null;
+                missing = tookBlocker ? blocker : enter(to);
             }
         }
         return missing;
     }
 
-    private void follow(Visit from, Instance to) {
-        Visit seen = visits.get(to);
-        if (seen == null) {
-            enter(to);
-        } else if (!seen.told) {
-            from.lowLink = Math.min(from.lowLink, seen.index);
+    /** Returns where the search from an instance ended when it was committed, if it would end there again; or null. */
+    private Instance blocker(Instance instance) {
+        Instance blocker = step.state().waits().blockers().find(instance.key());
+        return blocker == null || step.state().space(blocker).isCommitted(blocker.number()) ? null : blocker;
+    }
+
+    /** Pushes a vertex on both stacks, unless it is executed. Returns what is missing for that, or null. */
+    private Instance enter(Vertex vertex) {
+        if (vertex.edges == null) {
+            lookUp(vertex);
+        }
+        if (vertex.missing == null && !vertex.executed) {
+            vertex.index = ++entered;
+            vertex.lowLink = vertex.index;
+            vertex.nextEdge = 0;
+            vertex.belowOnPath = path;
+            vertex.belowInOpen = open;
+            path = vertex;
+            open = vertex;
+        }
+        return vertex.missing;
+    }
+
+    private void leave(Vertex vertex) {
+        path = vertex.belowOnPath;
+        if (path != null) {
+            path.lowLink = Math.min(path.lowLink, vertex.lowLink);
+        }
+        if (vertex.lowLink == vertex.index) {
+            List<Member> component = new ArrayList<>(1);
+            while (open != null && open.index >= vertex.index) {
+                component.add(new Member(open.instance, open.known));
+                open.executed = true;
+                open = open.belowInOpen;
+            }
+            execute.accept(step, component);
         }
     }
 
-    private void enter(Instance instance) {
-        InstanceState known = state.instance(instance);
-        if (!known.isCommitted()) {
-            missing = instance;
+    private void lookUp(Vertex vertex) {
+        EPaxosState state = step.state();
+        int own = step.place(vertex.instance);
+        Space space = state.space(own);
+        InstanceState known = space.get(vertex.instance.number());
+        vertex.known = known;
+        vertex.edges = List.of();
+        if (vertex.instance.number() <= space.executed() || (known != null && known.isExecuted())) {
+            vertex.executed = true;
+        } else if (known == null || !known.isCommitted()) {
+            vertex.missing = vertex.instance;
+        } else {
+            vertex.missing = firstUnknown(state, known.attributes().deps());
+            if (vertex.missing == null) {
+                addEdges(vertex, own);
+            }
+        }
+    }
+
+    private void addEdges(Vertex vertex, int own) {
+        Deps deps = vertex.known.attributes().deps();
+        ClientRequest command = vertex.known.command().orElseThrow();
+        Interference part = step.state().conflicts().part(command);
+        Interference session = step.state().conflicts().session(command);
+        boolean others = part.awaitsOthersThan(own) || session.awaitsOthersThan(own);
+        for (int place = others ? 0 : own; place < (others ? deps.size() : own + 1); place++) {
+            addEdge(vertex, place, part.row(place).lastAwaiting(deps.at(place)));
+            addEdge(vertex, place, session.row(place).lastAwaiting(deps.at(place)));
+        }
+    }
+
+    /** Returns the first of the dependencies of which it is not known yet whether it interferes; or null. */
+    private static Instance firstUnknown(EPaxosState state, Deps deps) {
+        Deps known = state.spaces().known();
+        for (int place = 0; place < deps.size(); place++) {
+            if (known.at(place) < deps.at(place)) {
+                return state.replicas().instance(place, known.at(place) + 1);
+            }
+        }
+        return null;
+    }
+
+    private void addEdge(Vertex from, int place, long number) {
+        if (number == 0 || (number == from.instance.number() && place == step.place(from.instance))) {
             return;
         }
-        List<Instance> edges = edges(instance, known);
-        if (missing == null) {
-            Visit visit = new Visit(instance, edges, visits.size());
-            visits.put(instance, visit);
-            path.push(visit);
-            open.push(visit);
+        if (from.edges.isEmpty()) {
+            from.edges = new ArrayList<>(4);
+            // A root joins the graph only with its first edge, because without one it is on no cycle.
+            vertices.putIfAbsent(from.instance, from);
         }
-    }
-
-    private void leave(Visit visit) {
-        path.pop();
-        if (!path.isEmpty()) {
-            path.peek().lowLink = Math.min(path.peek().lowLink, visit.lowLink);
-        }
-        if (visit.lowLink == visit.index) {
-            List<Instance> component = new ArrayList<>();
-            Visit member;
-            do {
-                member = open.pop();
-                component.add(member.instance);
-                member.told = true;
-            } while (member != visit);
-            told.accept(component);
-        }
-    }
-
-    private List<Instance> edges(Instance instance, InstanceState known) {
-        List<Instance> edges = new ArrayList<>();
-        Deps deps = known.attributes().deps();
-        Interference part = state.conflicts().part(known.command().orElseThrow());
-        Interference session = state.conflicts().session(known.command().orElseThrow());
-        for (int place = 0; place < deps.size(); place++) {
-            long upTo = deps.at(place);
-            if (state.space(place).known() < upTo) {
-                // Whether one of them interferes is not known yet.
-                missing = new Instance(
-                        state.replicas().all().get(place), state.space(place).known() + 1);
-                return edges;
-            }
-            add(edges, instance, place, part.lastAwaiting(place, upTo));
-            add(edges, instance, place, session.lastAwaiting(place, upTo));
-        }
-        return edges;
-    }
-
-    private void add(List<Instance> edges, Instance from, int place, long number) {
-        Instance to = new Instance(state.replicas().all().get(place), number);
-        if (number > 0 && !to.equals(from)) {
-            edges.add(to);
-        }
+        from.edges.add(vertices.computeIfAbsent(step.replicas().instance(place, number), Vertex::new));
     }
 }

@@ -6,6 +6,7 @@ import dev.drydock.protocol.collection.LongMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /**
  * The instances that a replica has seen, by what their commands touch. An instance is never forgotten, whatever its
@@ -86,7 +87,7 @@ public final class Conflicts implements Portable<Conflicts.Parts> {
     }
 
     /** Whether the order of two commands matters. */
-    public static boolean interfere(ClientRequest one, ClientRequest other) {
+    static boolean interfere(ClientRequest one, ClientRequest other) {
         boolean bothRead = one.command().readOnly() && other.command().readOnly();
         boolean samePart = one.command().touches().equals(other.command().touches());
         return (samePart && !bothRead) || sameSession(one, other);
@@ -105,12 +106,12 @@ public final class Conflicts implements Portable<Conflicts.Parts> {
      */
     Attributes proposed(ClientRequest request, int self) {
         Attributes updated = updated(request, -1, Attributes.none(replicas));
-        long own = part(request).latest(self, false);
-        return own <= updated.deps().at(self)
+        Row own = part(request).row(self);
+        return own.latest(false) <= updated.deps().at(self)
                 ? updated
                 : new Attributes(
-                        Math.max(updated.seq(), part(request).seq(self, false) + 1),
-                        updated.deps().with(self, own));
+                        Math.max(updated.seq(), own.seq(false) + 1),
+                        updated.deps().with(self, own.latest(false)));
     }
 
     /**
@@ -126,16 +127,23 @@ public final class Conflicts implements Portable<Conflicts.Parts> {
 
     private Attributes updated(Interference seen, boolean read, int leader, Attributes attributes) {
         long seq = Math.max(1, attributes.seq());
-        Deps deps = attributes.deps();
+        long[] raised = null;
         for (int place = 0; place < replicas; place++) {
-            long latest = seen.latest(place, read);
+            Row row = seen.row(place);
+            long latest = row.latest(read);
             if (place == leader || latest == 0) {
                 continue;
             }
-            seq = Math.max(seq, seen.seq(place, read) + 1);
-            deps = latest > deps.at(place) ? deps.with(place, latest) : deps;
+            seq = Math.max(seq, row.seq(read) + 1);
+            if (latest > attributes.deps().at(place)) {
+                raised = raised == null ? attributes.deps().toArray() : raised;
+                raised[place] = latest;
+            }
         }
-        return new Attributes(seq, deps);
+        if (raised == null) {
+            return seq == attributes.seq() ? attributes : new Attributes(seq, attributes.deps());
+        }
+        return new Attributes(seq, Deps.of(raised));
     }
 
     /** Returns the instances that touch the same part of the state as a command. */
@@ -145,42 +153,38 @@ public final class Conflicts implements Portable<Conflicts.Parts> {
 
     /** Returns the writes in a command's session; none for a command that only reads. */
     Interference session(ClientRequest request) {
-        Interference seen =
-                request.command().readOnly() ? null : sessions.find(request.id().session());
+        return request.command().readOnly()
+                ? Interference.none(replicas)
+                : session(request.id().session());
+    }
+
+    private Interference session(long id) {
+        Interference seen = sessions.find(id);
         return seen == null ? Interference.none(replicas) : seen;
     }
 
     /** Returns the latest executed instance of a replica that interferes with a command. */
     long executed(ClientRequest request, int place) {
         return Math.max(
-                part(request).executed(place, request.command().readOnly()),
-                session(request).executed(place, false));
+                part(request).row(place).executed(request.command().readOnly()),
+                session(request).row(place).executed(false));
     }
 
     /** Returns this after a command was seen in an instance. */
     Conflicts seen(int place, long number, ClientRequest request, long seq) {
         boolean read = request.command().readOnly();
-        return with(
-                request,
-                part(request).seen(place, number, seq, read),
-                session(request).seen(place, number, seq, read));
+        return changed(request, read, place, row -> row.afterSeeing(number, seq, read));
     }
 
     /** Returns this after a command was executed in an instance. */
     Conflicts executed(int place, long number, ClientRequest request) {
         boolean read = request.command().readOnly();
-        return with(
-                request,
-                part(request).executed(place, number, read),
-                session(request).executed(place, number, read));
+        return changed(request, read, place, row -> row.afterExecuting(number, read));
     }
 
     /** Returns this after an instance with a command turned out to be a no-op. */
     Conflicts noOp(int place, long number, ClientRequest request) {
-        return with(
-                request,
-                part(request).withoutNoOp(place, number),
-                session(request).withoutNoOp(place, number));
+        return changed(request, request.command().readOnly(), place, row -> row.afterNoOp(number));
     }
 
     /** Returns this without the instances that wait for execution, as a checkpoint stores it. */
@@ -226,12 +230,18 @@ public final class Conflicts implements Portable<Conflicts.Parts> {
         return Interference.none(replicas);
     }
 
-    private Conflicts with(ClientRequest request, Interference part, Interference session) {
-        Conflicts changed = withPart(request.command().touches(), part);
-        return request.command().readOnly()
-                ? changed
-                : new Conflicts(
-                        replicas, changed.parts, sessions.with(request.id().session(), session));
+    /** Changes a replica's row in a command's part and, for a write, in its session. */
+    private Conflicts changed(ClientRequest request, boolean read, int place, UnaryOperator<Row> change) {
+        String name = request.command().touches();
+        Interference part = part(name);
+        Conflicts changed = withPart(name, part.with(place, change.apply(part.row(place))));
+        if (read) {
+            return changed;
+        }
+        long id = request.id().session();
+        Interference session = session(id);
+        return new Conflicts(
+                replicas, changed.parts, sessions.with(id, session.with(place, change.apply(session.row(place)))));
     }
 
     private Conflicts withPart(String name, Interference seen) {

@@ -58,6 +58,11 @@ public final class Deps implements Portable<Deps.Parts> {
         return numbers[place];
     }
 
+    /** Returns a copy of the numbers. */
+    long[] toArray() {
+        return numbers.clone();
+    }
+
     /** Returns the instances that are in either. */
     public Deps union(Deps other) {
         long[] union = null;
@@ -91,6 +96,9 @@ public final class Deps implements Portable<Deps.Parts> {
 
     /** Returns these with another number for a replica. */
     public Deps with(int place, long number) {
+        if (numbers[place] == number) {
+            return this;
+        }
         long[] changed = numbers.clone();
         changed[place] = number;
         return new Deps(changed);

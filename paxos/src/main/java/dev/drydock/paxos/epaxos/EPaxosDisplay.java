@@ -173,7 +173,7 @@ final class EPaxosDisplay implements Display<EPaxosState, EPaxosMessage> {
         StringJoiner instances = new StringJoiner(", ");
         for (int place = 0; place < numbers.size(); place++) {
             if (numbers.at(place) > 0) {
-                instances.add(new Instance(replicas.all().get(place), numbers.at(place)).toString());
+                instances.add(replicas.instance(place, numbers.at(place)).toString());
             }
         }
         return instances.toString();
@@ -190,7 +190,7 @@ final class EPaxosDisplay implements Display<EPaxosState, EPaxosMessage> {
     private static Entry entry(EPaxosState state, long index) {
         int replicas = state.replicas().size();
         int place = (int) ((index - 1) % replicas);
-        Instance instance = new Instance(state.replicas().all().get(place), (index - 1) / replicas + 1);
+        Instance instance = state.replicas().instance(place, (index - 1) / replicas + 1);
         InstanceState known = state.space(place).get(instance.number());
         String label = instance.toString();
         if (known == null) {

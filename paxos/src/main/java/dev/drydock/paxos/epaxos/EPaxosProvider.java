@@ -1,10 +1,6 @@
 package dev.drydock.paxos.epaxos;
 
-import dev.drydock.paxos.epaxos.invariant.Consistency;
-import dev.drydock.paxos.epaxos.invariant.ExecutionConsistency;
-import dev.drydock.paxos.epaxos.invariant.Nontriviality;
-import dev.drydock.paxos.epaxos.invariant.Stability;
-import dev.drydock.paxos.epaxos.invariant.Visibility;
+import dev.drydock.paxos.epaxos.invariant.EPaxosLaws;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
@@ -47,8 +43,7 @@ public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxo
 
     @Override
     public List<Invariant<EPaxosState>> invariants() {
-        return List.of(
-                new Nontriviality(), new Stability(), new Consistency(), new Visibility(), new ExecutionConsistency());
+        return EPaxosLaws.all();
     }
 
     @Override

@@ -2,8 +2,6 @@ package dev.drydock.paxos.epaxos;
 
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.collection.LongMap;
-import dev.drydock.protocol.collection.NodeMap;
-import dev.drydock.protocol.collection.SharedList;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -21,7 +19,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 @RecordBuilder
 public record EPaxosState(
         Replicas replicas,
-        NodeMap<Space> spaces,
+        Spaces spaces,
         Conflicts conflicts,
         LongMap<Attempt> attempts,
         LongMap<ClientRequest> clients,
@@ -29,15 +27,6 @@ public record EPaxosState(
         Checkpoints checkpoints,
         Rounds rounds)
         implements EPaxosStateBuilder.With {
-
-    /**
-     * The progress of execution.
-     *
-     * @param executions number of commands executed since the start: the index of the last one
-     * @param waiting committed instances that wait for an instance to be committed or known, by that instance
-     * @param deferred recoveries that wait for other instances
-     */
-    public record Waits(long executions, LongMap<SharedList<Instance>> waiting, SharedList<Instance> deferred) {}
 
     /**
      * Rounds of recovery.
@@ -49,7 +38,7 @@ public record EPaxosState(
 
     /** What this replica knows about the instances of the replica at a place. */
     public Space space(int place) {
-        return spaces.valueAt(place);
+        return spaces.at(place);
     }
 
     /** What this replica knows about the instances of an instance's owner. */
@@ -78,9 +67,9 @@ public record EPaxosState(
         return map(Space::trimmed);
     }
 
-    /** For each replica, the greatest instance number seen here. */
-    Deps highest() {
-        return map(Space::highest);
+    /** Returns this with another space for the replica at a place. */
+    EPaxosState withSpace(int place, Space space) {
+        return withSpaces(spaces.with(place, space));
     }
 
     private Deps map(java.util.function.ToLongFunction<Space> number) {

@@ -1,9 +1,9 @@
 package dev.drydock.paxos.epaxos;
 
-import dev.drydock.paxos.epaxos.EPaxosState.Waits;
+import dev.drydock.paxos.epaxos.Components.Member;
 import dev.drydock.protocol.ClientRequest;
-import dev.drydock.protocol.collection.LongMap;
 import dev.drydock.protocol.collection.SharedList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -17,49 +17,71 @@ import java.util.List;
  * everything that it depends on was committed, so no command proposed later can be ordered before it.
  */
 final class Execution {
+    private static final Comparator<Member> BY_SEQ = Comparator.<Member>comparingLong(
+                    member -> member.known().attributes().seq())
+            .thenComparing(Member::instance);
 
     /** Executes an instance that has just been committed, and the instances that were waiting for it. */
     void onCommitted(Step step, Instance instance) {
+        onCommitted(step, instance, true);
+    }
+
+    /** Does the same for an instance that was committed before the replica started. */
+    void onReplayed(Step step, Instance instance) {
+        onCommitted(step, instance, false);
+    }
+
+    private static void onCommitted(Step step, Instance instance, boolean justNow) {
         InstanceState state = step.state().instance(instance);
+        Components graph = graph(step);
         if (state.noOp()) {
             skip(step, instance, state);
         } else {
-            execute(step, instance);
+            await(step, instance, justNow ? graph.visitCommitted(instance) : graph.visit(instance));
         }
-        resume(step, instance);
+        resume(step, graph, instance);
     }
 
     /**
      * Retries the instances that were waiting for something that became known in this step. They may meet another gap.
      */
     void onKnown(Step step, EPaxosState before) {
-        for (int place = 0; place < before.replicas().size(); place++) {
-            for (long number = before.space(place).known() + 1;
-                    number <= step.state().space(place).known();
-                    number++) {
-                resume(step, new Instance(before.replicas().all().get(place), number));
+        Deps old = before.spaces().known();
+        Deps known = step.state().spaces().known();
+        if (step.state().waits().waiting().isEmpty() || known.equals(old)) {
+            return;
+        }
+        for (int place = 0; place < known.size(); place++) {
+            for (long number = old.at(place) + 1; number <= known.at(place); number++) {
+                resume(step, graph(step), step.replicas().instance(place, number));
             }
         }
     }
 
-    private void resume(Step step, Instance instance) {
+    private static void resume(Step step, Components graph, Instance instance) {
         Waits waits = step.state().waits();
         SharedList<Instance> waiting = waits.waiting().find(instance.key());
         if (waiting == null || !isSettled(step.state(), instance)) {
             return;
         }
-        step.become(step.state()
-                .withWaits(new Waits(waits.executions(), waits.waiting().without(instance.key()), waits.deferred())));
+        step.become(step.state().withWaits(waits.resumed(instance)));
         for (int place = 0; place < waiting.size(); place++) {
-            execute(step, waiting.get(place));
+            execute(step, graph, waiting.get(place));
         }
     }
 
-    /** Retries all waiting instances. */
-    void resumeAll(Step step) {
+    /** Executes these committed instances on a restored state machine, then retries all waiting instances. */
+    void onRestored(Step step, List<Instance> again) {
+        Components graph = graph(step);
+        again.forEach(instance -> execute(step, graph, instance));
         Waits waits = step.state().waits();
-        step.become(step.state().withWaits(new Waits(waits.executions(), LongMap.empty(), waits.deferred())));
-        waits.waiting().forEach((missing, waiting) -> waiting.toList().forEach(instance -> execute(step, instance)));
+        step.become(step.state().withWaits(waits.allResumed()));
+        waits.waiting()
+                .forEach((missing, waiting) -> waiting.toList().forEach(instance -> execute(step, graph, instance)));
+    }
+
+    private static Components graph(Step step) {
+        return new Components(step, Execution::executeComponent);
     }
 
     private static boolean isSettled(EPaxosState state, Instance instance) {
@@ -68,57 +90,38 @@ final class Execution {
     }
 
     /** Executes an instance and everything that it depends on, as far as all of it is committed. */
-    void execute(Step step, Instance instance) {
-        if (step.state().space(instance).isExecuted(instance.number())) {
-            return;
-        }
-        Instance missing = new Components(step.state(), component -> execute(step, component)).visit(instance);
-        if (missing != null) {
-            step.explain(() -> EPaxosReasons.awaits(instance, missing));
-            await(step, instance, missing);
-        }
+    private static void execute(Step step, Components graph, Instance instance) {
+        await(step, instance, graph.visit(instance));
     }
 
+    /** Makes an instance wait for a missing one; does nothing if that is null. */
     private static void await(Step step, Instance instance, Instance missing) {
-        Waits waits = step.state().waits();
-        SharedList<Instance> waiting = waits.waiting().find(missing.key());
-        SharedList<Instance> longer = (waiting == null ? SharedList.<Instance>empty() : waiting).append(instance);
-        step.become(step.state()
-                .withWaits(
-                        new Waits(waits.executions(), waits.waiting().with(missing.key(), longer), waits.deferred())));
-        step.heardOf(Deps.none(step.replicas().size()).with(step.place(missing), missing.number()));
+        if (missing != null) {
+            step.explain(() -> EPaxosReasons.awaits(instance, missing));
+            step.become(step.state().withWaits(step.state().waits().awaiting(instance, missing)));
+            step.heardOf(missing);
+        }
     }
 
     /** Executes a component in increasing order of sequence numbers (step 4 of the algorithm). */
-    private void execute(Step step, List<Instance> component) {
-        EPaxosState state = step.state();
-        List<Instance> ordered = component.size() == 1
-                ? component
-                : component.stream()
-                        .sorted((one, other) -> compare(state, one, other))
-                        .toList();
-        InstanceState first = state.instance(ordered.get(0));
-        if (ordered.size() > 1) {
-            step.explain(() -> EPaxosReasons.executesCycle(ordered));
-        } else if (first.attributes().seq() > 1) {
-            step.explain(() -> EPaxosReasons.executes(state.replicas(), ordered.get(0), first));
+    private static void executeComponent(Step step, List<Member> component) {
+        Member first = component.get(0);
+        if (component.size() > 1) {
+            component.sort(BY_SEQ);
+            step.explain(() -> EPaxosReasons.executesCycle(
+                    component.stream().map(Member::instance).toList()));
+        } else if (first.known().attributes().seq() > 1) {
+            step.explain(() -> EPaxosReasons.executes(step.replicas(), first.instance(), first.known()));
         }
-        ordered.forEach(instance -> apply(step, instance));
+        for (Member member : component) {
+            apply(step, member.instance(), member.known());
+        }
     }
 
-    private static int compare(EPaxosState state, Instance one, Instance other) {
-        int bySeq = Long.compare(
-                state.instance(one).attributes().seq(),
-                state.instance(other).attributes().seq());
-        return bySeq != 0 ? bySeq : one.compareTo(other);
-    }
-
-    private static void apply(Step step, Instance instance) {
-        InstanceState state = step.state().instance(instance);
+    private static void apply(Step step, Instance instance, InstanceState state) {
         ClientRequest request = state.command().orElseThrow();
-        Waits waits = step.state().waits();
-        long index = waits.executions() + 1;
-        step.become(step.state().withWaits(new Waits(index, waits.waiting(), waits.deferred())));
+        Waits waits = step.state().waits().executed();
+        long index = waits.executions();
         if (isLedForClient(step, instance)) {
             step.become(step.state().withClients(step.state().clients().without(instance.number())));
             step.effects().applyAndReply(index, request);
@@ -126,8 +129,8 @@ final class Execution {
             step.effects().apply(index, request);
         }
         step.put(instance, state.executedAs(index));
-        step.become(step.state()
-                .withConflicts(step.state().conflicts().executed(step.place(instance), instance.number(), request)));
+        Conflicts conflicts = step.state().conflicts().executed(step.place(instance), instance.number(), request);
+        step.become(step.state().withWaits(waits).withConflicts(conflicts));
     }
 
     /** Marks a no-op as executed. It has no effect and needs no particular order. */

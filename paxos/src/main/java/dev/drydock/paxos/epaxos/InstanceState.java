@@ -122,8 +122,8 @@ public record InstanceState(
 
     int bytes() {
         return 26
-                + command.map(ClientRequest::bytes).orElse(0)
+                + (command.isPresent() ? command.get().bytes() : 0)
                 + attributes.bytes()
-                + initial.map(Attributes::bytes).orElse(0);
+                + (initial.isPresent() ? initial.get().bytes() : 0);
     }
 }

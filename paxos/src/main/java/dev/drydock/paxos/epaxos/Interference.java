@@ -1,6 +1,7 @@
 package dev.drydock.paxos.epaxos;
 
 import dev.drydock.protocol.Portable;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -10,17 +11,15 @@ import java.util.List;
  * without reading the instances themselves (section 4.5). An immutable value.
  */
 final class Interference implements Portable<Interference.Parts> {
-    private static final int LATEST = 0;
-    private static final int LATEST_SEQ = 1;
-    private static final int WRITE = 2;
-    private static final int WRITE_SEQ = 3;
-    private static final int EXECUTED = 4;
-    private static final int EXECUTED_WRITE = 5;
-    private static final int MARKS = 6;
-    private static final long[] NOTHING = new long[0];
+    private static final Row[] NO_ROWS = new Row[0];
 
-    private final long[] marks;
-    private final long[][] awaiting;
+    private final int replicas;
+
+    /** By place; null, or beyond the end, for a replica without instances. */
+    private final Row[] rows;
+
+    /** Number of instances that wait for execution, in all rows. */
+    private final int awaiting;
 
     /**
      * The content of this value as a record: six numbers for each replica, and for each replica the instances that wait
@@ -28,16 +27,15 @@ final class Interference implements Portable<Interference.Parts> {
      */
     record Parts(List<Long> marks, List<List<Long>> awaiting) {}
 
-    private Interference(long[] marks, long[][] awaiting) {
-        this.marks = marks;
+    private Interference(int replicas, Row[] rows, int awaiting) {
+        this.replicas = replicas;
+        this.rows = rows;
         this.awaiting = awaiting;
     }
 
     /** Returns a value without instances, for a group of this size. */
     static Interference none(int replicas) {
-        long[][] awaiting = new long[replicas][];
-        Arrays.fill(awaiting, NOTHING);
-        return new Interference(new long[MARKS * replicas], awaiting);
+        return new Interference(replicas, NO_ROWS, 0);
     }
 
     /**
@@ -46,152 +44,94 @@ final class Interference implements Portable<Interference.Parts> {
      * @throws IllegalArgumentException if they are not of one group
      */
     static Interference of(Parts parts) {
-        if (parts.marks().size() != MARKS * parts.awaiting().size()) {
-            throw new IllegalArgumentException("there are " + MARKS + " marks for each replica");
+        if (parts.marks().size() != Row.MARKS * parts.awaiting().size()) {
+            throw new IllegalArgumentException("there are " + Row.MARKS + " marks for each replica");
+        }
+        Row[] rows = new Row[parts.awaiting().size()];
+        for (int place = 0; place < rows.length; place++) {
+            rows[place] = Row.of(
+                    parts.marks().subList(Row.MARKS * place, Row.MARKS * (place + 1)),
+                    parts.awaiting().get(place));
         }
         return new Interference(
-                numbers(parts.marks()),
-                parts.awaiting().stream().map(Interference::numbers).toArray(long[][]::new));
+                rows.length,
+                rows,
+                parts.awaiting().stream().mapToInt(List::size).sum());
     }
 
     @Override
     public Parts parts() {
-        return new Parts(
-                Arrays.stream(marks).boxed().toList(),
-                Arrays.stream(awaiting)
-                        .map(each -> Arrays.stream(each).boxed().toList())
-                        .toList());
-    }
-
-    private static long[] numbers(List<Long> numbers) {
-        return numbers.stream().mapToLong(Long::longValue).toArray();
+        List<Long> marks = new ArrayList<>();
+        List<List<Long>> numbers = new ArrayList<>();
+        for (int place = 0; place < replicas; place++) {
+            marks.addAll(row(place).marks());
+            numbers.add(Arrays.stream(row(place).awaiting()).boxed().toList());
+        }
+        return new Parts(List.copyOf(marks), List.copyOf(numbers));
     }
 
     /** Number of replicas. */
     int replicas() {
-        return awaiting.length;
+        return replicas;
     }
 
-    /** The latest instance of a replica that interferes with a write, or with a read; 0 if there is none. */
-    long latest(int place, boolean withRead) {
-        return marks[MARKS * place + (withRead ? WRITE : LATEST)];
+    /** The instances of the replica at a place. */
+    Row row(int place) {
+        return place < rows.length && rows[place] != null ? rows[place] : Row.NONE;
     }
 
-    /** The {@code seq} of {@link #latest}. */
-    long seq(int place, boolean withRead) {
-        return marks[MARKS * place + (withRead ? WRITE_SEQ : LATEST_SEQ)];
+    /** Whether instances of any replica but the one at a place wait for execution. */
+    boolean awaitsOthersThan(int place) {
+        return awaiting > row(place).awaiting().length;
     }
 
-    /** The latest executed instance of a replica that interferes with a write, or with a read; 0 if there is none. */
-    long executed(int place, boolean withRead) {
-        return marks[MARKS * place + (withRead ? EXECUTED_WRITE : EXECUTED)];
-    }
-
-    /** The instances of a replica that wait for execution, ascending. Callers must not change the array. */
-    long[] awaiting(int place) {
-        return awaiting[place];
-    }
-
-    /** The last instance of a replica, up to a number, that waits for execution; 0 if there is none. */
-    long lastAwaiting(int place, long upTo) {
-        int found = Arrays.binarySearch(awaiting[place], upTo);
-        int at = found >= 0 ? found : -found - 2;
-        return at < 0 ? 0 : awaiting[place][at];
-    }
-
-    /** Returns this after an instance was seen, perhaps again with a higher {@code seq}. */
-    Interference seen(int place, long number, long seq, boolean read) {
-        long[] changed = marks.clone();
-        raise(changed, MARKS * place + LATEST, number, seq);
-        if (!read) {
-            raise(changed, MARKS * place + WRITE, number, seq);
-        }
-        return new Interference(changed, withAwaiting(place, number));
-    }
-
-    /** Returns this after an instance was executed. */
-    Interference executed(int place, long number, boolean read) {
-        long[] changed = marks.clone();
-        int at = MARKS * place;
-        changed[at + EXECUTED] = Math.max(changed[at + EXECUTED], number);
-        if (!read) {
-            changed[at + EXECUTED_WRITE] = Math.max(changed[at + EXECUTED_WRITE], number);
-        }
-        return new Interference(changed, withoutAwaiting(place, number));
-    }
-
-    /** Returns this after an instance turned out to be a no-op. */
-    Interference withoutNoOp(int place, long number) {
-        return new Interference(marks, withoutAwaiting(place, number));
+    /** Returns this with other instances of the replica at a place. */
+    Interference with(int place, Row row) {
+        Row[] changed = Arrays.copyOf(rows, Math.max(rows.length, place + 1));
+        changed[place] = row;
+        return new Interference(
+                replicas, changed, awaiting + row.awaiting().length - row(place).awaiting().length);
     }
 
     /** Returns what either has seen and executed, with this value's instances that wait for execution. */
     Interference union(Interference other) {
-        long[] union = marks.clone();
-        for (int at = 0; at < union.length; at += MARKS) {
-            raise(union, at + LATEST, other.marks[at + LATEST], other.marks[at + LATEST_SEQ]);
-            raise(union, at + WRITE, other.marks[at + WRITE], other.marks[at + WRITE_SEQ]);
-            union[at + EXECUTED] = Math.max(union[at + EXECUTED], other.marks[at + EXECUTED]);
-            union[at + EXECUTED_WRITE] = Math.max(union[at + EXECUTED_WRITE], other.marks[at + EXECUTED_WRITE]);
+        Row[] union = new Row[replicas];
+        for (int place = 0; place < union.length; place++) {
+            union[place] = row(place).union(other.row(place));
         }
-        return new Interference(union, awaiting);
+        return new Interference(replicas, union, awaiting);
     }
 
     /** Returns this without the instances that wait for execution. */
     Interference settled() {
-        return none(awaiting.length).union(this);
-    }
-
-    private static void raise(long[] marks, int at, long number, long seq) {
-        if (number > marks[at]) {
-            marks[at] = number;
-            marks[at + 1] = seq;
-        } else if (number == marks[at]) {
-            marks[at + 1] = Math.max(marks[at + 1], seq);
+        Interference settled = this;
+        for (int place = 0; place < rows.length; place++) {
+            if (row(place).awaiting().length > 0) {
+                settled = settled.with(place, Row.NONE.union(row(place)));
+            }
         }
-    }
-
-    private long[][] withAwaiting(int place, long number) {
-        long[] old = awaiting[place];
-        int found = Arrays.binarySearch(old, number);
-        if (found >= 0) {
-            return awaiting;
-        }
-        int at = -found - 1;
-        long[] grown = new long[old.length + 1];
-        System.arraycopy(old, 0, grown, 0, at);
-        grown[at] = number;
-        System.arraycopy(old, at, grown, at + 1, old.length - at);
-        return withAwaiting(place, grown);
-    }
-
-    private long[][] withoutAwaiting(int place, long number) {
-        long[] old = awaiting[place];
-        int at = Arrays.binarySearch(old, number);
-        if (at < 0) {
-            return awaiting;
-        }
-        long[] shrunk = new long[old.length - 1];
-        System.arraycopy(old, 0, shrunk, 0, at);
-        System.arraycopy(old, at + 1, shrunk, at, shrunk.length - at);
-        return withAwaiting(place, shrunk);
-    }
-
-    private long[][] withAwaiting(int place, long[] numbers) {
-        long[][] changed = awaiting.clone();
-        changed[place] = numbers;
-        return changed;
+        return settled;
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Interference that
-                && Arrays.equals(marks, that.marks)
-                && Arrays.deepEquals(awaiting, that.awaiting);
+        if (!(other instanceof Interference that) || replicas != that.replicas) {
+            return false;
+        }
+        for (int place = 0; place < replicas; place++) {
+            if (!row(place).equals(that.row(place))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(marks);
+        int hash = 0;
+        for (int place = 0; place < replicas; place++) {
+            hash = 31 * hash + row(place).hashCode();
+        }
+        return hash;
     }
 }

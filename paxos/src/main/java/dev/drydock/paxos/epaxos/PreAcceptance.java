@@ -48,7 +48,7 @@ final class PreAcceptance {
 
     private static boolean isUnderWay(EPaxosState state, ClientRequest request) {
         int self = state.replicas().place();
-        long last = state.conflicts().session(request).latest(self, false);
+        long last = state.conflicts().session(request).row(self).latest(false);
         ClientRequest led = last == 0 ? null : state.clients().find(last);
         return led != null && led.id().equals(request.id());
     }

@@ -3,21 +3,45 @@ package dev.drydock.paxos.epaxos;
 import dev.drydock.protocol.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/**
- * The group of N replicas, F of which may fail, and its quorums (section 4.3.3).
- *
- * @param self this replica
- * @param all all replicas, ascending
- */
-public record Replicas(NodeId self, List<NodeId> all) {
-    public Replicas {
-        all = List.copyOf(all);
+/** The group of N replicas, F of which may fail, and its quorums (section 4.3.3). An immutable value. */
+public final class Replicas {
+    private final NodeId self;
+    private final List<NodeId> all;
+    private final int size;
+    private final int place;
+
+    /** Whether the replicas are n1, n2 and so on without a gap, as they usually are. */
+    private final boolean consecutive;
+
+    /**
+     * Creates the group as one replica sees it.
+     *
+     * @param self this replica
+     * @param all all replicas, ascending
+     */
+    public Replicas(NodeId self, List<NodeId> all) {
+        this.self = self;
+        this.all = List.copyOf(all);
+        this.size = all.size();
+        this.place = all.indexOf(self);
+        this.consecutive = IntStream.range(0, size).allMatch(at -> all.get(at).number() == at + 1);
+    }
+
+    /** This replica. */
+    public NodeId self() {
+        return self;
+    }
+
+    /** All replicas, ascending. */
+    public List<NodeId> all() {
+        return all;
     }
 
     /** N. */
     public int size() {
-        return all.size();
+        return size;
     }
 
     /** F: the number of replicas that may fail; N is at least 2F + 1. */
@@ -46,22 +70,41 @@ public record Replicas(NodeId self, List<NodeId> all) {
     /** Returns the replicas in a set, in which the lowest bit is the replica at place 0. */
     List<NodeId> in(long set) {
         List<NodeId> members = new ArrayList<>();
-        for (int place = 0; place < all.size(); place++) {
-            if ((set & 1L << place) != 0) {
-                members.add(all.get(place));
+        for (int at = 0; at < size; at++) {
+            if ((set & 1L << at) != 0) {
+                members.add(all.get(at));
             }
         }
         return members;
     }
 
+    /** Returns an instance of the replica at a place. */
+    public Instance instance(int place, long number) {
+        return new Instance(all.get(place), number);
+    }
+
     /** The position of a replica in the group, from 0; -1 if it is not a member. */
     public int place(NodeId replica) {
-        int guess = replica.number() - 1;
-        return guess < all.size() && all.get(guess).equals(replica) ? guess : all.indexOf(replica);
+        return consecutive && replica.number() <= size ? replica.number() - 1 : all.indexOf(replica);
     }
 
     /** The position of this replica. */
     public int place() {
-        return place(self);
+        return place;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Replicas that && self.equals(that.self) && all.equals(that.all);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * self.hashCode() + all.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return self + " of " + all;
     }
 }

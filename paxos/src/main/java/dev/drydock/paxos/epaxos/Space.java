@@ -1,6 +1,7 @@
 package dev.drydock.paxos.epaxos;
 
 import dev.drydock.protocol.collection.LongMap;
+import java.util.function.Predicate;
 
 /**
  * What a replica knows about the instances of one replica: a row of the two-dimensional array that the paper describes
@@ -40,8 +41,18 @@ public record Space(
 
     /** Returns this with a new state of an instance that is not dropped. */
     Space with(long number, InstanceState state) {
-        return new Space(states.with(number, state), Math.max(highest, number), known, committed, executed, trimmed)
-                .advanced();
+        LongMap<InstanceState> changed = states.with(number, state);
+        return new Space(
+                changed,
+                Math.max(highest, number),
+                number == known + 1 && state.isKnown() ? advanced(changed, number, InstanceState::isKnown) : known,
+                number == committed + 1 && state.isCommitted()
+                        ? advanced(changed, number, InstanceState::isCommitted)
+                        : committed,
+                number == executed + 1 && state.isExecuted()
+                        ? advanced(changed, number, InstanceState::isExecuted)
+                        : executed,
+                trimmed);
     }
 
     /** Returns this after instances up to a number have been seen. */
@@ -51,11 +62,7 @@ public record Space(
 
     /** Returns this without the instances up to a number, all of which are executed. */
     Space trimmed(long number) {
-        LongMap<InstanceState> rest = states;
-        for (long old = trimmed + 1; old <= number; old++) {
-            rest = rest.without(old);
-        }
-        return new Space(rest, highest, known, committed, executed, Math.max(trimmed, number));
+        return number <= trimmed ? this : new Space(states.above(number), highest, known, committed, executed, number);
     }
 
     /**
@@ -70,26 +77,23 @@ public record Space(
                 kept = kept.with(later, state.notExecuted());
             }
         }
-        return new Space(kept, Math.max(highest, number), number, number, number, number).advanced();
+        return new Space(
+                kept,
+                Math.max(highest, number),
+                advanced(kept, number, InstanceState::isKnown),
+                advanced(kept, number, InstanceState::isCommitted),
+                advanced(kept, number, InstanceState::isExecuted),
+                number);
     }
 
-    private Space advanced() {
-        long toKnown = known;
-        for (InstanceState next = get(toKnown + 1); next != null && next.isKnown(); next = get(toKnown + 1)) {
-            toKnown++;
+    /** Returns the number up to which a condition holds for every instance, given that it does up to {@code from}. */
+    private static long advanced(LongMap<InstanceState> states, long from, Predicate<InstanceState> condition) {
+        long upTo = from;
+        InstanceState next = states.find(upTo + 1);
+        while (next != null && condition.test(next)) {
+            upTo++;
+            next = states.find(upTo + 1);
         }
-        long toCommitted = committed;
-        for (InstanceState next = get(toCommitted + 1); next != null && next.isCommitted(); ) {
-            toCommitted++;
-            next = get(toCommitted + 1);
-        }
-        long toExecuted = executed;
-        for (InstanceState next = get(toExecuted + 1); next != null && next.isExecuted(); ) {
-            toExecuted++;
-            next = get(toExecuted + 1);
-        }
-        return toKnown == known && toCommitted == committed && toExecuted == executed
-                ? this
-                : new Space(states, highest, toKnown, toCommitted, toExecuted, trimmed);
+        return upTo;
     }
 }

@@ -5,13 +5,11 @@ import dev.drydock.paxos.epaxos.Attempt.Deferring;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Commit;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Snapshot;
 import dev.drydock.paxos.epaxos.EPaxosRecord.InstanceChanged;
-import dev.drydock.paxos.epaxos.EPaxosState.Waits;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.collection.SharedList;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +19,7 @@ import java.util.function.Supplier;
 final class Step {
     private final Effects<EPaxosMessage> effects;
     private final List<JournalRecord> afterwards = new ArrayList<>();
-    private final ArrayDeque<ClientRequest> lost = new ArrayDeque<>();
+    private final List<ClientRequest> lost = new ArrayList<>();
     private EPaxosState state;
 
     Step(EPaxosState state, Effects<EPaxosMessage> effects) {
@@ -47,7 +45,9 @@ final class Step {
 
     /** Ends the step: persists the records on which no message of the step relies, and returns the new state. */
     EPaxosState end() {
-        afterwards.forEach(effects::persist);
+        for (int place = 0; place < afterwards.size(); place++) {
+            effects.persist(afterwards.get(place));
+        }
         return state;
     }
 
@@ -67,8 +67,9 @@ final class Step {
     /** Sends a message to all other replicas except those in a set. */
     void sendToPeers(long answered, EPaxosMessage message) {
         List<NodeId> all = replicas().all();
+        int own = replicas().place();
         for (int place = 0; place < all.size(); place++) {
-            if (place != replicas().place() && (answered & 1L << place) == 0) {
+            if (place != own && (answered & 1L << place) == 0) {
                 effects.send(all.get(place), message);
             }
         }
@@ -76,7 +77,7 @@ final class Step {
 
     /** The set that contains only this replica. */
     long self() {
-        return bit(replicas().self());
+        return 1L << replicas().place();
     }
 
     /** The set that contains only one replica. */
@@ -107,7 +108,7 @@ final class Step {
     void put(Instance instance, InstanceState changed) {
         Space space = state.space(instance);
         InstanceState before = space.get(instance.number());
-        become(state.withSpaces(state.spaces().with(instance.replica(), space.with(instance.number(), changed))));
+        become(state.withSpace(place(instance), space.with(instance.number(), changed)));
         if (!changed.isExecuted()) {
             note(instance, before, changed);
         }
@@ -136,12 +137,16 @@ final class Step {
 
     /** Records that instances have been seen, if only as dependencies. */
     void heardOf(Deps deps) {
-        for (int place = 0; place < deps.size(); place++) {
-            Space space = state.space(place);
-            if (deps.at(place) > space.highest()) {
-                NodeId replica = replicas().all().get(place);
-                become(state.withSpaces(state.spaces().with(replica, space.heardOf(deps.at(place)))));
-            }
+        if (!deps.isWithin(state.spaces().highest())) {
+            become(state.withSpaces(state.spaces().heardOf(deps)));
+        }
+    }
+
+    /** Records that an instance has been seen, if only by its name. */
+    void heardOf(Instance instance) {
+        int place = place(instance);
+        if (instance.number() > state.spaces().highest().at(place)) {
+            become(state.withSpace(place, state.space(place).heardOf(instance.number())));
         }
     }
 
@@ -152,7 +157,7 @@ final class Step {
 
     /** Takes the next client's command that was lost in this step; null if there is none left. */
     ClientRequest takeLost() {
-        return lost.poll();
+        return lost.isEmpty() ? null : lost.remove(0);
     }
 
     /** Sets the current attempt for an instance. */
@@ -162,7 +167,9 @@ final class Step {
 
     /** Ends the attempt for an instance. */
     void abandon(Instance instance) {
-        become(state.withAttempts(state.attempts().without(instance.key())));
+        if (state.attempts().contains(instance.key())) {
+            become(state.withAttempts(state.attempts().without(instance.key())));
+        }
     }
 
     /** Returns the attempt for an instance in a ballot, if it is of this kind. */
@@ -185,8 +192,7 @@ final class Step {
     /** Records that the recovery of an instance waits for others. */
     void deferred(Instance instance) {
         Waits waits = state.waits();
-        become(state.withWaits(
-                new Waits(waits.executions(), waits.waiting(), waits.deferred().append(instance))));
+        become(state.withWaits(waits.deferring(waits.deferred().append(instance))));
     }
 
     /** Returns the recoveries that wait for others; usually none. */
@@ -203,7 +209,7 @@ final class Step {
                 still = still.append(instance);
             }
         }
-        become(state.withWaits(new Waits(waits.executions(), waits.waiting(), still)));
+        become(state.withWaits(waits.deferring(still)));
         return deferring;
     }
 

@@ -74,7 +74,9 @@ final class Timeouts {
         attempts.sort(Comparator.comparingLong(
                 attempt -> lastBitsFirst(attempt.instance().key())));
         step.explain(() -> EPaxosReasons.repeats(attempts.size()));
-        attempts.stream().limit(REPEATS).forEach(attempt -> repeat(step, attempt));
+        for (int at = 0; at < Math.min(REPEATS, attempts.size()); at++) {
+            repeat(step, attempts.get(at));
+        }
     }
 
     /**
@@ -83,8 +85,8 @@ final class Timeouts {
      */
     private static long lastBitsFirst(long number) {
         long turned = 0;
-        for (int shift = 0; shift < 60; shift += 5) {
-            turned = turned << 5 | (number >>> shift & 31);
+        for (int shift = 0; shift < 60 && number >>> shift != 0; shift += 5) {
+            turned |= (number >>> shift & 31) << (55 - shift);
         }
         return turned;
     }
@@ -123,7 +125,7 @@ final class Timeouts {
         Rounds rounds = step.state().rounds();
         List<Instance> late = late(step.state());
         step.become(step.state()
-                .withRounds(new Rounds(rounds.count() + 1, step.state().highest())));
+                .withRounds(new Rounds(rounds.count() + 1, step.state().spaces().highest())));
         if (late.isEmpty()) {
             step.explain(RecoveryReasons::nothingLate);
         }
@@ -136,7 +138,7 @@ final class Timeouts {
             Space space = state.space(place);
             long last = state.rounds().seen().at(place);
             for (long number = space.committed() + 1; number <= last && late.size() < RECOVERIES; number++) {
-                Instance instance = new Instance(state.replicas().all().get(place), number);
+                Instance instance = state.replicas().instance(place, number);
                 if (!space.isCommitted(number) && isAbandoned(state, instance)) {
                     late.add(instance);
                 }

@@ -143,8 +143,7 @@ final class TryPreAcceptance {
                 conflicts.stream().map(Conflict::instance).sorted().distinct().toList();
         step.explain(() -> RecoveryReasons.defers(attempt.instance(), instances));
         Deferring begun = new Deferring(attempt.instance(), attempt.since(), attempt.candidate(), instances);
-        instances.forEach(conflict ->
-                step.heardOf(Deps.none(step.replicas().size()).with(step.place(conflict), conflict.number())));
+        instances.forEach(step::heardOf);
         step.attempt(begun);
         step.sendToPeers(new Deferred(begun.instance(), begun.candidate().unchanged()));
         step.deferred(begun.instance());
@@ -174,6 +173,9 @@ final class TryPreAcceptance {
 
     /** Checks all waiting recoveries again, after an instance was committed. */
     void reviewAll(Step step) {
+        if (step.state().waits().deferred().isEmpty()) {
+            return;
+        }
         for (Deferring attempt : step.deferring()) {
             review(step, attempt);
         }
@@ -246,7 +248,7 @@ final class TryPreAcceptance {
             }
             for (Interference seen :
                     List.of(state.conflicts().part(command), state.conflicts().session(command))) {
-                for (long number : seen.awaiting(place)) {
+                for (long number : seen.row(place).awaiting()) {
                     Instance other = new Instance(replicas.get(place), number);
                     if (number > covered && speaksAgainst(state, state.instance(other), command, instance)) {
                         conflicts.add(new Conflict(other, state.instance(other).isCommitted()));

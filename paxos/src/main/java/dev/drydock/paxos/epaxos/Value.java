@@ -26,6 +26,6 @@ public record Value(Optional<ClientRequest> command, Attributes attributes) {
     }
 
     int bytes() {
-        return 1 + command.map(ClientRequest::bytes).orElse(0) + attributes.bytes();
+        return 1 + (command.isPresent() ? command.get().bytes() : 0) + attributes.bytes();
     }
 }

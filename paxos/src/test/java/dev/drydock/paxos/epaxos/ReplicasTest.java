@@ -3,6 +3,7 @@ package dev.drydock.paxos.epaxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.protocol.NodeId;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,13 @@ class ReplicasTest {
         assertThat(group.maxFastFailures()).isLessThanOrEqualTo(group.maxFailures());
         assertThat(2 * group.slowQuorum()).isGreaterThan(replicas);
         assertThat(2 * group.fastQuorum()).isGreaterThan(replicas);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, -1", "2, 0", "3, -1", "4, 1", "7, 2", "8, -1"})
+    void placesInAGroupWithGaps(int number, int place) {
+        Replicas group = new Replicas(new NodeId(2), List.of(new NodeId(2), new NodeId(4), new NodeId(7)));
+        assertThat(group.place(new NodeId(number))).isEqualTo(place);
     }
 
     private static Replicas group(int size) {

@@ -1,39 +1,54 @@
 package dev.drydock.paxos.epaxos.invariant;
 
+import dev.drydock.paxos.epaxos.Deps;
 import dev.drydock.paxos.epaxos.EPaxosState;
-import dev.drydock.paxos.epaxos.Instance;
 import dev.drydock.paxos.epaxos.Value;
 import dev.drydock.paxos.epaxos.invariant.Changes.Change;
-import dev.drydock.paxos.invariant.Law;
 import dev.drydock.protocol.NodeId;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Consistency: two replicas can never have different commands committed for the same instance (section 4.1), nor
- * different attributes (Theorem 2 of the paper's section 4.6). Remembers the committed value of each instance.
+ * different attributes (Theorem 2 of the paper's section 4.6). Remembers the committed value of each instance. Once all
+ * replicas have dropped an instance, none may commit anything in it.
  */
-public final class Consistency extends Law<EPaxosState> {
-    private final Map<Instance, Value> committed = new HashMap<>();
+final class Consistency extends InstanceLaw {
+    private final ByInstance<Value> committed = new ByInstance<>();
 
-    /** Creates the invariant for one run. */
-    public Consistency() {
-        super("Consistency");
+    Consistency(Changes changes) {
+        super("Consistency", changes);
     }
 
     @Override
-    protected Optional<String> check(NodeId node, Optional<EPaxosState> before, EPaxosState after) {
-        for (Change change : Changes.since(before, after)) {
-            if (change.commits()) {
-                Value value = change.after().orElseThrow().value();
-                Value known = committed.putIfAbsent(change.instance(), value);
-                if (known != null && !known.equals(value)) {
-                    return Optional.of(node + " committed " + value + " in " + change.instance()
-                            + ", where another replica had committed " + known);
-                }
+    Optional<String> check(NodeId node, EPaxosState state, List<Change> changes) {
+        for (Change change : changes) {
+            if (!change.commits()) {
+                continue;
+            }
+            Value value = change.after().value();
+            if (isForgotten(change.place(), change.number())) {
+                return Optional.of(node + " committed " + value + " in " + change.instance()
+                        + ", which all replicas had executed and dropped");
+            }
+            Value known = committed.get(change);
+            if (known == null) {
+                committed.put(change, value);
+            } else if (!known.equals(value)) {
+                return Optional.of(node + " committed " + value + " in " + change.instance()
+                        + ", where another replica had committed " + known);
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    void forget(Deps instances) {
+        committed.forget(instances);
+    }
+
+    @Override
+    int remembered() {
+        return committed.size();
     }
 }

@@ -1,83 +1,121 @@
 package dev.drydock.paxos.epaxos.invariant;
 
+import dev.drydock.paxos.epaxos.Deps;
 import dev.drydock.paxos.epaxos.EPaxosState;
 import dev.drydock.paxos.epaxos.Instance;
 import dev.drydock.paxos.epaxos.InstanceState;
+import dev.drydock.paxos.epaxos.Replicas;
 import dev.drydock.paxos.epaxos.invariant.Changes.Change;
 import dev.drydock.protocol.ClientRequest;
-import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Execution consistency: if two interfering commands are successfully committed, they will be executed in the same
  * order by every replica (section 4.1). For each part of the state, and each session, all replicas execute the writes
  * in one order, and each read after the same writes. Remembers that order, and the position of each replica in it.
  */
-public final class ExecutionConsistency implements Invariant<EPaxosState> {
-    private final Map<String, List<Instance>> writes = new TreeMap<>();
-    private final Map<Instance, Integer> reads = new HashMap<>();
-    private final Map<NodeId, Map<String, Integer>> executed = new HashMap<>();
+final class ExecutionConsistency extends InstanceLaw {
+    private static final Comparator<Change> BY_POSITION =
+            Comparator.comparingLong(change -> change.after().position());
 
-    @Override
-    public String name() {
-        return "Execution Consistency";
+    private record Write(int place, Instance instance) {}
+
+    /** The order of the writes in one part or session. */
+    private static final class Order {
+        private final String name;
+
+        /** Those after the forgotten ones. */
+        private final List<Write> writes = new ArrayList<>(2);
+
+        /** By place: the number of writes that each replica has executed. */
+        private final long[] executed;
+
+        private long forgotten;
+
+        /** Null if none has been forgotten. */
+        private Instance lastForgotten;
+
+        Order(String name, int replicas) {
+            this.name = name;
+            this.executed = new long[replicas];
+        }
     }
 
-    @Override
-    public Optional<String> started(NodeId node, EPaxosState state) {
-        return startOver(node, state);
+    private final ByInterference<Order> orders = new ByInterference<>() {
+        @Override
+        Order create(String name, int replicas) {
+            return new Order(name, replicas);
+        }
+    };
+
+    /** The number of writes before each read. */
+    private final ByInstance<Long> reads = new ByInstance<>();
+
+    ExecutionConsistency(Changes changes) {
+        super("Execution Consistency", changes);
     }
 
     @Override
     public Optional<String> stepped(NodeId node, EPaxosState before, EPaxosState after) {
-        return before.checkpoints().installed() == after.checkpoints().installed()
-                ? check(node, Changes.since(Optional.of(before), after))
-                : startOver(node, after);
+        return installs(before, after) ? started(node, after) : super.stepped(node, before, after);
     }
 
     /** Checks that a state machine restored from a checkpoint contains the first writes of each part, without a gap. */
-    private Optional<String> startOver(NodeId node, EPaxosState state) {
-        Map<String, Integer> begun = new HashMap<>();
-        executed.put(node, begun);
-        for (Map.Entry<String, List<Instance>> thing : writes.entrySet()) {
-            List<Instance> order = thing.getValue();
+    @Override
+    public Optional<String> started(NodeId node, EPaxosState state) {
+        int self = state.replicas().place();
+        if (self < 0) {
+            // A node outside the group halts before it executes anything.
+            return Optional.empty();
+        }
+        for (Order order : orders.all()) {
+            boolean lacksForgotten = order.forgotten > 0 && !isInCheckpoint(state, order.lastForgotten);
             int held = 0;
-            while (held < order.size() && isInCheckpoint(state, order.get(held))) {
+            while (!lacksForgotten
+                    && held < order.writes.size()
+                    && isInCheckpoint(state, order.writes.get(held).instance())) {
                 held++;
             }
-            for (Instance later : order.subList(held, order.size())) {
-                if (isInCheckpoint(state, later)) {
-                    return Optional.of("the checkpoint of " + node + " holds " + later + " but not " + order.get(held)
-                            + ", which comes first in " + thing.getKey());
+            for (Write later : order.writes.subList(held, order.writes.size())) {
+                if (isInCheckpoint(state, later.instance())) {
+                    Instance lacking = lacksForgotten
+                            ? order.lastForgotten
+                            : order.writes.get(held).instance();
+                    return Optional.of("the checkpoint of " + node + " holds " + later.instance() + " but not "
+                            + lacking + ", which comes first in " + order.name);
                 }
             }
-            begun.put(thing.getKey(), held);
+            order.executed[self] = lacksForgotten ? 0 : order.forgotten + held;
         }
-        return check(node, Changes.since(Optional.empty(), state));
+        return super.started(node, state);
     }
 
     private static boolean isInCheckpoint(EPaxosState state, Instance instance) {
+        if (!state.space(instance).isExecuted(instance.number())) {
+            return false;
+        }
         InstanceState known = state.space(instance).get(instance.number());
-        return state.space(instance).isExecuted(instance.number()) && (known == null || known.position() == 0);
+        return known == null || known.position() == 0;
     }
 
-    private Optional<String> check(NodeId node, List<Change> changes) {
-        List<Change> now = new ArrayList<>(changes);
-        now.removeIf(change -> change.after().map(InstanceState::position).orElse(0L) == 0
-                || change.before().map(InstanceState::position).orElse(0L) != 0);
-        now.sort(Comparator.comparingLong(change -> change.after().orElseThrow().position()));
-        for (Change change : now) {
-            Optional<String> broken = execute(
-                    node,
-                    change.instance(),
-                    change.after().orElseThrow().command().orElseThrow());
+    @Override
+    Optional<String> check(NodeId node, EPaxosState state, List<Change> changes) {
+        if (changes.size() == 1) {
+            return changes.get(0).executes() ? execute(state.replicas(), changes.get(0)) : Optional.empty();
+        }
+        List<Change> executions = new ArrayList<>();
+        for (Change change : changes) {
+            if (change.executes()) {
+                executions.add(change);
+            }
+        }
+        executions.sort(BY_POSITION);
+        for (Change change : executions) {
+            Optional<String> broken = execute(state.replicas(), change);
             if (broken.isPresent()) {
                 return broken;
             }
@@ -85,27 +123,68 @@ public final class ExecutionConsistency implements Invariant<EPaxosState> {
         return Optional.empty();
     }
 
-    private Optional<String> execute(NodeId node, Instance instance, ClientRequest command) {
-        Map<String, Integer> places = executed.computeIfAbsent(node, any -> new HashMap<>());
-        for (String thing : TouchedParts.of(command)) {
-            List<Instance> order = writes.computeIfAbsent(thing, any -> new ArrayList<>());
-            int place = places.getOrDefault(thing, 0);
-            if (command.command().readOnly()) {
-                Integer elsewhere = reads.putIfAbsent(instance, place);
-                if (elsewhere != null && elsewhere != place) {
-                    return Optional.of(node + " executed the read " + instance + " after " + place + " writes of "
-                            + thing + ", another replica after " + elsewhere);
-                }
-                continue;
-            }
-            if (place == order.size()) {
-                order.add(instance);
-            } else if (!order.get(place).equals(instance)) {
-                return Optional.of(node + " executed " + instance + " as write number " + (place + 1) + " of " + thing
-                        + ", where another replica executed " + order.get(place));
-            }
-            places.put(thing, place + 1);
+    private Optional<String> execute(Replicas replicas, Change change) {
+        if (isForgotten(change.place(), change.number())) {
+            return Optional.of(replicas.self() + " executed " + change.instance()
+                    + ", which all replicas had executed and dropped");
+        }
+        ClientRequest command = change.after().command().orElseThrow();
+        Order part = orders.part(command, replicas.size());
+        if (command.command().readOnly()) {
+            return read(replicas, change, part);
+        }
+        Optional<String> broken = write(replicas, change, part);
+        return broken.isPresent() ? broken : write(replicas, change, orders.session(command, replicas.size()));
+    }
+
+    private Optional<String> read(Replicas replicas, Change change, Order order) {
+        long before = order.executed[replicas.place()];
+        Long elsewhere = reads.get(change);
+        if (elsewhere == null) {
+            reads.put(change, before);
+        } else if (elsewhere != before) {
+            return Optional.of(replicas.self() + " executed the read " + change.instance() + " after " + before
+                    + " writes of " + order.name + ", another replica after " + elsewhere);
         }
         return Optional.empty();
+    }
+
+    private static Optional<String> write(Replicas replicas, Change change, Order order) {
+        int self = replicas.place();
+        long at = order.executed[self] - order.forgotten;
+        if (at == order.writes.size()) {
+            order.writes.add(new Write(change.place(), change.instance()));
+        } else if (at < 0 || !order.writes.get((int) at).instance().equals(change.instance())) {
+            return Optional.of(replicas.self() + " executed " + change.instance() + " as write number "
+                    + (order.executed[self] + 1) + " of " + order.name + ", where another replica executed "
+                    + (at < 0
+                            ? "one that has been dropped"
+                            : order.writes.get((int) at).instance()));
+        }
+        order.executed[self]++;
+        return Optional.empty();
+    }
+
+    @Override
+    void forget(Deps instances) {
+        reads.forget(instances);
+        for (Order order : orders.all()) {
+            int count = 0;
+            for (Write write : order.writes) {
+                if (write.instance().number() > instances.at(write.place())) {
+                    break;
+                }
+                order.lastForgotten = write.instance();
+                count++;
+            }
+            order.forgotten += count;
+            order.writes.subList(0, count).clear();
+        }
+    }
+
+    @Override
+    int remembered() {
+        return reads.size()
+                + orders.all().stream().mapToInt(order -> order.writes.size()).sum();
     }
 }

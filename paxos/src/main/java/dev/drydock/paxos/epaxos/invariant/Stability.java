@@ -1,35 +1,32 @@
 package dev.drydock.paxos.epaxos.invariant;
 
+import dev.drydock.paxos.epaxos.Deps;
 import dev.drydock.paxos.epaxos.EPaxosState;
 import dev.drydock.paxos.epaxos.InstanceState;
-import dev.drydock.paxos.epaxos.Space;
 import dev.drydock.paxos.epaxos.invariant.Changes.Change;
-import dev.drydock.paxos.invariant.Law;
 import dev.drydock.protocol.NodeId;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Stability: for any replica, the set of committed commands at any time is a subset of the committed commands at any later
  * time (section 4.1); and an acceptor's ballots never decrease. Remembers nothing.
  */
-public final class Stability extends Law<EPaxosState> {
+final class Stability extends InstanceLaw {
 
-    /** Creates the invariant. */
-    public Stability() {
-        super("Stability");
+    Stability(Changes changes) {
+        super("Stability", changes);
     }
 
     @Override
-    protected Optional<String> check(NodeId node, Optional<EPaxosState> before, EPaxosState after) {
-        for (Change change : Changes.since(before, after)) {
-            Space space = after.space(change.instance());
-            if (change.before().isPresent() && change.after().isEmpty()) {
-                if (change.instance().number() > space.trimmed()) {
+    Optional<String> check(NodeId node, EPaxosState state, List<Change> changes) {
+        for (Change change : changes) {
+            if (change.after() == null) {
+                if (change.number() > state.space(change.place()).trimmed()) {
                     return Optional.of(node + " forgot " + change.instance());
                 }
-            } else if (change.before().isPresent()) {
-                Optional<String> broken =
-                        broken(change.before().get(), change.after().get());
+            } else if (change.before() != null) {
+                Optional<String> broken = broken(change.before(), change.after());
                 if (broken.isPresent()) {
                     return Optional.of("in " + change.instance() + ", " + node + " " + broken.get());
                 }
@@ -49,5 +46,13 @@ public final class Stability extends Law<EPaxosState> {
             return Optional.of("changed a committed value");
         }
         return Optional.empty();
+    }
+
+    @Override
+    void forget(Deps instances) {}
+
+    @Override
+    int remembered() {
+        return 0;
     }
 }

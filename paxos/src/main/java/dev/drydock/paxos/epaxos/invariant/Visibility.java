@@ -1,44 +1,75 @@
 package dev.drydock.paxos.epaxos.invariant;
 
-import dev.drydock.paxos.epaxos.Conflicts;
+import dev.drydock.paxos.epaxos.Deps;
 import dev.drydock.paxos.epaxos.EPaxosState;
-import dev.drydock.paxos.epaxos.Instance;
 import dev.drydock.paxos.epaxos.Replicas;
-import dev.drydock.paxos.epaxos.Value;
 import dev.drydock.paxos.epaxos.invariant.Changes.Change;
-import dev.drydock.paxos.invariant.Law;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Visibility: of two interfering commands that are committed, at least one has the other among its dependencies
- * (EPaxos*, invariant 2; Theorem 3 in section 4.6 of the paper rests on it). Remembers the committed commands.
+ * (EPaxos*, invariant 2; Theorem 3 in section 4.6 of the paper rests on it). Remembers the dependencies of committed
+ * commands. A command that all replicas have executed cannot depend on one that is committed later, so of those it
+ * remembers only the last.
  */
-public final class Visibility extends Law<EPaxosState> {
-    private final Set<Instance> seen = new HashSet<>();
-    private final Map<String, List<NavigableMap<Long, Value>>> committed = new HashMap<>();
+final class Visibility extends InstanceLaw {
 
-    /** Creates the invariant for one run. */
-    public Visibility() {
-        super("Visibility");
+    private record Committed(long number, Deps deps) {}
+
+    /** The committed reads, or writes, of one replica in one part or session. */
+    private static final class Commands {
+        /** Ascending. */
+        private final List<Committed> remembered = new ArrayList<>(2);
+
+        /** The number of the last forgotten one; 0 if there is none. */
+        private long forgotten;
+
+        /** Returns the index of the first one with a greater number. Most are recent, so it starts at the end. */
+        int firstAbove(long number) {
+            int first = remembered.size();
+            while (first > 0 && remembered.get(first - 1).number() > number) {
+                first--;
+            }
+            return first;
+        }
+    }
+
+    /** The commands in one part or session, by place; null for a replica that has none. */
+    private static final class Shared {
+        private final Commands[] writes;
+        private final Commands[] reads;
+
+        Shared(int replicas) {
+            writes = new Commands[replicas];
+            reads = new Commands[replicas];
+        }
+    }
+
+    private final ByInstance<Boolean> seen = new ByInstance<>();
+    private final ByInterference<Shared> committed = new ByInterference<>() {
+        @Override
+        Shared create(String name, int replicas) {
+            return new Shared(replicas);
+        }
+    };
+
+    Visibility(Changes changes) {
+        super("Visibility", changes);
     }
 
     @Override
-    protected Optional<String> check(NodeId node, Optional<EPaxosState> before, EPaxosState after) {
-        Replicas replicas = after.replicas();
-        for (Change change : Changes.since(before, after)) {
-            if (change.commits() && !change.after().orElseThrow().noOp() && seen.add(change.instance())) {
-                Optional<String> broken =
-                        check(replicas, change.instance(), change.after().get().value());
+    Optional<String> check(NodeId node, EPaxosState state, List<Change> changes) {
+        for (Change change : changes) {
+            if (change.commits()
+                    && !change.after().noOp()
+                    && !isForgotten(change.place(), change.number())
+                    && seen.get(change) == null) {
+                seen.put(change, true);
+                Optional<String> broken = check(state.replicas(), change);
                 if (broken.isPresent()) {
                     return broken;
                 }
@@ -47,35 +78,87 @@ public final class Visibility extends Law<EPaxosState> {
         return Optional.empty();
     }
 
-    private Optional<String> check(Replicas replicas, Instance instance, Value value) {
-        ClientRequest command = value.command().orElseThrow();
-        for (String thing : TouchedParts.of(command)) {
-            List<NavigableMap<Long, Value>> rows = committed.computeIfAbsent(thing, any -> rows(replicas.size()));
-            for (int place = 0; place < replicas.size(); place++) {
-                Map<Long, Value> outside =
-                        rows.get(place).tailMap(value.attributes().deps().at(place), false);
-                for (Map.Entry<Long, Value> other : outside.entrySet()) {
-                    boolean depends = other.getValue().attributes().deps().at(replicas.place(instance.replica()))
-                            >= instance.number();
-                    if (!depends
-                            && Conflicts.interfere(
-                                    command, other.getValue().command().orElseThrow())) {
-                        return Optional.of(instance + " and "
-                                + new Instance(replicas.all().get(place), other.getKey())
-                                + " interfere, and neither depends on the other");
-                    }
+    private Optional<String> check(Replicas replicas, Change change) {
+        ClientRequest command = change.after().command().orElseThrow();
+        Shared part = committed.part(command, replicas.size());
+        Optional<String> broken = hidden(replicas, change, part.writes);
+        if (command.command().readOnly()) {
+            add(part.reads, change);
+            return broken;
+        }
+        Shared session = committed.session(command, replicas.size());
+        broken = broken.isPresent() ? broken : hidden(replicas, change, part.reads);
+        broken = broken.isPresent() ? broken : hidden(replicas, change, session.writes);
+        add(part.writes, change);
+        add(session.writes, change);
+        return broken;
+    }
+
+    /** Describes the first of some interfering commands that neither depends on a new one nor is its dependency. */
+    private static Optional<String> hidden(Replicas replicas, Change change, Commands[] interfering) {
+        for (int place = 0; place < interfering.length; place++) {
+            Commands others = interfering[place];
+            if (others == null) {
+                continue;
+            }
+            long covered = change.after().attributes().deps().at(place);
+            if (others.forgotten > covered) {
+                return Optional.of(change.instance() + " does not depend on "
+                        + replicas.instance(place, others.forgotten)
+                        + ", which interferes with it and which all replicas had executed");
+            }
+            for (int at = others.firstAbove(covered); at < others.remembered.size(); at++) {
+                Committed other = others.remembered.get(at);
+                if (other.deps().at(change.place()) < change.number()) {
+                    return Optional.of(change.instance() + " and " + replicas.instance(place, other.number())
+                            + " interfere, and neither depends on the other");
                 }
             }
-            rows.get(replicas.place(instance.replica())).put(instance.number(), value);
         }
         return Optional.empty();
     }
 
-    private static List<NavigableMap<Long, Value>> rows(int replicas) {
-        List<NavigableMap<Long, Value>> rows = new ArrayList<>();
-        for (int place = 0; place < replicas; place++) {
-            rows.add(new TreeMap<>());
+    private static void add(Commands[] byPlace, Change change) {
+        if (byPlace[change.place()] == null) {
+            byPlace[change.place()] = new Commands();
         }
-        return rows;
+        Commands own = byPlace[change.place()];
+        own.remembered.add(
+                own.firstAbove(change.number()),
+                new Committed(change.number(), change.after().attributes().deps()));
+    }
+
+    @Override
+    void forget(Deps instances) {
+        seen.forget(instances);
+        for (Shared shared : committed.all()) {
+            for (int place = 0; place < instances.size(); place++) {
+                forget(shared.writes[place], instances.at(place));
+                forget(shared.reads[place], instances.at(place));
+            }
+        }
+    }
+
+    private static void forget(Commands commands, long upTo) {
+        int count = commands == null ? 0 : commands.firstAbove(upTo);
+        if (count > 0) {
+            commands.forgotten = commands.remembered.get(count - 1).number();
+            commands.remembered.subList(0, count).clear();
+        }
+    }
+
+    @Override
+    int remembered() {
+        int count = seen.size();
+        for (Shared shared : committed.all()) {
+            for (int place = 0; place < shared.writes.length; place++) {
+                count += size(shared.writes[place]) + size(shared.reads[place]);
+            }
+        }
+        return count;
+    }
+
+    private static int size(Commands commands) {
+        return commands == null ? 0 : commands.remembered.size();
     }
 }
