@@ -60,10 +60,12 @@ final class Recovery {
                 acceptor = acceptor.promise(ballot);
             } else if (record instanceof AcceptedVote(var slot, var vote)) {
                 Ballot higher = acceptor.promisedBallot();
-                acceptor = acceptor.accept(slot, vote.round(), vote.value());
+                acceptor = log.decided().isDecided(slot)
+                        ? acceptor.promise(vote.round().ballot())
+                        : acceptor.accept(slot, vote.round(), vote.value());
                 acceptor = acceptor.mayPromise(higher) ? acceptor.promise(higher) : acceptor;
             }
         }
-        return acceptor.with(log.decided().undecided(acceptor.votes()));
+        return acceptor;
     }
 }

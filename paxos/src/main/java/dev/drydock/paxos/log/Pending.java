@@ -77,7 +77,7 @@ public record Pending(LongMap<Waiting> sessions, LongMap<ClientRequest> queue, l
     }
 
     private Optional<Waiting> waiting(ClientRequest request) {
-        return sessions.get(request.id().session())
-                .filter(waiting -> waiting.request().id().equals(request.id()));
+        Waiting waiting = sessions.find(request.id().session());
+        return waiting != null && waiting.request().id().equals(request.id()) ? Optional.of(waiting) : Optional.empty();
     }
 }

@@ -174,7 +174,9 @@ final class Acceptor {
             return state;
         }
         long first = request.firstSlot() + known;
-        List<Value> news = request.values().subList(known, request.values().size());
+        List<Value> news = known == 0
+                ? request.values()
+                : request.values().subList(known, request.values().size());
         effects.persist(new AcceptedValues(request.ballot(), state.decided(), first, news));
         return state.withLog(state.log().accept(request.ballot(), first, news));
     }

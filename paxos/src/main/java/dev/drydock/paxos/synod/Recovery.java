@@ -41,11 +41,11 @@ final class Recovery {
     private static LongMap<Instance> acceptors(List<JournalRecord> journal, ReplicatedLog log) {
         LongMap<Instance> instances = LongMap.empty();
         for (JournalRecord record : journal) {
-            if (record instanceof SynodRecord own) {
+            if (record instanceof SynodRecord own && !log.decided().isDecided(own.slot())) {
                 instances = replay(instances, own);
             }
         }
-        return log.decided().undecided(instances);
+        return instances;
     }
 
     private static LongMap<Instance> replay(LongMap<Instance> instances, SynodRecord record) {

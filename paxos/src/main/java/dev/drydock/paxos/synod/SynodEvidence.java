@@ -25,7 +25,7 @@ final class SynodEvidence implements Evidence<SynodState, Ballot, Value> {
     }
 
     private static void compare(LongMap<Instance> before, LongMap<Instance> after, News<Ballot, Value> news) {
-        after.forEachDifference(before, (slot, old, now) -> {
+        after.forEachReplacement(before, (slot, old, now) -> {
             if (now == null) {
                 return;
             }

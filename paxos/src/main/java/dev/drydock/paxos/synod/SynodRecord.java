@@ -7,6 +7,9 @@ import dev.drydock.protocol.JournalRecord;
 /** The journal records of an acceptor ("Paxos Made Simple", section 2.5). */
 public sealed interface SynodRecord extends JournalRecord {
 
+    /** The slot of the acceptor. */
+    long slot();
+
     /** The acceptor of the slot promised this ballot. */
     record PromisedBallot(long slot, Ballot ballot) implements SynodRecord {
         @Override

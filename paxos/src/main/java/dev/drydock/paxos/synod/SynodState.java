@@ -68,10 +68,6 @@ public record SynodState(Group group, ReplicatedLog log, LongMap<Instance> insta
 
     /** Number of slots for which this node is proposing. */
     int proposals() {
-        int count = 0;
-        for (long slot = instances.keyAbove(0); slot > 0; slot = instances.keyAbove(slot)) {
-            count += instances.find(slot).proposer().isPresent() ? 1 : 0;
-        }
-        return count;
+        return instances.count(instance -> instance.proposer().isPresent());
     }
 }

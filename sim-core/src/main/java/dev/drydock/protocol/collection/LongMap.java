@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 
 /**
  * An immutable map from numbers to values, in ascending order of the numbers (negative ones come last). Versions share
@@ -221,7 +222,20 @@ public final class LongMap<V> {
 
     /** Visits all differences from an earlier version. */
     public void forEachDifference(LongMap<V> before, Difference<? super V> difference) {
-        compare(before.root, root, difference);
+        compare(before.root, root, true, difference);
+    }
+
+    /**
+     * Visits the numbers whose values are other objects than in an earlier version. They may still be equal, which is
+     * quicker not to find out if the values are large.
+     */
+    public void forEachReplacement(LongMap<V> before, Difference<? super V> difference) {
+        compare(before.root, root, false, difference);
+    }
+
+    /** Returns the number of values that satisfy a condition. */
+    public int count(Predicate<? super V> condition) {
+        return root == null ? 0 : count(root, condition);
     }
 
     /** Returns the numbers in ascending order. */
@@ -238,6 +252,15 @@ public final class LongMap<V> {
 
     private static int digit(long key, int shift) {
         return (int) (key >>> shift) & MASK;
+    }
+
+    @SuppressWarnings("unchecked") // only values are ever stored
+    private static <V> int count(Node node, Predicate<V> condition) {
+        int count = 0;
+        for (Object child : node.children) {
+            count += node.shift > 0 ? count((Node) child, condition) : condition.test((V) child) ? 1 : 0;
+        }
+        return count;
     }
 
     private static long firstKey(Node tree) {
@@ -325,12 +348,12 @@ public final class LongMap<V> {
     }
 
     @SuppressWarnings({"unchecked", "ReferenceEquality"}) // only values are stored; what is shared is alike
-    private static <V> void compare(Node before, Node after, Difference<V> difference) {
+    private static <V> void compare(Node before, Node after, boolean byValue, Difference<V> difference) {
         if (before == after) {
             return;
         }
         if (before != null && after != null && before.first == after.first && before.shift == after.shift) {
-            compareChildren(before, after, difference);
+            compareChildren(before, after, byValue, difference);
             return;
         }
         int shift = commonShift(before, after);
@@ -341,8 +364,9 @@ public final class LongMap<V> {
             Object one = (old >>> digit & 1) == 0 ? null : before.shift == shift ? before.child(digit) : before;
             Object other = (now >>> digit & 1) == 0 ? null : after.shift == shift ? after.child(digit) : after;
             if (shift > 0) {
-                compare((Node) one, (Node) other, difference);
-            } else if (!Objects.equals(one, other)) {
+                compare((Node) one, (Node) other, byValue, difference);
+            } else {
+                // Only a leaf without a counterpart gets here.
                 difference.visit((before == null ? after : before).first + digit, (V) one, (V) other);
             }
         }
@@ -350,7 +374,7 @@ public final class LongMap<V> {
 
     /** Compares two nodes that span the same numbers. */
     @SuppressWarnings({"unchecked", "ReferenceEquality"}) // only values are stored; what is shared is alike
-    private static <V> void compareChildren(Node before, Node after, Difference<V> difference) {
+    private static <V> void compareChildren(Node before, Node after, boolean byValue, Difference<V> difference) {
         int old = 0;
         int now = 0;
         for (int digits = before.bitmap | after.bitmap; digits != 0; digits &= digits - 1) {
@@ -361,8 +385,8 @@ public final class LongMap<V> {
                 continue;
             }
             if (after.shift > 0) {
-                compare((Node) one, (Node) other, difference);
-            } else if (!Objects.equals(one, other)) {
+                compare((Node) one, (Node) other, byValue, difference);
+            } else if (!byValue || !Objects.equals(one, other)) {
                 difference.visit(after.first + Integer.numberOfTrailingZeros(bit), (V) one, (V) other);
             }
         }
@@ -374,7 +398,7 @@ public final class LongMap<V> {
             return false;
         }
         boolean[] differ = new boolean[1];
-        compare(root, map.root, (key, mine, its) -> differ[0] = true);
+        compare(root, map.root, true, (key, mine, its) -> differ[0] = true);
         return !differ[0];
     }
 

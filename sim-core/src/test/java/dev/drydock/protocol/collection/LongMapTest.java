@@ -155,6 +155,12 @@ class LongMapTest {
         List<String> told = new ArrayList<>();
         after.forEachDifference(before, (key, then, now) -> told.add(key + " " + then + " " + now));
         assertThat(told).isEqualTo(expected);
+        // Small integers that are equal are the same object.
+        told.clear();
+        after.forEachReplacement(before, (key, then, now) -> told.add(key + " " + then + " " + now));
+        assertThat(told).isEqualTo(expected);
+        assertThat(after.count(value -> value == 1))
+                .isEqualTo(expected.stream().filter(each -> each.endsWith(" 1")).count());
     }
 
     private static Map<Long, String> entries(LongMap<String> map) {

@@ -62,10 +62,11 @@ public record Log(long trimmed, SharedList<Value> chosen, LongMap<Proposal> open
 
     /** Whether the node has accepted a proposal of this ballot for a slot, or knows that its value is chosen. */
     public boolean hasAccepted(long slot, Ballot ballot) {
-        return slot <= decided()
-                || open.get(slot)
-                        .filter(proposal -> proposal.ballot().equals(ballot))
-                        .isPresent();
+        if (slot <= decided()) {
+            return true;
+        }
+        Proposal proposal = open.find(slot);
+        return proposal != null && proposal.ballot().equals(ballot);
     }
 
     /** Returns the value of a slot that is not trimmed: the chosen one, or else the accepted one. */
