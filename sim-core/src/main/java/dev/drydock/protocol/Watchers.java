@@ -23,62 +23,93 @@ public final class Watchers<S> {
         boolean broken(int place, NodeId node, String sentence);
     }
 
-    private static final class Watcher<S> {
-        private final Invariant<S> invariant;
+    /** Up to 32 neighbours in the list that share one comparison. A set of them has one bit for each. */
+    private static final class Neighbours<S> {
+        /** The index of the first in the list. */
+        private final int first;
 
-        /** Null if it sees every step. */
-        private final Watch.Parts<S> parts;
+        /** For each part, the set of those that watch it. */
+        private final int[] watching = new int[Integer.SIZE];
 
-        private final int bits;
-        private boolean checked = true;
+        /** Null while all of them see every step. */
+        private Watch.Parts<S> parts;
 
-        Watcher(Invariant<S> invariant) {
-            Optional<Watch<S>> watch = invariant.watches();
-            this.invariant = invariant;
-            this.parts = watch.map(Watch::parts).orElse(null);
-            this.bits = watch.map(Watch::bits).orElse(0);
+        private int always;
+        private int checked;
+
+        Neighbours(int first) {
+            this.first = first;
+        }
+
+        @SuppressWarnings("ReferenceEquality") // only saves comparisons
+        boolean takes(int place, Optional<Watch<S>> watch) {
+            return place - first < Integer.SIZE && (parts == null || watch.isEmpty() || watch.get().parts() == parts);
+        }
+
+        void add(int place, Optional<Watch<S>> watch) {
+            int bit = 1 << (place - first);
+            checked |= bit;
+            if (watch.isEmpty()) {
+                always |= bit;
+                return;
+            }
+            parts = watch.get().parts();
+            for (int left = watch.get().bits(); left != 0; left &= left - 1) {
+                watching[Integer.numberOfTrailingZeros(left)] |= bit;
+            }
+        }
+
+        /** Returns the set of those that must see a step. */
+        int due(S before, S after) {
+            int due = always;
+            for (int left = parts == null ? 0 : parts.changed(before, after); left != 0; left &= left - 1) {
+                due |= watching[Integer.numberOfTrailingZeros(left)];
+            }
+            return due & checked;
         }
     }
 
-    private final List<Watcher<S>> all = new ArrayList<>();
+    private final List<Invariant<S>> invariants;
+    private final List<Neighbours<S>> all = new ArrayList<>();
     private final Listener listener;
 
     /** Starts to watch a run. */
     public Watchers(List<Invariant<S>> invariants, Listener listener) {
+        this.invariants = new ArrayList<>(invariants);
         this.listener = listener;
-        invariants.forEach(invariant -> all.add(new Watcher<>(invariant)));
+        for (int place = 0; place < invariants.size(); place++) {
+            Optional<Watch<S>> watch = invariants.get(place).watches();
+            if (all.isEmpty() || !all.get(all.size() - 1).takes(place, watch)) {
+                all.add(new Neighbours<>(place));
+            }
+            all.get(all.size() - 1).add(place, watch);
+        }
     }
 
     /** Checks the state of a node that booted or recovered. */
     public void started(NodeId node, S state) {
-        for (int place = 0; place < all.size(); place++) {
-            Watcher<S> each = all.get(place);
-            if (each.checked) {
-                report(place, node, each.invariant.started(node, state));
+        for (Neighbours<S> some : all) {
+            for (int due = some.checked; due != 0; due &= due - 1) {
+                int place = some.first + Integer.numberOfTrailingZeros(due);
+                report(some, place, node, invariants.get(place).started(node, state));
             }
         }
     }
 
     /** Checks a step of a node. */
-    @SuppressWarnings("ReferenceEquality") // only saves comparisons
     public void stepped(NodeId node, S before, S after) {
-        Watch.Parts<S> compared = null;
-        int changed = 0;
-        for (int place = 0; place < all.size(); place++) {
-            Watcher<S> each = all.get(place);
-            if (each.parts != null && each.parts != compared) {
-                compared = each.parts;
-                changed = compared.changed(before, after);
-            }
-            if ((each.parts == null || (changed & each.bits) != 0) && each.checked) {
-                report(place, node, each.invariant.stepped(node, before, after));
+        for (int i = 0; i < all.size(); i++) {
+            Neighbours<S> some = all.get(i);
+            for (int due = some.due(before, after); due != 0; due &= due - 1) {
+                int place = some.first + Integer.numberOfTrailingZeros(due);
+                report(some, place, node, invariants.get(place).stepped(node, before, after));
             }
         }
     }
 
-    private void report(int place, NodeId node, Optional<String> violation) {
-        if (violation.isPresent()) {
-            all.get(place).checked = listener.broken(place, node, violation.get());
+    private void report(Neighbours<S> some, int place, NodeId node, Optional<String> violation) {
+        if (violation.isPresent() && !listener.broken(place, node, violation.get())) {
+            some.checked &= ~(1 << (place - some.first));
         }
     }
 }

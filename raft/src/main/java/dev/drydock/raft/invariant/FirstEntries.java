@@ -1,5 +1,7 @@
 package dev.drydock.raft.invariant;
 
+import java.util.Arrays;
+
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
 import java.util.Map;
@@ -8,6 +10,7 @@ import java.util.TreeMap;
 /** Remembers the first entry seen at each index, and the term before it, in blocks that can be forgotten. */
 final class FirstEntries {
     private static final int BLOCK = 1 << 9;
+    private static final int RECENT = 4;
 
     private static final class Block {
         private final long first;
@@ -22,8 +25,8 @@ final class FirstEntries {
     /** The blocks by their first index. */
     private final Map<Long, Block> blocks = new TreeMap<>();
 
-    /** The block that was used last, which saves most lookups; may be null. */
-    private transient Block latest;
+    /** Blocks that were used lately, by the low bits of their numbers, which saves most lookups; some may be null. */
+    private final transient Block[] recent = new Block[RECENT];
 
     /** Whether a log's entry at an index and the term before it equal the first ones seen there, or are the first. */
     @SuppressWarnings("ReferenceEquality") // simulated nodes share their entries, which saves looking at them
@@ -48,16 +51,17 @@ final class FirstEntries {
 
     private Block blockOf(long index) {
         long first = index & -BLOCK;
-        if (latest == null || latest.first != first) {
-            latest = blocks.computeIfAbsent(first, Block::new);
+        int place = (int) ((index / BLOCK) & (RECENT - 1));
+        if (recent[place] == null || recent[place].first != first) {
+            recent[place] = blocks.computeIfAbsent(first, Block::new);
         }
-        return latest;
+        return recent[place];
     }
 
     /** Forgets the blocks that no node can get to. */
     void keepOnly(Reach reach) {
         blocks.keySet().removeIf(first -> !reach.includesAny(first, first + BLOCK - 1));
-        latest = null;
+        Arrays.fill(recent, null);
     }
 
     /** The number of indices for which it holds memory. */
