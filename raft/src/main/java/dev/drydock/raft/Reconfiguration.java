@@ -117,9 +117,9 @@ final class Reconfiguration {
 
     /** Whether there is nothing to do but replicate to voters. */
     static boolean isQuiet(RaftState state, Leader leader) {
+        // Every other member is a follower, so this number also shows that the leader is a voter.
         return leader.progress().size() == state.membership().configurations().plainVoters() - 1
-                && leader.tasks().isIdle()
-                && state.configuration().isVoter(state.self());
+                && leader.tasks().isIdle();
     }
 
     /**

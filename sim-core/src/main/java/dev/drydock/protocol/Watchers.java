@@ -43,7 +43,8 @@ public final class Watchers<S> {
 
         @SuppressWarnings("ReferenceEquality") // only saves comparisons
         boolean takes(int place, Optional<Watch<S>> watch) {
-            return place - first < Integer.SIZE && (parts == null || watch.isEmpty() || watch.get().parts() == parts);
+            return place - first < Integer.SIZE
+                    && (parts == null || watch.isEmpty() || watch.get().parts() == parts);
         }
 
         void add(int place, Optional<Watch<S>> watch) {

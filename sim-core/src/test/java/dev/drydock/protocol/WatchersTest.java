@@ -79,6 +79,22 @@ class WatchersTest {
     }
 
     @Test
+    void anyNumberOfInvariantsAreCalledInTheirOrder() {
+        List<Invariant<State>> laws = new ArrayList<>();
+        List<Integer> watchingTheIndex = new ArrayList<>();
+        for (int place = 0; place < 70; place++) {
+            laws.add(place == 40 ? new Ascending(Optional.of(new Watch<>((one, next) -> 0, INDEX))) : watching(INDEX));
+            watchingTheIndex.addAll(place == 40 ? List.of() : List.of(place));
+        }
+        List<Integer> broken = new ArrayList<>();
+        Watchers<State> watchers = new Watchers<>(laws, (place, node, sentence) -> !broken.add(place));
+        watchers.started(NODE, state(1, 5));
+        watchers.stepped(NODE, state(1, 5), state(1, 4));
+        watchers.stepped(NODE, state(1, 4), state(1, 3));
+        assertThat(broken).isEqualTo(watchingTheIndex);
+    }
+
+    @Test
     void theListenerMayEndTheChecksOfAnInvariant() {
         List<Integer> broken = new ArrayList<>();
         Watchers<State> watchers = new Watchers<>(

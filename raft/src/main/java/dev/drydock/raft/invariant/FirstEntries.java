@@ -1,9 +1,9 @@
 package dev.drydock.raft.invariant;
 
-import java.util.Arrays;
-
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -60,7 +60,11 @@ final class FirstEntries {
 
     /** Forgets the blocks that no node can get to. */
     void keepOnly(Reach reach) {
-        blocks.keySet().removeIf(first -> !reach.includesAny(first, first + BLOCK - 1));
+        for (long first : new ArrayList<>(blocks.keySet())) {
+            if (!reach.includesAny(first, first + BLOCK - 1)) {
+                blocks.remove(first);
+            }
+        }
         Arrays.fill(recent, null);
     }
 

@@ -6,6 +6,7 @@ import dev.drydock.protocol.Watch;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -79,6 +80,10 @@ public final class LogMatching implements Invariant<RaftState> {
 
     private void keepOnly(Reach needed) {
         first.keepOnly(needed);
-        ofOtherTerms.keySet().removeIf(index -> !needed.includesAny(index, index));
+        for (long index : new ArrayList<>(ofOtherTerms.keySet())) {
+            if (!needed.includesAny(index, index)) {
+                ofOtherTerms.remove(index);
+            }
+        }
     }
 }

@@ -5,8 +5,8 @@ import dev.drydock.raft.RaftState;
 import java.util.TreeMap;
 
 /**
- * Tracks the lowest value of a number over all nodes, such as their terms; 0 until
- * every member has been seen. Invariants may forget everything below it.
+ * Tracks the lowest value of a number over all nodes, such as their terms; 0 until every member has been seen.
+ * Invariants may forget everything below it.
  */
 final class Lowest {
     private final TreeMap<NodeId, Long> numbers = new TreeMap<>();

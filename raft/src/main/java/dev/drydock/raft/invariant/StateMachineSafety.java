@@ -8,9 +8,8 @@ import java.util.Optional;
 
 /**
  * State Machine Safety: if a server has applied a log entry at a given index to its state machine, no other server will
- * ever apply a different log entry for the same index (Figure 3, §5.4.3). Remembers the applied entries within {@link Reach}.
- * {@link SnapshotAgreement} covers the content
- * of snapshots.
+ * ever apply a different log entry for the same index (Figure 3, §5.4.3). Remembers the applied entries within
+ * {@link Reach}. {@link SnapshotAgreement} covers the content of snapshots.
  */
 public final class StateMachineSafety implements Invariant<RaftState> {
     private final FirstEntries applied = new FirstEntries();

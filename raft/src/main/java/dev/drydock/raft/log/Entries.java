@@ -79,7 +79,7 @@ public final class Entries extends AbstractList<LogEntry> implements RandomAcces
     }
 
     /** Returns a list with these entries after its own. */
-    SharedList<LogEntry> after(SharedList<LogEntry> list) {
+    SharedList<LogEntry> appendedTo(SharedList<LogEntry> list) {
         return all == null ? list.append(only) : list.appendAll(all);
     }
 

@@ -108,6 +108,9 @@ public final class Log {
      * @throws IndexOutOfBoundsException unless {@code baseIndex() < first <= lastIndex()}
      */
     public Entries batch(long first, int maxEntries, int maxBytes) {
+        if (first == lastIndex) {
+            return Entries.of(get(first));
+        }
         int from = place(first);
         int limit = from + Math.min(entries.size() - from, maxEntries);
         int to = limit;
@@ -132,6 +135,9 @@ public final class Log {
     /** Returns this log with more entries. */
     public Log append(List<LogEntry> list) {
         Entries more = Entries.copyOf(list);
+        if (more.size() == 1) {
+            return append(more.get(0));
+        }
         long term = lastTerm;
         long plain = plainAfter;
         for (int i = 0; i < (more.isPlain() ? 1 : more.size()); i++) {
@@ -141,7 +147,7 @@ public final class Log {
                 plain = lastIndex + 1 + i;
             }
         }
-        return new Log(base, more.after(entries), lastIndex + more.size(), term, plain);
+        return new Log(base, more.appendedTo(entries), lastIndex + more.size(), term, plain);
     }
 
     /**
