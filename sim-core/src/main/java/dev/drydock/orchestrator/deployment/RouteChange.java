@@ -10,17 +10,17 @@ import java.util.List;
 record RouteChange(List<Container> removed, List<Container> added) {
     @SuppressWarnings("ReferenceEquality") // a container is one object
     static RouteChange between(List<Container> before, List<Container> now) {
-        Object[] old = before.toArray();
-        Object[] fresh = now.toArray();
-        int shorter = Math.min(old.length, fresh.length);
+        int old = before.size();
+        int fresh = now.size();
+        int shorter = Math.min(old, fresh);
         int start = 0;
-        while (start < shorter && old[start] == fresh[start]) {
+        while (start < shorter && before.get(start) == now.get(start)) {
             start++;
         }
         int end = 0;
-        while (start + end < shorter && old[old.length - 1 - end] == fresh[fresh.length - 1 - end]) {
+        while (start + end < shorter && before.get(old - 1 - end) == now.get(fresh - 1 - end)) {
             end++;
         }
-        return new RouteChange(before.subList(start, old.length - end), now.subList(start, fresh.length - end));
+        return new RouteChange(before.subList(start, old - end), now.subList(start, fresh - end));
     }
 }

@@ -40,7 +40,7 @@ final class SchedulerPlacer {
     private final Preemption preemption;
     private final BitSet stale = new BitSet();
     private final Map<Revision, PodClass> classes = new LinkedHashMap<>();
-    private final SortedMap<Long, Pod> placed = new TreeMap<>();
+    private final Map<Long, Pod> placed = new LinkedHashMap<>();
 
     /** Key for the scheduling properties that all pods of one revision share. */
     private record Revision(String workload, int number) {}

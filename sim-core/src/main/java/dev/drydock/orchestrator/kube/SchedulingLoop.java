@@ -11,10 +11,10 @@ import dev.drydock.orchestrator.kube.scheduling.SchedulingQueue;
 import dev.drydock.orchestrator.kube.scheduling.SchedulingQueue.Waiting;
 import dev.drydock.protocol.placement.Taint;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Runs the scheduler: takes one pod after the other from its queue, and reports cluster events to the queue
@@ -26,12 +26,12 @@ final class SchedulingLoop extends ClusterPart implements ApiWatcher {
 
     private final SchedulerPlacer placer;
     private final SchedulingQueue queue = new SchedulingQueue();
-    private final SortedMap<Long, Pod> pending = new TreeMap<>();
+    private final Map<Long, Pod> pending = new LinkedHashMap<>();
     /**
      * Pods on nodes that are neither gone nor finished; the value is true once the API server has confirmed the
      * binding.
      */
-    private final SortedMap<Long, Boolean> bound = new TreeMap<>();
+    private final Map<Long, Boolean> bound = new LinkedHashMap<>();
 
     private final List<List<Taint>> taints = new ArrayList<>();
     private boolean busy;

@@ -6,6 +6,7 @@ import dev.drydock.sim.orchestration.RolloutStatus;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import dev.drydock.sim.orchestration.World;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class ApiServer extends Entity {
     private final KubernetesOptions options;
     private final List<ApiWatcher> watchers = new ArrayList<>();
     private final List<Consumer<Pod>> indexes = new ArrayList<>();
-    private final SortedMap<String, Workload> workloads = new TreeMap<>();
+    private final Map<String, Workload> workloads = new LinkedHashMap<>();
     /** Pods by workload and number, the oldest first. */
     private final Map<String, Map<Long, Pod>> byWorkload = new LinkedHashMap<>();
 
@@ -91,8 +92,11 @@ public final class ApiServer extends Entity {
         simulation.schedule(this, options.hopNanos(), WORKLOAD, 0, workload);
     }
 
+    /** Returns the workloads in the order of their names. */
     public List<Workload> workloads() {
-        return List.copyOf(workloads.values());
+        return workloads.values().stream()
+                .sorted(Comparator.comparing(Workload::name))
+                .toList();
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.drydock.orchestrator.kube.api;
 
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -28,7 +30,7 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
     private final SortedMap<String, Retry> retries = new TreeMap<>();
 
     /** Times for which each workload is queued because pods become available then. */
-    private final SortedMap<String, Set<Long>> wakeUps = new TreeMap<>();
+    private final Map<String, Set<Long>> wakeUps = new LinkedHashMap<>();
 
     private static final class Retry {
         private long delayNanos = FIRST_RETRY_NANOS;

@@ -7,9 +7,9 @@ import dev.drydock.orchestrator.kube.api.WorkloadController;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class ReplicaSetController extends WorkloadController {
     private final Consumer<Workload> statusChanged;
     private final DeletionOrder deletions;
-    private final SortedMap<String, List<ReplicaSet>> sets = new TreeMap<>();
+    private final Map<String, List<ReplicaSet>> sets = new LinkedHashMap<>();
 
     /**
      * @param statusChanged called with workloads whose ReplicaSets have a new status

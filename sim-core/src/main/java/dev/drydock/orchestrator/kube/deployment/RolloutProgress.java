@@ -4,8 +4,8 @@ import dev.drydock.orchestrator.kube.api.ApiServer;
 import dev.drydock.orchestrator.kube.api.Workload;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.RolloutStatus;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -18,7 +18,7 @@ final class RolloutProgress {
     private final ApiServer api;
     private final Course course;
     private final ObjLongConsumer<Workload> enqueueAfter;
-    private final SortedMap<String, Condition> conditions = new TreeMap<>();
+    private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
     /** The condition of one Deployment. */
     private static final class Condition {

@@ -7,7 +7,9 @@ import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.orchestration.RouteListener;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -22,7 +24,7 @@ public final class EndpointsController extends ClusterPart implements ApiWatcher
     private static final int WRITTEN = 0;
     private static final int PROGRAM = 1;
 
-    private final SortedMap<String, Service> services = new TreeMap<>();
+    private final Map<String, Service> services = new LinkedHashMap<>();
     /** Workloads whose endpoints kube-proxy has seen change since it last wrote its rules. */
     private final SortedSet<String> outdated = new TreeSet<>();
 

@@ -35,7 +35,7 @@ public final class NodeTable {
     private final List<int[]> counts = new ArrayList<>();
     private final List<Integer> totals = new ArrayList<>();
     private final SortedMap<String, Topology> topologies = new TreeMap<>();
-    private final SortedMap<String, Integer> nodesByImage = new TreeMap<>();
+    private final Map<String, Integer> nodesByImage = new LinkedHashMap<>();
     private boolean anyTerms;
 
     private record Group(PodClass kind, boolean isTerminating) {}
