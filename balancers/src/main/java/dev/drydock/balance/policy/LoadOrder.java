@@ -36,6 +36,9 @@ final class LoadOrder {
 
     private int examinedCount;
     private Servers servers = Servers.alike(0);
+    /** Null unless servers of weight 1 are compared by their requests. */
+    private IdleServers idle;
+
     private boolean applies;
     private double heaviest;
     private double speed;
@@ -63,6 +66,8 @@ final class LoadOrder {
             // A tree adds weights in another order than a scan, so that no sum may be rounded.
             applies = weight < 0x1p20 && 256 * weight == Math.floor(256 * weight);
         }
+        boolean alike = heaviest == 1 && among.totalWeight() == among.count();
+        idle = applies && !byWork && alike ? new IdleServers(among) : null;
     }
 
     private double weight(int server) {
@@ -75,6 +80,11 @@ final class LoadOrder {
         if (changes == null || CHANGE_COST * changes.count() > ++choices * servers.count()) {
             return Policy.NOBODY;
         }
+        int chosen = idle == null ? Policy.NOBODY : idle.choose(changes, context);
+        return chosen == Policy.NOBODY ? lowest(request, changes, context) : chosen;
+    }
+
+    private int lowest(Request request, LoadChanges changes, Context context) {
         catchUp(changes, context);
         if (byWork) {
             examine(context);
@@ -94,7 +104,7 @@ final class LoadOrder {
 
     private void catchUp(LoadChanges changes, Context context) {
         long count = changes.count();
-        if (next < changes.oldest() || changes.pace() > pace) {
+        if (next < Math.max(changes.oldest(), count - servers.count()) || changes.pace() > pace) {
             build(changes, context);
         } else {
             for (int i = 0; i < examinedCount; i++) {

@@ -59,7 +59,7 @@ class LoadOrderTest {
     void choosesAndDrawsAsAScanDoes(@ForAll long seed) {
         SplittableRandom world = new SplittableRandom(seed);
         int count = world.nextInt(30, 70);
-        double step = List.of(0.0, 1.0, 0.25, 0.1).get(world.nextInt(4));
+        double step = List.of(0.0, 0.0, 1.0, 0.25, 0.1).get(world.nextInt(5));
         double[] weights =
                 world.ints(count, 0, 3).mapToDouble(more -> 1 + more * step).toArray();
         FakeContext context = new FakeContext(seed);
@@ -98,6 +98,23 @@ class LoadOrderTest {
             send(context, log, chosen, Math.min(most, request.work()));
         }
         assertThat(context.random().nextLong()).isEqualTo(plain.random().nextLong());
+    }
+
+    @Test
+    void idleServersAreDrawnAsByAScanAmongThousands() {
+        FakeContext context = new FakeContext(1);
+        LoadLog log = logged(context, 5_000);
+        FakeContext plain = new FakeContext(1);
+        plain.requests = context.requests;
+        Policy quick = JoinShortestQueue.policy();
+        Policy scan = JoinShortestQueue.policy();
+        quick.servers(Servers.alike(5_000), 0);
+        scan.servers(Servers.alike(5_000), 0);
+        for (int i = 0; i < 200; i++) {
+            int chosen = quick.pick(FakeRequest.ANY, context);
+            assertThat(chosen).isEqualTo(scan.pick(FakeRequest.ANY, plain));
+            send(context, log, chosen, 1);
+        }
     }
 
     @Test
