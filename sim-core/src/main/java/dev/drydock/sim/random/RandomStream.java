@@ -35,6 +35,12 @@ public final class RandomStream implements Randomness {
         }
     }
 
+    /** Makes this stream give the numbers that another will give next. */
+    public void follow(RandomStream other) {
+        s0 = other.s0;
+        s1 = other.s1;
+    }
+
     /**
      * Mixes all 64 bits, with different results for different numbers: SplitMix64's finalizer (Steele, Lea and Flood,
      * 2014).

@@ -43,6 +43,8 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     private final Arrivals arrivals;
     private final Roster roster;
     private final Prober prober;
+    /** Null if there are few servers. */
+    private final LikelyChoices likely;
     /** Null if it has a policy of its own. */
     private final Balancer proxy;
     /** Null if tracing is off. */
@@ -68,6 +70,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         this.network = simulation.stream(name(all, number) + "/network");
         this.distances = new Distances(all.spec.balancer(), all.zones, number);
         this.arrivals = new Arrivals();
+        this.likely = servers.prefetcher == null ? null : new LikelyChoices(servers.prefetcher, random);
         this.roster = new Roster(
                 simulation,
                 this,
@@ -171,6 +174,9 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
             request.work = all.attemptWork.of(request.seed, request.attempts());
         }
         int server = choose(request);
+        if (likely != null) {
+            likely.chose(server, servers());
+        }
         if (server >= 0 && first) {
             if (all.distinct != null) {
                 server = distinct(server);

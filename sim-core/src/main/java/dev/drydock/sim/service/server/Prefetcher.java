@@ -4,11 +4,11 @@ import dev.drydock.sim.Entity;
 import dev.drydock.sim.EventPreview;
 
 /**
- * Loads what the next ends of jobs will need into the processor's cache. With many thousands of servers, each end waits
- * for about ten reads from memory, one after the other. Here the reads for many ends are independent of each other, so
- * that the processor waits for them together. It has no effect on the simulation.
+ * Loads what the next events will need into the processor's cache. With many thousands of servers, each request waits
+ * for more than ten reads from memory, one after the other. Here the reads for many events are independent of each
+ * other, so that the processor waits for them together. It has no effect on the simulation.
  */
-final class Prefetcher implements EventPreview {
+public final class Prefetcher implements EventPreview {
     /** With fewer servers, their data stays in the cache anyway. */
     static final int FROM_SERVERS = 4_000;
 
@@ -28,15 +28,27 @@ final class Prefetcher implements EventPreview {
         this.all = all;
     }
 
+    /** Loads what a choice among these servers, and a job that arrives there, will need. */
+    public void load(int[] servers) {
+        long sum = 0;
+        for (int server : servers) {
+            sum += all.at(server).id() + all.requestsAt(server);
+        }
+        for (int server : servers) {
+            sum += all.at(server) instanceof UninterruptedServer each ? each.prefetch() : 0;
+        }
+        read = sum;
+    }
+
     /** Notes the end of a job. */
     void served() {
         if (--left < 0) {
-            load();
+            loadEnds();
         }
     }
 
     /** Each loop follows one more reference than the last. */
-    private void load() {
+    private void loadEnds() {
         count = 0;
         all.simulation.preview(BATCH, this);
         keepOwn();

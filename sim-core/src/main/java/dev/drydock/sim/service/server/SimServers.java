@@ -30,7 +30,7 @@ public final class SimServers {
     private final Map<Integer, Intake> intakes = new TreeMap<>();
 
     /** Null if there are few servers. */
-    final Prefetcher prefetcher;
+    public final Prefetcher prefetcher;
 
     private SimServer[] servers;
     /** Number of requests at each server: in one array, as policies read many of them. */

@@ -90,7 +90,7 @@ final class UninterruptedServer extends SimServer {
         }
     }
 
-    /** Reads what the end of a job needs of this server, for the {@link Prefetcher}. */
+    /** Reads what the arrival or the end of a job needs of this server, for the {@link Prefetcher}. */
     long prefetch() {
         return backlog + taken() + busy() + waiting() + running.size() + all.requestsAt(number);
     }
