@@ -42,6 +42,9 @@ public final class Roster {
     private Servers healthy;
 
     private Servers view;
+
+    /** The listed servers, if there is no health view. */
+    private Servers discovered;
     /** True once there has been a server to use. */
     private boolean used;
 
@@ -93,6 +96,7 @@ public final class Roster {
         this.health = factory == null ? null : (priorities == null ? factory : factory.withoutPanic()).create(setup);
         this.view = Servers.of(all);
         this.healthy = view;
+        this.discovered = view;
         this.tick = world.timer(this::tick);
     }
 
@@ -124,7 +128,8 @@ public final class Roster {
             unreachable.set(server, lists(server));
         }
         if (health == null) {
-            use(Servers.of(all, listed, listed.length, false));
+            discovered = discovered.listing(all, listed);
+            use(discovered);
             return;
         }
         // A list can replace an unhealthy server by one of another priority without changing the health view.

@@ -56,7 +56,7 @@ public final class Servers {
         }
     }
 
-    private Servers(Server[] all, int[] eligible, int listed, boolean panic) {
+    private Servers(Server[] all, double commonWeight, int[] eligible, int listed, boolean panic) {
         this.all = all;
         this.listed = listed;
         this.panic = panic;
@@ -67,16 +67,17 @@ public final class Servers {
         for (int number : eligible) {
             contained[number] = true;
             leading += number == leading ? 1 : 0;
-            sum += all[number].weight();
+            sum += commonWeight > 0 ? commonWeight : all[number].weight();
         }
         this.totalWeight = sum;
         this.gapless = leading;
-        this.commonWeight = commonWeight(all);
+        this.commonWeight = commonWeight;
     }
 
-    private static double commonWeight(Server[] all) {
-        for (Server server : all) {
-            if (server.weight() != all[0].weight()) {
+    /** Returns the weight of all servers, or 0 if they differ; those before {@code from} are known to be equal. */
+    private static double commonWeight(Server[] all, int from) {
+        for (int number = from; number < all.length; number++) {
+            if (all[number].weight() != all[0].weight()) {
                 return 0;
             }
         }
@@ -108,15 +109,38 @@ public final class Servers {
             throw new IllegalArgumentException("listed must be from " + eligible.length + " (the eligible servers) to "
                     + all.size() + " (all servers), not " + listed);
         }
+        requireAscending(eligible, all.size());
+        Server[] servers = all.toArray(Server[]::new);
+        return new Servers(servers, commonWeight(servers, 0), eligible.clone(), listed, panic);
+    }
+
+    /**
+     * Creates a set in which only these servers are listed, and all of them may be chosen. It does not read again the
+     * servers that this set knows.
+     *
+     * @param known the servers of this set by number, followed by any new ones
+     * @param numbers ascending, without duplicates
+     * @throws IllegalArgumentException if {@code numbers} is not ascending or contains an unknown number
+     */
+    public Servers listing(List<Server> known, int[] numbers) {
+        requireAscending(numbers, known.size());
+        Server[] servers = known.size() == all.length ? all : Arrays.copyOf(all, known.size());
+        for (int number = all.length; number < servers.length; number++) {
+            servers[number] = known.get(number);
+        }
+        double common = commonWeight > 0 || all.length == 0 ? commonWeight(servers, all.length) : 0;
+        return new Servers(servers, common, numbers.clone(), numbers.length, false);
+    }
+
+    private static void requireAscending(int[] eligible, int limit) {
         int last = -1;
         for (int number : eligible) {
-            if (number <= last || number >= all.size()) {
-                throw new IllegalArgumentException("eligible servers must be ascending numbers below " + all.size()
+            if (number <= last || number >= limit) {
+                throw new IllegalArgumentException("eligible servers must be ascending numbers below " + limit
                         + ", not " + Arrays.toString(eligible));
             }
             last = number;
         }
-        return new Servers(all.toArray(Server[]::new), eligible.clone(), listed, panic);
     }
 
     /** Creates this number of eligible servers, all with weight 1 and in one zone, named by their numbers. */
@@ -127,7 +151,7 @@ public final class Servers {
             all[number] = new Server("s" + number, 1, 0);
             eligible[number] = number;
         }
-        return new Servers(all, eligible, count, false);
+        return new Servers(all, commonWeight(all, 0), eligible, count, false);
     }
 
     /** Returns the number of servers that may be chosen. */
@@ -198,7 +222,7 @@ public final class Servers {
             if (server.weight() != server.fullWeight()) {
                 Server[] full = all.clone();
                 Arrays.setAll(full, number -> all[number].weighing(all[number].fullWeight()));
-                return new Servers(full, eligible, listed, panic);
+                return new Servers(full, commonWeight(full, 0), eligible, listed, panic);
             }
         }
         return this;

@@ -104,8 +104,10 @@ public final class ServerPool {
         speed(server, speed);
         opened.start();
         causes.add(EnumSet.noneOf(Cause.class));
-        introduced = Arrays.copyOf(introduced, server + 1);
-        checked = Arrays.copyOf(checked, server + 1);
+        if (server >= checked.length) {
+            introduced = Arrays.copyOf(introduced, 2 * server + 1);
+            checked = Arrays.copyOf(checked, 2 * server + 1);
+        }
         judge(server);
         return server;
     }

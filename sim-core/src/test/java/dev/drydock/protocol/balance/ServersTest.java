@@ -45,4 +45,21 @@ class ServersTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new Servers.Server("a", 0, 0));
         assertThatIllegalArgumentException().isThrownBy(() -> new Servers.Server("a", 1, -1));
     }
+
+    @Test
+    void aListingEqualsTheSetThatIsMadeFromAllServers() {
+        List<Servers.Server> all =
+                List.of(THREE.get(0), new Servers.Server("d", 1, 0), THREE.get(1), new Servers.Server("e", 1, 0));
+        for (int before = 0; before <= all.size(); before++) {
+            for (int now = Math.max(1, before); now <= all.size(); now++) {
+                Servers listing = Servers.of(all.subList(0, before)).listing(all.subList(0, now), new int[] {now - 1});
+
+                assertThat(listing).isEqualTo(Servers.of(all.subList(0, now), new int[] {now - 1}, 1, false));
+                assertThat(listing.totalWeight()).isEqualTo(all.get(now - 1).weight());
+                for (int number = 0; number < now; number++) {
+                    assertThat(listing.weight(number)).isEqualTo(all.get(number).weight());
+                }
+            }
+        }
+    }
 }
