@@ -67,6 +67,16 @@ class ContainersUnderLoadTest {
     }
 
     @Test
+    void anAutoscalerThatAnUpdateAddsSeesTheLoad() throws Mistakes {
+        String update = "  changes: [ { at: 10s, update: web, with: { autoscale: { min: 3, max: 6, cpu: 10% } } } ]\n";
+        String text = SERVICE.formatted("faults: []", "kubernetes")
+                .replace(", maxPerMachine: 1", "")
+                .replace("services:", update + "services:");
+
+        assertThat(run(text).measures().get("web.replicas")).isGreaterThan(3.5);
+    }
+
+    @Test
     void whatIsSentToADeadMachineIsLostUntilTheListsKnow() throws Mistakes {
         TrialRecord record = run(SERVICE.formatted("faults: [ { at: 20s, crash: m2 } ]", "swarm"));
 

@@ -284,6 +284,11 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
     }
 
     @Override
+    public boolean readsUsage(WorkloadSpec revision) {
+        return false;
+    }
+
+    @Override
     public void route(String workload, RouteListener listener) {
         service(workload).route(listener);
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Machines, the workloads on them, the orchestrator, and the changes and faults of a deployment. Immutable.
@@ -81,6 +82,16 @@ public record DeploymentSpec(
             }
         }
         return revisions;
+    }
+
+    /** Returns a workload as it is first deployed, and as each later change deploys it again. */
+    Stream<WorkloadSpec> definitions(String workload) {
+        Stream<WorkloadSpec> later = changes.stream()
+                .flatMap(planned -> planned.change() instanceof Change.Redeploy redeploy
+                        ? Stream.of(redeploy.to())
+                        : Stream.empty());
+        return Stream.concat(workloads.stream(), later)
+                .filter(each -> each.name().equals(workload));
     }
 
     private static void requireNamed(String name, Set<String> names) {

@@ -31,9 +31,12 @@ final class Serving extends Entity {
     private static final long SECOND = 1_000_000_000L;
 
     private final World world;
+    private final DeploymentSpec spec;
     private final SortedMap<String, List<ReplicaServers>> servers = new TreeMap<>();
     private final SortedMap<String, List<Tenant>> tenants = new TreeMap<>();
 
+    /** The servers whose load the orchestrator may ask for. */
+    private final List<ReplicaServers> sampled = new ArrayList<>();
     /** Null if no group runs in containers. */
     private final PlacedNodes placed;
 
@@ -58,6 +61,7 @@ final class Serving extends Entity {
             List<Binding> bindings) {
         super(world.simulation());
         this.world = world;
+        this.spec = spec;
         for (Binding binding : bindings) {
             ServerPool pool = services.pool(binding.service());
             ReplicaServers served = services.queue(binding.service())
@@ -114,15 +118,18 @@ final class Serving extends Entity {
             all.forEach(world.machines()::observe);
             routes.get(workload).addAll(all);
         });
-        servers.forEach((workload, all) -> orchestrator.usage(workload, new UsageOf(world.simulation(), all)));
+        servers.forEach((workload, all) -> {
+            if (spec.definitions(workload).anyMatch(orchestrator::readsUsage)) {
+                sampled.addAll(all);
+                orchestrator.usage(workload, new UsageOf(world.simulation(), all));
+            }
+        });
         world.simulation().schedule(this, 0, 0, 0);
     }
 
     @Override
     protected void handle(int kind, long argument, Object payload) {
-        for (List<ReplicaServers> all : servers.values()) {
-            all.forEach(each -> each.sample(world.simulation().now()));
-        }
+        sampled.forEach(each -> each.sample(world.simulation().now()));
         world.simulation().schedule(this, SECOND, 0, 0);
     }
 

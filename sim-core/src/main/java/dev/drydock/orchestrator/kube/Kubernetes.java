@@ -202,6 +202,11 @@ public final class Kubernetes implements Orchestrator {
     }
 
     @Override
+    public boolean readsUsage(WorkloadSpec revision) {
+        return Derivation.terms(revision).autoscaler().isPresent();
+    }
+
+    @Override
     public void route(String workload, RouteListener listener) {
         api.workload(workload);
         endpoints.route(workload, listener);

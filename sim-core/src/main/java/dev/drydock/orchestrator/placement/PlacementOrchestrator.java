@@ -112,6 +112,11 @@ public final class PlacementOrchestrator implements Orchestrator {
     }
 
     @Override
+    public boolean readsUsage(WorkloadSpec revision) {
+        return false;
+    }
+
+    @Override
     public void route(String workload, RouteListener listener) {
         workload(workload).listen(listener);
     }

@@ -264,6 +264,11 @@ public final class Swarm implements Orchestrator, Store.Leadership {
     }
 
     @Override
+    public boolean readsUsage(WorkloadSpec revision) {
+        return false;
+    }
+
+    @Override
     public void route(String workload, RouteListener listener) {
         require(workload);
         routes.listen(workload, listener);

@@ -35,6 +35,14 @@ public interface Orchestrator {
     /** Sets the source of the load on a workload's pods, for autoscalers; orchestrators without one ignore it. */
     default void usage(String workload, Usage usage) {}
 
+    /**
+     * Returns false if it never asks for the load on this revision of a workload. If that holds for every revision, the load
+     * is not measured and {@link #usage} is not called.
+     */
+    default boolean readsUsage(WorkloadSpec revision) {
+        return true;
+    }
+
     /** Returns why a workload does not have all its replicas, or is not updated; empty if no reason is known. */
     default Optional<Obstacle> obstacle(String workload) {
         return Optional.empty();
