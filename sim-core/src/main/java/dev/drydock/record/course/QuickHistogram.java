@@ -8,15 +8,18 @@ import org.HdrHistogram.Histogram;
  * and brings one up to date when that is read.
  */
 final class QuickHistogram {
-    private static final long[] NONE = {};
+    /** For this number of values, a second set of counts does not pay. */
+    private static final int FEW = 500;
 
     private final Histogram histogram;
     /** Each power of two has 2^bits buckets. Values below twice that number have a bucket each. */
     private final int bits;
     /** The values that are not in the histogram yet, by bucket. */
-    private long[] counts = NONE;
+    private long[] counts = {};
 
     private boolean pending;
+    /** Number of values that went straight into the histogram. */
+    private int direct;
 
     QuickHistogram(int significantDigits) {
         this.histogram = new Histogram(significantDigits);
@@ -32,17 +35,22 @@ final class QuickHistogram {
         int shift = 63 - bits - Long.numberOfLeadingZeros(value | 1L << bits);
         int bucket = (shift << bits) + (int) (value >> shift);
         if (value < 0 || bucket >= counts.length) {
-            grow(value, shift);
+            recordBeyond(value, bucket);
+        } else {
+            counts[bucket]++;
+            pending = true;
         }
-        counts[bucket]++;
-        pending = true;
     }
 
-    private void grow(long value, int shift) {
+    /** Records a value for which there is no count yet. */
+    private void recordBeyond(long value, int bucket) {
         if (value < 0) {
             throw new IllegalArgumentException("a time must be at least 0, not " + value + " ns");
         }
-        counts = Arrays.copyOf(counts, (shift + 2) << bits);
+        histogram.recordValue(value);
+        if (++direct > FEW) {
+            counts = Arrays.copyOf(counts, ((bucket >> bits) + 1) << bits);
+        }
     }
 
     /** Returns the histogram of the values so far; always the same object. */
