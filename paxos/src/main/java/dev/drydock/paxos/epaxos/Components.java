@@ -159,8 +159,7 @@ final class Components {
 
     private void lookUp(Vertex vertex) {
         EPaxosState state = step.state();
-        int own = step.place(vertex.instance);
-        Space space = state.space(own);
+        Space space = state.space(vertex.instance);
         InstanceState known = space.get(vertex.instance.number());
         vertex.known = known;
         vertex.edges = List.of();
@@ -169,34 +168,22 @@ final class Components {
         } else if (known == null || !known.isCommitted()) {
             vertex.missing = vertex.instance;
         } else {
-            vertex.missing = firstUnknown(state, known.attributes().deps());
+            vertex.missing = state.firstUnknown(known.attributes().deps());
             if (vertex.missing == null) {
-                addEdges(vertex, own);
+                addEdges(vertex);
             }
         }
     }
 
-    private void addEdges(Vertex vertex, int own) {
+    private void addEdges(Vertex vertex) {
         Deps deps = vertex.known.attributes().deps();
         ClientRequest command = vertex.known.command().orElseThrow();
         Interference part = step.state().conflicts().part(command);
         Interference session = step.state().conflicts().session(command);
-        boolean others = part.awaitsOthersThan(own) || session.awaitsOthersThan(own);
-        for (int place = others ? 0 : own; place < (others ? deps.size() : own + 1); place++) {
-            addEdge(vertex, place, part.row(place).lastAwaiting(deps.at(place)));
-            addEdge(vertex, place, session.row(place).lastAwaiting(deps.at(place)));
-        }
-    }
-
-    /** Returns the first of the dependencies of which it is not known yet whether it interferes; or null. */
-    private static Instance firstUnknown(EPaxosState state, Deps deps) {
-        Deps known = state.spaces().known();
         for (int place = 0; place < deps.size(); place++) {
-            if (known.at(place) < deps.at(place)) {
-                return state.replicas().instance(place, known.at(place) + 1);
-            }
+            addEdge(vertex, place, part.lastAwaiting(place, deps.at(place)));
+            addEdge(vertex, place, session.lastAwaiting(place, deps.at(place)));
         }
-        return null;
     }
 
     private void addEdge(Vertex from, int place, long number) {

@@ -67,6 +67,17 @@ public record EPaxosState(
         return map(Space::trimmed);
     }
 
+    /** Returns the first of the dependencies of which it is not known yet whether it interferes; or null. */
+    Instance firstUnknown(Deps deps) {
+        Deps known = spaces.known();
+        for (int place = 0; place < deps.size(); place++) {
+            if (known.at(place) < deps.at(place)) {
+                return replicas.instance(place, known.at(place) + 1);
+            }
+        }
+        return null;
+    }
+
     /** Returns this with another space for the replica at a place. */
     EPaxosState withSpace(int place, Space space) {
         return withSpaces(spaces.with(place, space));

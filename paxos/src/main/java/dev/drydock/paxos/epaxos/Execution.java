@@ -1,8 +1,10 @@
 package dev.drydock.paxos.epaxos;
 
 import dev.drydock.paxos.epaxos.Components.Member;
+import dev.drydock.paxos.epaxos.Waits.Waiter;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.collection.SharedList;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -60,14 +62,30 @@ final class Execution {
 
     private static void resume(Step step, Components graph, Instance instance) {
         Waits waits = step.state().waits();
-        SharedList<Instance> waiting = waits.waiting().find(instance.key());
+        SharedList<Waiter> waiting = waits.waiting().find(instance.key());
         if (waiting == null || !isSettled(step.state(), instance)) {
             return;
         }
         step.become(step.state().withWaits(waits.resumed(instance)));
+        // Neighbours mostly go on to wait for the same instance, so they are added to its list together.
+        List<Waiter> together = new ArrayList<>();
+        Instance next = null;
         for (int place = 0; place < waiting.size(); place++) {
-            execute(step, graph, waiting.get(place));
+            Waiter waiter = waiting.get(place);
+            Instance unknown = step.state().firstUnknown(waiter.deps());
+            Instance missing = unknown == null ? graph.visit(waiter.instance()) : unknown;
+            if (missing == null) {
+                continue;
+            }
+            if (!missing.equals(next)) {
+                addWaiters(step, together, next);
+                together.clear();
+                next = missing;
+            }
+            explainWait(step, waiter.instance(), missing);
+            together.add(waiter);
         }
+        addWaiters(step, together, next);
     }
 
     /** Executes these committed instances on a restored state machine, then retries all waiting instances. */
@@ -77,7 +95,8 @@ final class Execution {
         Waits waits = step.state().waits();
         step.become(step.state().withWaits(waits.allResumed()));
         waits.waiting()
-                .forEach((missing, waiting) -> waiting.toList().forEach(instance -> execute(step, graph, instance)));
+                .forEach((missing, waiting) ->
+                        waiting.toList().forEach(waiter -> execute(step, graph, waiter.instance())));
     }
 
     private static Components graph(Step step) {
@@ -97,8 +116,19 @@ final class Execution {
     /** Makes an instance wait for a missing one; does nothing if that is null. */
     private static void await(Step step, Instance instance, Instance missing) {
         if (missing != null) {
-            step.explain(() -> EPaxosReasons.awaits(instance, missing));
-            step.become(step.state().withWaits(step.state().waits().awaiting(instance, missing)));
+            explainWait(step, instance, missing);
+            Deps deps = step.state().instance(instance).attributes().deps();
+            addWaiters(step, List.of(new Waiter(instance, deps)), missing);
+        }
+    }
+
+    private static void explainWait(Step step, Instance instance, Instance missing) {
+        step.explain(() -> EPaxosReasons.awaits(instance, missing));
+    }
+
+    private static void addWaiters(Step step, List<Waiter> waiters, Instance missing) {
+        if (!waiters.isEmpty()) {
+            step.become(step.state().withWaits(step.state().waits().awaiting(waiters, missing)));
             step.heardOf(missing);
         }
     }

@@ -18,8 +18,8 @@ final class Interference implements Portable<Interference.Parts> {
     /** By place; null, or beyond the end, for a replica without instances. */
     private final Row[] rows;
 
-    /** Number of instances that wait for execution, in all rows. */
-    private final int awaiting;
+    /** One bit for each of the first 64 places, which is set if instances in its row wait for execution. */
+    private final long awaiting;
 
     /**
      * The content of this value as a record: six numbers for each replica, and for each replica the instances that wait
@@ -27,7 +27,7 @@ final class Interference implements Portable<Interference.Parts> {
      */
     record Parts(List<Long> marks, List<List<Long>> awaiting) {}
 
-    private Interference(int replicas, Row[] rows, int awaiting) {
+    private Interference(int replicas, Row[] rows, long awaiting) {
         this.replicas = replicas;
         this.rows = rows;
         this.awaiting = awaiting;
@@ -48,15 +48,13 @@ final class Interference implements Portable<Interference.Parts> {
             throw new IllegalArgumentException("there are " + Row.MARKS + " marks for each replica");
         }
         Row[] rows = new Row[parts.awaiting().size()];
+        long awaiting = 0;
         for (int place = 0; place < rows.length; place++) {
-            rows[place] = Row.of(
-                    parts.marks().subList(Row.MARKS * place, Row.MARKS * (place + 1)),
-                    parts.awaiting().get(place));
+            List<Long> marks = parts.marks().subList(Row.MARKS * place, Row.MARKS * (place + 1));
+            rows[place] = Row.of(marks, parts.awaiting().get(place));
+            awaiting = awaiting(awaiting, place, rows[place]);
         }
-        return new Interference(
-                rows.length,
-                rows,
-                parts.awaiting().stream().mapToInt(List::size).sum());
+        return new Interference(rows.length, rows, awaiting);
     }
 
     @Override
@@ -80,17 +78,24 @@ final class Interference implements Portable<Interference.Parts> {
         return place < rows.length && rows[place] != null ? rows[place] : Row.NONE;
     }
 
-    /** Whether instances of any replica but the one at a place wait for execution. */
-    boolean awaitsOthersThan(int place) {
-        return awaiting > row(place).awaiting().length;
+    /** The last instance of the replica at a place, up to a number, that waits for execution; 0 if there is none. */
+    long lastAwaiting(int place, long upTo) {
+        return place < Long.SIZE && (awaiting & 1L << place) == 0
+                ? 0
+                : row(place).lastAwaiting(upTo);
     }
 
     /** Returns this with other instances of the replica at a place. */
     Interference with(int place, Row row) {
         Row[] changed = Arrays.copyOf(rows, Math.max(rows.length, place + 1));
         changed[place] = row;
-        return new Interference(
-                replicas, changed, awaiting + row.awaiting().length - row(place).awaiting().length);
+        return new Interference(replicas, changed, awaiting(awaiting, place, row));
+    }
+
+    /** Returns the bits with that of a place set or cleared for its new row. */
+    private static long awaiting(long bits, int place, Row row) {
+        long bit = place < Long.SIZE ? 1L << place : 0;
+        return row.awaiting().length > 0 ? bits | bit : bits & ~bit;
     }
 
     /** Returns what either has seen and executed, with this value's instances that wait for execution. */

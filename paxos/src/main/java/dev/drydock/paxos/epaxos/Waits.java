@@ -2,6 +2,7 @@ package dev.drydock.paxos.epaxos;
 
 import dev.drydock.protocol.collection.LongMap;
 import dev.drydock.protocol.collection.SharedList;
+import java.util.List;
 
 /**
  * The progress of execution.
@@ -14,9 +15,12 @@ import dev.drydock.protocol.collection.SharedList;
  */
 public record Waits(
         long executions,
-        LongMap<SharedList<Instance>> waiting,
+        LongMap<SharedList<Waiter>> waiting,
         LongMap<Instance> blockers,
         SharedList<Instance> deferred) {
+
+    /** A committed instance that waits, with its dependencies. */
+    public record Waiter(Instance instance, Deps deps) {}
 
     /** The progress of a replica that has just started. */
     static final Waits NONE = new Waits(0, LongMap.empty(), LongMap.empty(), SharedList.empty());
@@ -26,10 +30,12 @@ public record Waits(
         return new Waits(executions + 1, waiting, blockers, deferred);
     }
 
-    /** Returns this with an instance as the last of those that wait for a missing one. */
-    Waits awaiting(Instance instance, Instance missing) {
-        SharedList<Instance> others = waiting.find(missing.key());
-        SharedList<Instance> all = (others == null ? SharedList.<Instance>empty() : others).append(instance);
+    /** Returns this with more instances at the end of those that wait for a missing one. */
+    Waits awaiting(List<Waiter> more, Instance missing) {
+        SharedList<Waiter> all = waiting.get(missing.key()).orElse(SharedList.empty());
+        for (Waiter waiter : more) {
+            all = all.append(waiter);
+        }
         return new Waits(executions, waiting.with(missing.key(), all), blockers, deferred);
     }
 
@@ -40,10 +46,10 @@ public record Waits(
 
     /** Returns this without the instances that wait for a missing one; there must be some. */
     Waits resumed(Instance missing) {
-        SharedList<Instance> resumed = waiting.find(missing.key());
+        SharedList<Waiter> resumed = waiting.find(missing.key());
         LongMap<Instance> rest = blockers;
         for (int place = 0; place < resumed.size() && !rest.isEmpty(); place++) {
-            rest = rest.without(resumed.get(place).key());
+            rest = rest.without(resumed.get(place).instance().key());
         }
         return new Waits(executions, waiting.without(missing.key()), rest, deferred);
     }

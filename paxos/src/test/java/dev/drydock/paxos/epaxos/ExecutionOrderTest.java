@@ -100,7 +100,10 @@ class ExecutionOrderTest {
 
     private static List<List<Instance>> waiting(EPaxosState state) {
         List<List<Instance>> waiting = new ArrayList<>();
-        state.waits().waiting().forEach((missing, instances) -> waiting.add(instances.toList()));
+        state.waits()
+                .waiting()
+                .forEach((missing, waiters) -> waiting.add(
+                        waiters.toList().stream().map(Waits.Waiter::instance).toList()));
         return waiting;
     }
 }

@@ -28,6 +28,9 @@ final class Visibility extends InstanceLaw {
         /** The number of the last forgotten one; 0 if there is none. */
         private long forgotten;
 
+        /** The greatest number of all. */
+        private long last;
+
         /** Returns the index of the first one with a greater number. Most are recent, so it starts at the end. */
         int firstAbove(long number) {
             int first = remembered.size();
@@ -98,10 +101,10 @@ final class Visibility extends InstanceLaw {
     private static Optional<String> hidden(Replicas replicas, Change change, Commands[] interfering) {
         for (int place = 0; place < interfering.length; place++) {
             Commands others = interfering[place];
-            if (others == null) {
+            long covered = change.after().attributes().deps().at(place);
+            if (others == null || others.last <= covered) {
                 continue;
             }
-            long covered = change.after().attributes().deps().at(place);
             if (others.forgotten > covered) {
                 return Optional.of(change.instance() + " does not depend on "
                         + replicas.instance(place, others.forgotten)
@@ -124,8 +127,9 @@ final class Visibility extends InstanceLaw {
         }
         Commands own = byPlace[change.place()];
         own.remembered.add(
-                own.firstAbove(change.number()),
+                change.number() > own.last ? own.remembered.size() : own.firstAbove(change.number()),
                 new Committed(change.number(), change.after().attributes().deps()));
+        own.last = Math.max(own.last, change.number());
     }
 
     @Override
