@@ -60,6 +60,10 @@ final class ByValue {
             pairs[i] = ((long) event[i] << 32) | i;
         }
         Arrays.sort(pairs);
-        return Arrays.stream(pairs).mapToInt(pair -> (int) pair).toArray();
+        int[] operations = new int[pairs.length];
+        for (int i = 0; i < pairs.length; i++) {
+            operations[i] = (int) pairs[i];
+        }
+        return operations;
     }
 }

@@ -54,15 +54,20 @@ final class KeyHistory {
     final Codes codes;
 
     KeyHistory(List<Coded> all, EventOrder events, int[] kind, int[] after, Codes codes) {
-        source = all.stream().map(Coded::source).toArray(Operation[]::new);
-        place = all.stream().mapToInt(Coded::place).toArray();
-        expected = all.stream().mapToInt(Coded::expected).toArray();
-        value = all.stream().mapToInt(Coded::value).toArray();
+        source = new Operation[all.size()];
+        place = new int[source.length];
+        expected = new int[source.length];
+        value = new int[source.length];
         action = new byte[source.length];
         call = Arrays.copyOf(events.call, source.length);
         ret = events.ret;
         for (int i = 0; i < source.length; i++) {
-            action[i] = all.get(i).action();
+            Coded coded = all.get(i);
+            source[i] = coded.source();
+            place[i] = coded.place();
+            expected[i] = coded.expected();
+            value[i] = coded.value();
+            action[i] = coded.action();
             if (i >= ret.length) {
                 call[i] = events.firstAfter(source[i].invokedNanos());
             }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -35,6 +36,7 @@ final class KeyHistoryBuilder {
     private final CheckOptions options;
     private final Map<String, Integer> values = new HashMap<>();
     private final Map<Long, Integer> kinds = new HashMap<>();
+    private final Function<Long, Integer> nextKind = key -> kinds.size();
 
     private KeyHistoryBuilder(CheckOptions options) {
         this.options = options;
@@ -73,21 +75,13 @@ final class KeyHistoryBuilder {
     private Coded code(Operation operation, int place) {
         boolean ok = operation.outcome() == Outcome.OK;
         boolean failed = operation.outcome() == Outcome.FAIL;
-        return switch (operation.action()) {
-            case Action.Read read ->
-                ok
-                        ? new Coded(
-                                operation,
-                                place,
-                                Register.READ,
-                                code(read.value().orElse(NIL)),
-                                0,
-                                true)
-                        : null;
-            case Action.Write write ->
-                failed ? null : new Coded(operation, place, Register.WRITE, 0, code(write.value()), ok);
-            case Action.Cas cas -> code(operation, place, code(cas.expected()), code(cas.value()));
-        };
+        if (operation.action() instanceof Action.Cas cas) {
+            return code(operation, place, code(cas.expected()), code(cas.value()));
+        }
+        if (operation.action() instanceof Action.Write write) {
+            return failed ? null : new Coded(operation, place, Register.WRITE, 0, code(write.value()), ok);
+        }
+        return ok ? new Coded(operation, place, Register.READ, code(UniqueValues.seen(operation)), 0, true) : null;
     }
 
     private Coded code(Operation operation, int place, int expected, int value) {
@@ -139,7 +133,11 @@ final class KeyHistoryBuilder {
     }
 
     private static long[] times(List<Coded> operations, ToLongFunction<Operation> time) {
-        return operations.stream().map(Coded::source).mapToLong(time).toArray();
+        long[] times = new long[operations.size()];
+        for (int i = 0; i < times.length; i++) {
+            times[i] = time.applyAsLong(operations.get(i).source());
+        }
+        return times;
     }
 
     /** Finds pairs of operations of one process in which the first returned exactly when the second was invoked. */
@@ -162,11 +160,11 @@ final class KeyHistoryBuilder {
 
     private int kindOf(Coded coded) {
         long alike = ((long) coded.action() << 62) | ((long) coded.expected() << 31) | coded.value();
-        return kinds.computeIfAbsent(alike, key -> kinds.size());
+        return kinds.computeIfAbsent(alike, nextKind);
     }
 
     /** Returns a separate kind for an operation in such a pair, because it cannot be exchanged with any other. */
     private int ownKind(int number) {
-        return kinds.computeIfAbsent(OWN_KIND | number, key -> kinds.size());
+        return kinds.computeIfAbsent(OWN_KIND | number, nextKind);
     }
 }

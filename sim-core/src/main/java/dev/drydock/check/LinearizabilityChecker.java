@@ -22,6 +22,8 @@ import java.util.function.BooleanSupplier;
  * the same process and it completed exactly when the other was invoked; all others are concurrent.
  */
 public final class LinearizabilityChecker {
+    private static final long STEPS_FOR_EACH_OPERATION = 4;
+
     private final CheckOptions options;
     private final boolean parallel;
 
@@ -62,6 +64,16 @@ public final class LinearizabilityChecker {
      */
     public HistoryVerdict verdict(History history) {
         Map<String, List<Operation>> byKey = byKey(history);
+        if (options.failedCas() == FailedCas.UNCERTAIN) {
+            // An order for the stricter reading answers both questions, and most histories have one that is easy to
+            // find.
+            long steps = STEPS_FOR_EACH_OPERATION * history.operations().size();
+            CheckOptions strict = options.withFailedCas(FailedCas.OBSERVED)
+                    .withLimits(Math.min(steps, options.maxSteps()), options.stop());
+            if (verdict(byKey, strict) instanceof HistoryVerdict.Linearizable yes) {
+                return yes;
+            }
+        }
         HistoryVerdict verdict = verdict(byKey, options);
         if (options.failedCas() == FailedCas.UNCERTAIN && verdict instanceof HistoryVerdict.Linearizable yes) {
             return new HistoryVerdict.Linearizable(yes.operations(), yes.keys(), wrongIfObserved(byKey));

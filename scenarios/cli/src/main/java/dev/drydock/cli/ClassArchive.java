@@ -13,9 +13,12 @@ import picocli.CommandLine;
  */
 final class ClassArchive {
     private static final String HISTORY = """
-            {:process 0, :type :invoke, :f :write, :value 1}
-            {:process 0, :type :ok, :f :write, :value 1}
-            {:process 1, :type :invoke, :f :read, :value nil}
+            {:index 0, :time 0, :process 0, :type :invoke, :f :write, :value ["k" 1]}
+            {:index 1, :time 1, :process 0, :type :ok, :f :write, :value ["k" 1]}
+            {:index 2, :time 2, :process 0, :type :invoke, :f :cas, :value ["k" [3 1]]}
+            {:index 3, :time 3, :process 0, :type :fail, :f :cas, :value ["k" [3 1]]}
+            {:index 4, :time 4, :process 0, :type :invoke, :f :write, :value ["k" 1]}
+            {:index 5, :time 5, :process 1, :type :invoke, :f :read, :value ["k" nil]}
             """;
 
     private static final String COMPOSE = """
@@ -39,7 +42,7 @@ final class ClassArchive {
         for (int read : new int[] {1, 2}) {
             Path history = Files.writeString(
                     folder.resolve("history-" + read),
-                    HISTORY + "{:process 1, :type :ok, :f :read, :value " + read + "}\n");
+                    HISTORY + "{:index 6, :time 6, :process 1, :type :ok, :f :read, :value [\"k\" " + read + "]}\n");
             execute("check", history.toString());
         }
         Path compose = Files.writeString(folder.resolve("compose.yaml"), COMPOSE);

@@ -4,6 +4,7 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Outcome;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -99,7 +100,7 @@ final class ActionDecoder {
      */
     Outcome outcome(Action action, ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
         EdnValue answer = completion.value();
-        if (action instanceof Action.Read || answer == null || answer.equals(invocation.value())) {
+        if (action instanceof Action.Read || answer == null || Objects.equals(answer, invocation.value())) {
             return Outcome.OK;
         }
         List<EdnValue> pair = keyed && invocation.key() == null ? KeyDetector.pair(answer) : null;
@@ -107,7 +108,7 @@ final class ActionDecoder {
             answer = pair.get(1);
         }
         answer = withoutVersion(answer);
-        boolean refused = answer.isFalse() || answer.equals(EdnValue.Scalar.REFUSED);
+        boolean refused = answer.isFalse() || answer.isRefusal();
         if (refused && action instanceof Action.Cas) {
             return Outcome.FAIL;
         }
@@ -140,7 +141,7 @@ final class ActionDecoder {
             return Optional.empty();
         }
         EdnValue value = completion.value();
-        if (value.equals(EdnValue.Scalar.REFUSED)) {
+        if (value.isRefusal()) {
             notes.add(
                     "absent",
                     () -> "A read that is not ok and has no error, as in line " + completion.line()
@@ -191,7 +192,7 @@ final class ActionDecoder {
         if (value instanceof EdnValue.Unreadable wrong) {
             String word = wrong.edn();
             throw new HistoryFormatException(
-                    wrong.place() == null ? event.place() : wrong.place(),
+                    wrong.place(),
                     (word.length() > 40 ? word.substring(0, 40) + "..." : word) + " is not a valid EDN value");
         }
         return texts.shared(value.text());

@@ -17,6 +17,7 @@ final class Characters {
 
     private static final int LONGEST_LINE = 1 << 24;
 
+    private static final int MOST_DIGITS = 18;
     private static final int NO_MARK = -1;
     private static final int MOST_KEPT = 2 * LONGEST_LINE;
     private static final boolean[] DELIMITERS = delimiters();
@@ -69,7 +70,7 @@ final class Characters {
     }
 
     private static boolean isDelimiter(char c) {
-        return c < 128 ? DELIMITERS[c] : c == 0xA0 || c == 0xFEFF;
+        return c < 128 ? DELIMITERS[c] : isBlank(c);
     }
 
     int line() {
@@ -138,9 +139,10 @@ final class Characters {
         int length = 0;
         int hash = 0;
         do {
+            char[] chars = buffer;
             int end = from + length;
-            while (end < to && !isDelimiter(buffer[end])) {
-                hash = 31 * hash + buffer[end++];
+            for (int last = to; end < last && !isDelimiter(chars[end]); end++) {
+                hash = 31 * hash + chars[end];
             }
             length = end - from;
             if (length > LONGEST) {
@@ -158,19 +160,73 @@ final class Characters {
         return wordHash;
     }
 
-    /** Consumes the word if it comes next and ends within the buffer. */
-    boolean takeWord(char[] word) {
-        int end = from + word.length;
-        if (end >= to || !isDelimiter(buffer[end])) {
+    /** Consumes a text without line ends if it comes next, and if a value begins directly after it within the buffer. */
+    boolean takeBeforeValue(char[] text) {
+        char[] chars = buffer;
+        int start = from;
+        int end = start + text.length;
+        if (end >= to) {
             return false;
         }
-        for (int i = 0; i < word.length; i++) {
-            if (buffer[from + i] != word[i]) {
+        for (int i = 0; i < text.length; i++) {
+            if (chars[start + i] != text[i]) {
                 return false;
             }
         }
+        char next = chars[end];
+        if (isBlank(next) || next == ';' || next == '#' || next == '}') {
+            return false;
+        }
         from = end;
         return true;
+    }
+
+    /** Returns true if the characters consumed since a position are all in this line, and still in the buffer. */
+    boolean keepsSince(int ofLine, int column) {
+        return ofLine == line && column() - column <= from;
+    }
+
+    /** Returns the characters consumed since a column for which {@link #keepsSince} is true. */
+    char[] since(int column) {
+        return Arrays.copyOfRange(buffer, from - (column() - column), from);
+    }
+
+    /** Consumes a word of at most 18 digits that ends within the buffer, and returns its value; otherwise returns -1. */
+    long takeDigits() {
+        char[] chars = buffer;
+        int last = Math.min(to - 1, from + MOST_DIGITS);
+        int end = from;
+        long number = 0;
+        for (; end < last && chars[end] >= '0' && chars[end] <= '9'; end++) {
+            number = number * 10 + (chars[end] - '0');
+        }
+        if (end == from || !isDelimiter(chars[end])) {
+            return -1;
+        }
+        from = end;
+        return number;
+    }
+
+    /**
+     * Returns the length up to the bracket that seems to close the one that comes next, as {@link #wordLength} does for a
+     * word; 0 if it is not near, or not within the buffer. Brackets in strings are counted too.
+     */
+    int vectorLength() {
+        char[] chars = buffer;
+        int last = Math.min(to, from + WordCache.LONGEST);
+        int hash = 0;
+        int depth = 0;
+        for (int i = from; i < last; i++) {
+            char c = chars[i];
+            hash = 31 * hash + c;
+            if (c == '[') {
+                depth++;
+            } else if (c == ']' && --depth == 0) {
+                wordHash = hash;
+                return i + 1 - from;
+            }
+        }
+        return 0;
     }
 
     /** Returns the length of the rest of the line, without its end, as {@link #wordLength} does for a word. */
@@ -231,14 +287,23 @@ final class Characters {
      * Consumes the string that starts with this quote and returns its value, if it has no escapes and ends within the
      * buffer; otherwise returns null.
      */
-    EdnValue plainString(WordCache strings) throws IOException, HistoryFormatException {
+    EdnValue plainString(WordCache strings) {
         int start = from + 1;
         int hash = 0;
         for (int i = start; i < to; i++) {
             char c = buffer[i];
             if (c == '"') {
                 from = i + 1;
-                return strings.valueOf(buffer, start, i - start, hash);
+                int slot = strings.slot(hash);
+                EdnValue known = strings.get(slot, buffer, start, i - start);
+                return known != null
+                        ? known
+                        : strings.put(
+                                slot,
+                                buffer,
+                                start,
+                                i - start,
+                                EdnValue.Quoted.of(new String(buffer, start, i - start)));
             }
             hash = 31 * hash + c;
             if (c == '\\' || endsLine(c)) {

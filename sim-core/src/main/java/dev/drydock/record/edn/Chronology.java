@@ -36,10 +36,7 @@ final class Chronology {
         if (byIndex == null) {
             log.times.requireUsable();
         }
-        int untimed = IntStream.range(0, log.size())
-                .filter(event -> !log.times.has(event) && log.type(event) != EventType.INFO)
-                .findFirst()
-                .orElse(-1);
+        int untimed = firstUntimed();
         timed = untimed < 0 && log.size() > 0 && log.times.isUsable();
         times = new long[log.size()];
         sorted = timed && byIndex == null && (log.ofWholeOperations || !ascends());
@@ -49,7 +46,7 @@ final class Chronology {
             noteTies();
             return;
         }
-        order = byIndex != null ? byIndex : IntStream.range(0, log.size()).toArray();
+        order = byIndex != null ? byIndex : inOrderOfLines();
         if (log.times.isUsable() && (byIndex != null || !timed)) {
             checkAgainstTimes(byIndex == null ? untimed : -1);
         }
@@ -66,10 +63,34 @@ final class Chronology {
         }
     }
 
+    /** Returns the first event that needs a time and has none, or -1. */
+    private int firstUntimed() {
+        int event = log.times.nextWithout(0);
+        while (event < log.size() && log.type(event) == EventType.INFO) {
+            event = log.times.nextWithout(event + 1);
+        }
+        return event < log.size() ? event : -1;
+    }
+
+    private int[] inOrderOfLines() {
+        int[] events = new int[log.size()];
+        for (int event = 0; event < events.length; event++) {
+            events[event] = event;
+        }
+        return events;
+    }
+
     /** Returns null if not all events have an index of their own. */
     private int[] byIndex() {
         if (!log.isIndexed() || log.ofWholeOperations) {
             return null;
+        }
+        int inOrder = 1;
+        while (inOrder < log.size() && log.index(inOrder - 1) < log.index(inOrder)) {
+            inOrder++;
+        }
+        if (inOrder >= log.size()) {
+            return inOrderOfLines();
         }
         int[] found = ascending(log::index);
         for (int i = 1; i < found.length; i++) {
@@ -145,11 +166,11 @@ final class Chronology {
      * @param untimed an event without a time; negative if the indexes decide
      */
     private void checkAgainstTimes(int untimed) throws HistoryFormatException {
-        Map<Integer, Integer> open = new HashMap<>();
+        OpenEvents open = new OpenEvents();
         int latest = -1;
         for (int event : order) {
             if (log.type(event) == EventType.INVOKE) {
-                open.put(log.process(event), event);
+                open.replace(log.process(event), event);
                 continue;
             }
             if (latest >= 0 && log.times.has(event) && log.times.of(event) < log.times.of(latest)) {
@@ -165,8 +186,10 @@ final class Chronology {
                                 + "; remove :index if the times are right.");
                 return;
             }
-            Integer begun = open.remove(log.process(event));
-            if (begun != null && log.times.has(begun) && (latest < 0 || log.times.of(begun) > log.times.of(latest))) {
+            int begun = open.replace(log.process(event), OpenEvents.NONE);
+            if (begun != OpenEvents.NONE
+                    && log.times.has(begun)
+                    && (latest < 0 || log.times.of(begun) > log.times.of(latest))) {
                 latest = begun;
             }
         }

@@ -1,71 +1,82 @@
 package dev.drydock.record.edn;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
 /** Arrays that grow without copying. A stretch that holds only zeros or nulls takes no memory. */
 final class Columns {
     private static final int BITS = 12;
     private static final int LENGTH = 1 << BITS;
+    private static final int MASK = LENGTH - 1;
 
     private Columns() {}
 
-    private static <C> C chunk(List<C> chunks, int row) {
-        return row >> BITS < chunks.size() ? chunks.get(row >> BITS) : null;
-    }
-
-    private static <C> C put(List<C> chunks, int row, C chunk) {
-        while (chunks.size() <= row >> BITS) {
-            chunks.add(null);
-        }
-        chunks.set(row >> BITS, chunk);
-        return chunk;
-    }
-
     static final class Ints {
-        private final List<int[]> chunks = new ArrayList<>();
+        private int[][] chunks = new int[0][];
 
         void set(int row, int value) {
-            int[] chunk = chunk(chunks, row);
-            if (chunk != null || value != 0) {
-                (chunk == null ? put(chunks, row, new int[LENGTH]) : chunk)[row % LENGTH] = value;
+            int chunk = row >> BITS;
+            if (chunk >= chunks.length) {
+                chunks = Arrays.copyOf(chunks, 2 * chunk + 1);
             }
+            if (chunks[chunk] == null) {
+                if (value == 0) {
+                    return;
+                }
+                chunks[chunk] = new int[LENGTH];
+            }
+            chunks[chunk][row & MASK] = value;
         }
 
         int get(int row) {
-            int[] chunk = chunk(chunks, row);
-            return chunk == null ? 0 : chunk[row % LENGTH];
+            int[] chunk = row >> BITS < chunks.length ? chunks[row >> BITS] : null;
+            return chunk == null ? 0 : chunk[row & MASK];
         }
     }
 
     static final class Longs {
-        private final Ints low = new Ints();
-        private final Ints high = new Ints();
+        private long[][] chunks = new long[0][];
 
         void set(int row, long value) {
-            low.set(row, (int) value);
-            high.set(row, (int) (value >> Integer.SIZE));
+            int chunk = row >> BITS;
+            if (chunk >= chunks.length) {
+                chunks = Arrays.copyOf(chunks, 2 * chunk + 1);
+            }
+            if (chunks[chunk] == null) {
+                if (value == 0) {
+                    return;
+                }
+                chunks[chunk] = new long[LENGTH];
+            }
+            chunks[chunk][row & MASK] = value;
         }
 
         long get(int row) {
-            return (long) high.get(row) << Integer.SIZE | Integer.toUnsignedLong(low.get(row));
+            long[] chunk = row >> BITS < chunks.length ? chunks[row >> BITS] : null;
+            return chunk == null ? 0 : chunk[row & MASK];
         }
     }
 
     static final class Of<T> {
-        private final List<Object[]> chunks = new ArrayList<>();
+        private Object[][] chunks = new Object[0][];
 
         void set(int row, T value) {
-            Object[] chunk = chunk(chunks, row);
-            if (chunk != null || value != null) {
-                (chunk == null ? put(chunks, row, new Object[LENGTH]) : chunk)[row % LENGTH] = value;
+            int chunk = row >> BITS;
+            if (chunk >= chunks.length) {
+                chunks = Arrays.copyOf(chunks, 2 * chunk + 1);
             }
+            if (chunks[chunk] == null) {
+                if (value == null) {
+                    return;
+                }
+                chunks[chunk] = new Object[LENGTH];
+            }
+            chunks[chunk][row & MASK] = value;
         }
 
         @SuppressWarnings("unchecked")
         T get(int row) {
-            Object[] chunk = chunk(chunks, row);
-            return chunk == null ? null : (T) chunk[row % LENGTH];
+            Object[] chunk = row >> BITS < chunks.length ? chunks[row >> BITS] : null;
+            return chunk == null ? null : (T) chunk[row & MASK];
         }
     }
 }

@@ -30,7 +30,8 @@ final class EdnNumber {
         if (isPlain(word)) {
             return word;
         }
-        return word.length() > LONGEST_NUMBER ? null : number(word);
+        // The values of Drydock's own histories have colons, and need no patterns.
+        return word.length() > LONGEST_NUMBER || word.indexOf(':') >= 0 ? null : number(word);
     }
 
     /** Returns true for digits without a sign or leading zero, which is the most frequent case. */
@@ -41,6 +42,17 @@ final class EdnNumber {
             }
         }
         return word.charAt(0) != '0' || word.length() == 1;
+    }
+
+    /** Returns the value of up to nine digits without a leading zero; -1 for any other text. */
+    static int small(String word) {
+        int length = word.length();
+        int number = length == 0 || length > 9 ? -1 : 0;
+        for (int i = 0; i < length && number >= 0; i++) {
+            char c = word.charAt(i);
+            number = isDigit(c) && (i == 0 || number > 0) ? 10 * number + (c - '0') : -1;
+        }
+        return number;
     }
 
     private static boolean isDigit(char c) {

@@ -14,12 +14,21 @@ final class EdnReader {
     private static final int MAX_DEPTH = 64;
 
     private final Characters in;
-    private final WordCache words = new WordCache(this::word);
-    private final WordCache strings = new WordCache(EdnValue.Quoted::of);
+    private final WordCache words;
+    private final WordCache strings;
+    private final WordCache vectors;
+
+    /** Number of unreadable words so far. Each has its position, so a vector that contains one cannot be shared. */
+    private int unreadable;
+
     private boolean json;
 
     EdnReader(Characters in) {
         this.in = in;
+        int slots = in.buffer().length / 4;
+        words = new WordCache(slots);
+        strings = new WordCache(slots);
+        vectors = new WordCache(slots);
     }
 
     /** Returns the next value, or null at the end of the text. */
@@ -62,7 +71,7 @@ final class EdnReader {
         int c = skip();
         return switch (c) {
             case Characters.END -> null;
-            case '[' -> new EdnValue.Sequence(elements(']', depth));
+            case '[' -> depth == 0 ? sharedVector() : new EdnValue.Sequence(elements(']', depth));
             case '(' -> new EdnValue.Sequence(elements(')', depth));
             case '{' -> new EdnValue.Mapping(entries(depth));
             case ']', ')', '}' -> throw new HistoryFormatException(in.place(), "unmatched " + (char) c);
@@ -104,6 +113,23 @@ final class EdnReader {
         return value;
     }
 
+    /** Reads a vector, or returns the value that the same text had a short while ago. */
+    private EdnValue sharedVector() throws IOException, HistoryFormatException {
+        int length = in.vectorLength();
+        int slot = vectors.slot(in.wordHash());
+        EdnValue known = vectors.get(slot, in.buffer(), in.position(), length);
+        if (known != null) {
+            in.advance(length);
+            return known;
+        }
+        int line = in.line();
+        int column = in.column();
+        int before = unreadable;
+        EdnValue vector = new EdnValue.Sequence(elements(']', 0));
+        boolean fits = unreadable == before && in.keepsSince(line, column) && in.column() - column == length;
+        return fits ? vectors.put(slot, in.buffer(), in.position() - length, length, vector) : vector;
+    }
+
     private List<EdnValue> elements(int closing, int depth) throws IOException, HistoryFormatException {
         TextPlace opened = in.place();
         in.take();
@@ -112,7 +138,7 @@ final class EdnReader {
             elements.add(required(next(within(depth, opened)), opened));
         }
         in.take();
-        return List.copyOf(elements);
+        return elements.size() == 2 ? List.of(elements.get(0), elements.get(1)) : List.copyOf(elements);
     }
 
     private Map<EdnValue, EdnValue> entries(int depth) throws IOException, HistoryFormatException {
@@ -181,13 +207,20 @@ final class EdnReader {
 
     private EdnValue token() throws IOException, HistoryFormatException {
         int length = in.wordLength();
-        char first = in.buffer()[in.position()];
-        if (first < ' ') {
-            throw new HistoryFormatException(in.place(), "a control character: this is not a text file");
-        }
-        EdnValue value = words.valueOf(in.buffer(), in.position(), length, in.wordHash());
-        if (value instanceof EdnValue.Unreadable unreadable) {
-            value = new EdnValue.Unreadable(unreadable.edn(), in.place());
+        char[] buffer = in.buffer();
+        int from = in.position();
+        int slot = words.slot(in.wordHash());
+        EdnValue value = words.get(slot, buffer, from, length);
+        if (value == null) {
+            if (buffer[from] < ' ') {
+                throw new HistoryFormatException(in.place(), "a control character: this is not a text file");
+            }
+            value = word(new String(buffer, from, length));
+            if (value instanceof EdnValue.Unreadable) {
+                unreadable++;
+            } else {
+                words.put(slot, buffer, from, length, value);
+            }
         }
         in.advance(length);
         return value;
@@ -197,14 +230,14 @@ final class EdnReader {
         // Clojure's quote marks have no effect here: 'a is a.
         String word = quoted.charAt(0) == '\'' ? quoted.replaceFirst("^'+", "") : quoted;
         if (word.isEmpty()) {
-            return new EdnValue.Unreadable(quoted, null);
+            return new EdnValue.Unreadable(quoted, in.place());
         }
         if (word.charAt(0) == ':') {
             return EdnValue.Keyword.of(word);
         }
         if (EdnNumber.beginsLikeOne(word)) {
             String number = EdnNumber.canonical(word);
-            return number == null ? new EdnValue.Unreadable(word, null) : new EdnValue.Scalar(number);
+            return number == null ? new EdnValue.Unreadable(word, in.place()) : new EdnValue.Scalar(number);
         }
         return switch (word) {
             case "nil" -> EdnValue.Scalar.NIL;

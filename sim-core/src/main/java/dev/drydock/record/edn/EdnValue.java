@@ -63,6 +63,11 @@ sealed interface EdnValue {
             return new Keyword(edn, simple, Field.named(simple));
         }
 
+        @Override
+        public String name() {
+            return simpleName;
+        }
+
         /** Returns true if it has a namespace. */
         boolean qualified() {
             return simpleName.length() + 1 < edn.length();
@@ -121,6 +126,10 @@ sealed interface EdnValue {
         return this instanceof Scalar scalar && scalar.edn().equals("false");
     }
 
+    default boolean isRefusal() {
+        return this instanceof Scalar scalar && scalar.edn().equals(Scalar.REFUSED.edn());
+    }
+
     default boolean isBoolean() {
         return this instanceof Scalar scalar && (isFalse() || scalar.edn().equals("true"));
     }
@@ -136,9 +145,6 @@ sealed interface EdnValue {
 
     /** Returns a keyword's name without colon and namespace, a symbol's name, or the text of any other value. */
     default String name() {
-        if (this instanceof Keyword keyword) {
-            return keyword.simpleName();
-        }
         return this instanceof Symbol ? edn() : text();
     }
 }

@@ -50,12 +50,15 @@ final class EventDecoder {
         } else {
             addEvent(draft);
         }
-        draft.unused.forEach(log.notes::ignores);
+        if (!draft.unused.isEmpty()) {
+            draft.unused.forEach(log.notes::ignores);
+        }
     }
 
     /** Jepsen names only its nemesis by a keyword, and gives its events the type :info. Others name clients so. */
     private boolean isOfNemesis(RawOperation draft) {
         return draft.process != null
+                && !(draft.process instanceof EdnValue.Scalar)
                 && (draft.process.name().equals("nemesis")
                         || (draft.process instanceof EdnValue.Keyword
                                 && !names.containsKey(draft.process.text())
@@ -128,25 +131,15 @@ final class EventDecoder {
             draft.value = EdnValue.Scalar.REFUSED;
         }
         String function = vocabulary.interpret(draft, type);
-        log.add(
-                new ClientEvent(
-                        draft.line,
-                        draft.column,
-                        type,
-                        process,
-                        function,
-                        draft.key,
-                        draft.value,
-                        draft.error,
-                        draft.index),
-                draft);
+        log.add(draft, type, process, function);
     }
 
     /** Returns the process's number, or a unique negative number if the process has a name instead. */
     private int number(EdnValue process) {
         String text = process instanceof EdnValue.Quoted quoted ? quoted.content() : process.text();
-        if (!text.isEmpty() && text.length() < 10 && EdnNumber.isPlain(text)) {
-            return Integer.parseInt(text);
+        int number = EdnNumber.small(text);
+        if (number >= 0) {
+            return number;
         }
         return names.computeIfAbsent(text, name -> {
             log.processNames.add(ReadingNotes.brief(name));

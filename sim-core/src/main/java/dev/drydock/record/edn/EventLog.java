@@ -27,24 +27,25 @@ final class EventLog {
     private final Columns.Of<String> errors = new Columns.Of<>();
     private final Columns.Longs indexes = new Columns.Longs();
     private final BitSet indexed = new BitSet();
-    private final Recent<EdnValue> recentValues = new Recent<>();
+    private final Recent<EdnValue> recentMaps = new Recent<>();
     private final Recent<String> recentErrors = new Recent<>();
     private int size;
 
-    void add(ClientEvent event, RawOperation source) {
-        lines.set(size, event.line());
-        indents.set(size, event.column() - 1);
-        types.set(size, event.type());
-        processes.set(size, event.process());
-        functions.set(size, event.function());
-        keys.set(size, event.key());
-        values.set(size, recentValues.shared(event.value()));
-        errors.set(size, recentErrors.shared(event.error()));
-        if (event.index() != ClientEvent.UNKNOWN) {
-            indexes.set(size, event.index());
+    /** Adds an event; the arguments are described in {@link ClientEvent}. */
+    void add(RawOperation draft, EventType type, int process, String function) {
+        lines.set(size, draft.line);
+        indents.set(size, draft.column - 1);
+        types.set(size, type);
+        processes.set(size, process);
+        functions.set(size, function);
+        keys.set(size, draft.key);
+        values.set(size, draft.value instanceof EdnValue.Mapping ? recentMaps.shared(draft.value) : draft.value);
+        errors.set(size, recentErrors.shared(draft.error));
+        if (draft.index != ClientEvent.UNKNOWN) {
+            indexes.set(size, draft.index);
             indexed.set(size);
         }
-        times.set(size++, source.time, source);
+        times.set(size++, draft.time, draft);
     }
 
     int size() {

@@ -65,8 +65,13 @@ final class EventTimes {
         return given.get(event);
     }
 
+    /** Returns the first event from this one on that has no time. */
+    int nextWithout(int event) {
+        return given.nextClearBit(event);
+    }
+
     long of(int event) {
-        return scaled(wholes.get(event), billionths.get(event));
+        return fractions ? scaled(wholes.get(event), billionths.get(event)) : wholes.get(event);
     }
 
     /** Returns the time of an event that is no client's on the same scale; 0 if it has none that fits. */

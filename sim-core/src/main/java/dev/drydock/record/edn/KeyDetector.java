@@ -17,17 +17,16 @@ final class KeyDetector {
     private boolean otherOfOne;
     private boolean otherOfPair;
 
-    /** Looks at an invocation. */
-    void add(ClientEvent event) {
-        RegisterFunction function = RegisterFunction.of(event);
-        named |= event.key() != null;
+    /** Looks at an invocation; its key and its value may be null. */
+    void add(RegisterFunction function, EdnValue key, EdnValue value) {
+        named |= key != null;
         if (function == RegisterFunction.DELETE) {
             return;
         }
-        List<EdnValue> pair = event.key() == null ? pair(event.value()) : null;
+        List<EdnValue> pair = key == null ? pair(value) : null;
         if (function == RegisterFunction.READ) {
             boolean version = isUnknownVersion(pair);
-            versioned |= version || isUnknownVersion(event.value()) || (pair != null && isUnknownVersion(pair.get(1)));
+            versioned |= version || isUnknownVersion(value) || (pair != null && isUnknownVersion(pair.get(1)));
             readOfKey |= !version && pair != null && (pair.get(1).isNil() || isUnknownVersion(pair.get(1)));
             readOfPair |= !version && pair != null;
             readOfOne |= version || pair == null;
@@ -64,7 +63,7 @@ final class KeyDetector {
         if (value == null) {
             return null;
         }
-        EdnValue bare = value.bare();
+        EdnValue bare = value instanceof EdnValue.Tagged ? value.bare() : value;
         if (bare instanceof EdnValue.Sequence tuple && tuple.elements().size() == 2) {
             return tuple.elements();
         }

@@ -10,7 +10,6 @@ import java.util.function.Function;
 /** Reads the maps of a history. Fields that are not needed are skipped without decoding them. */
 final class OperationReader {
     private static final int MOST_REMEMBERED = 16;
-    private static final int MOST_DIGITS = 18;
     private static final Set<String> NO_ERRORS = Set.of("nil", "null", "false", "\"\"");
     private static final int MOST_NAMES = 1000;
 
@@ -23,14 +22,23 @@ final class OperationReader {
     private int plain;
     /** The fields that were given by another name, as bits. */
     private int others;
-    /** Number of keys read in this operation. */
-    private int keys;
-    /** The last key read at each position. */
-    private final EdnValue.Keyword[] usualKeys = new EdnValue.Keyword[MOST_REMEMBERED];
+    /** The last key at each position. Most files keep the same order, and the same blanks. */
+    private final Key[] usualKeys = new Key[MOST_REMEMBERED];
 
-    private final char[][] usualWords = new char[MOST_REMEMBERED][];
+    /** The text from the end of the value before each of these keys to the start of its own; null if it cannot be reused. */
+    private final char[][] usualTexts = new char[MOST_REMEMBERED][];
+
     /** The field for each key that is not Jepsen's. */
     private final Map<EdnValue, Optional<Field>> aliases = new HashMap<>();
+
+    /**
+     * A key of an operation.
+     *
+     * @param field null if the value is not needed
+     * @param exact true if it is the plain name of the field
+     * @param colon true if the colon of JSON followed it
+     */
+    private record Key(String text, Field field, boolean exact, boolean colon) {}
 
     OperationReader(Characters in, EdnReader edn) {
         this.in = in;
@@ -42,74 +50,76 @@ final class OperationReader {
         draft.begin(in);
         plain = 0;
         others = 0;
-        keys = 0;
         in.take();
-        int c = edn.skip();
-        while (c != '}') {
-            Field field = key(c);
-            c = edn.skip();
-            if (c == '}') {
-                throw new HistoryFormatException(draft.place(), "the map that starts here has a key without a value");
-            }
+        int number = 0;
+        for (Key key = nextKey(number); key != null; key = nextKey(++number)) {
+            Field field = key.field();
             if (field == null) {
+                draft.unused.add(key.text());
+            }
+            if (field == null || (!key.exact() && ((plain | others) & field.bit) != 0)) {
                 ValueSkipper.skip(in, draft.place());
             } else {
+                plain |= key.exact() ? field.bit : 0;
+                others |= key.exact() ? 0 : field.bit;
                 read(field);
             }
-            c = edn.skip();
         }
         in.take();
         return draft;
     }
 
-    /**
-     * Consumes a key and returns its field; null if the value is not needed. First tries the key that the previous
-     * operation had at this position, because most files keep the same order.
-     */
-    private Field key(int first) throws IOException, HistoryFormatException {
-        int number = keys++;
-        if (number < MOST_REMEMBERED) {
-            EdnValue.Keyword usual = usualKeys[number];
-            if (usual != null && (plain & usual.field().bit) == 0 && in.takeWord(usualWords[number])) {
-                plain |= usual.field().bit;
-                return usual.field();
-            }
+    /** Consumes everything before the next value, and returns its key; null at the end of the map. */
+    private Key nextKey(int number) throws IOException, HistoryFormatException {
+        char[] usual = number < MOST_REMEMBERED ? usualTexts[number] : null;
+        if (usual != null && !isDuplicate(usualKeys[number]) && in.takeBeforeValue(usual)) {
+            return usualKeys[number];
         }
         int line = in.line();
         int column = in.column();
+        int first = edn.skip();
+        if (first == '}') {
+            return null;
+        }
+        TextPlace place = in.place();
+        Key key = key(first);
+        if (isDuplicate(key)) {
+            throw new HistoryFormatException(place, "duplicate key " + key.text() + " in a map");
+        }
+        if (edn.skip() == '}') {
+            throw new HistoryFormatException(draft.place(), "the map that starts here has a key without a value");
+        }
+        if (number < MOST_REMEMBERED && in.keepsSince(line, column)) {
+            char[] text = in.since(column);
+            char last = text[text.length - 1];
+            usualKeys[number] = key;
+            usualTexts[number] = isUnambiguous(key, first, last) ? text : null;
+        }
+        return key;
+    }
+
+    /** Returns true if a text with these ends means this key, whatever follows it. */
+    private static boolean isUnambiguous(Key key, int first, char last) {
+        return first == '"' ? key.colon() && (last == ':' || last == ' ') : last == ' ';
+    }
+
+    private boolean isDuplicate(Key key) {
+        return key.exact() && (plain & key.field().bit) != 0;
+    }
+
+    private Key key(int first) throws IOException, HistoryFormatException {
         EdnValue key = edn.needed(draft);
-        Field field = null;
-        boolean exact = true;
         if (key instanceof EdnValue.Keyword keyword) {
-            field = keyword.field();
-            exact = !keyword.qualified();
-            if (number < MOST_REMEMBERED && field != null && exact) {
-                usualKeys[number] = keyword;
-                usualWords[number] = keyword.edn().toCharArray();
-            }
-            if (field == null) {
-                exact = false;
-                field = alias(key, Field::beyondJepsen);
-            }
-        } else if (first == '"') {
-            edn.takeColon();
-            field = Field.named(key.text());
-            exact = field != null;
-            field = exact ? field : alias(key, Field::alias);
+            return keyword.field() == null
+                    ? new Key(key.text(), alias(key, Field::beyondJepsen), false, false)
+                    : new Key(key.text(), keyword.field(), !keyword.qualified(), false);
         }
-        if (field == null) {
-            draft.unused.add(key.text());
-            return null;
+        if (first != '"') {
+            return new Key(key.text(), null, false, false);
         }
-        if (exact && (plain & field.bit) != 0) {
-            throw new HistoryFormatException(new TextPlace(line, column), "duplicate key " + key.text() + " in a map");
-        }
-        if (!exact && ((plain | others) & field.bit) != 0) {
-            return null;
-        }
-        plain |= exact ? field.bit : 0;
-        others |= exact ? 0 : field.bit;
-        return field;
+        boolean colon = edn.takeColon();
+        Field field = Field.named(key.text());
+        return new Key(key.text(), field == null ? alias(key, Field::alias) : field, field != null, colon);
     }
 
     private Field alias(EdnValue key, Function<String, Field> lookUp) {
@@ -138,11 +148,7 @@ final class OperationReader {
             case TIME -> draft.time = time();
             case START -> draft.start = time();
             case END -> draft.end = time();
-            case INDEX -> {
-                GivenTime number = time();
-                boolean whole = number.kind() == GivenTime.Kind.NUMBER && number.billionths() == 0;
-                draft.index = whole ? number.whole() : ClientEvent.UNKNOWN;
-            }
+            case INDEX -> draft.index = index();
             case INPUT -> draft.input = edn.needed(draft);
             case OUTPUT -> draft.output = edn.needed(draft);
             case STATUS -> draft.status = edn.needed(draft);
@@ -150,22 +156,20 @@ final class OperationReader {
         }
     }
 
+    private long index() throws IOException, HistoryFormatException {
+        long digits = in.takeDigits();
+        if (digits >= 0) {
+            return digits;
+        }
+        GivenTime number = time();
+        return number.kind() == GivenTime.Kind.NUMBER && number.billionths() == 0
+                ? number.whole()
+                : ClientEvent.UNKNOWN;
+    }
+
     /** Consumes a time. Most are plain digits, which need no parser. */
     private GivenTime time() throws IOException, HistoryFormatException {
-        int length = in.wordLength();
-        char[] text = in.buffer();
-        int from = in.position();
-        boolean plain = length > 0 && length <= MOST_DIGITS;
-        long number = 0;
-        for (int i = 0; plain && i < length; i++) {
-            int digit = text[from + i] - '0';
-            plain = digit >= 0 && digit <= 9;
-            number = number * 10 + digit;
-        }
-        if (!plain) {
-            return GivenTime.parse(ValueSkipper.text(in, draft.place()));
-        }
-        in.advance(length);
-        return GivenTime.of(number);
+        long digits = in.takeDigits();
+        return digits >= 0 ? GivenTime.of(digits) : GivenTime.parse(ValueSkipper.text(in, draft.place()));
     }
 }

@@ -64,17 +64,17 @@ final class PairedEvents {
     }
 
     private void match() throws HistoryFormatException {
-        Map<Integer, Integer> open = new HashMap<>();
+        OpenEvents open = new OpenEvents();
         for (int event : chronology.order) {
             if (log.type(event) == EventType.INVOKE) {
-                Integer before = open.put(log.process(event), event);
-                if (before != null) {
+                int before = open.replace(log.process(event), event);
+                if (before != OpenEvents.NONE) {
                     throw unmatched(
                             event, "starts an operation before that of line " + log.line(before) + " is completed");
                 }
             } else {
-                Integer begun = open.remove(log.process(event));
-                if (begun == null) {
+                int begun = open.replace(log.process(event), OpenEvents.NONE);
+                if (begun == OpenEvents.NONE) {
                     throw unmatched(event, "completes an operation that it has not started");
                 }
                 completions[begun] = event;

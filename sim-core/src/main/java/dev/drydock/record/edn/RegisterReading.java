@@ -12,15 +12,19 @@ final class RegisterReading implements Vocabulary {
     private static final String TRANSACTION = "txn";
 
     private final HistoryForm form;
+    private final boolean[] allowed = new boolean[RegisterFunction.values().length];
     private final List<Operation> operations = new ArrayList<>();
     private final List<Operation> failed = new ArrayList<>();
-    private final Recent<Action> actions = new Recent<>();
+    private final KeyDetector evidence = new KeyDetector();
 
     /** True if the lines have no function, which is optional in histories of transactions. */
     private boolean nameless;
 
     RegisterReading(HistoryForm form) {
         this.form = form;
+        for (RegisterFunction function : RegisterFunction.values()) {
+            allowed[function.ordinal()] = function.isAmong(form.functions());
+        }
     }
 
     @Override
@@ -41,10 +45,13 @@ final class RegisterReading implements Vocabulary {
         if (type == EventType.INVOKE && function == RegisterFunction.READ) {
             requireOneKey(draft);
         }
-        if (function == null ? !name.equals(TRANSACTION) : !function.isAmong(form.functions())) {
+        if (function == null ? !name.equals(TRANSACTION) : !allowed[function.ordinal()]) {
             throw new HistoryFormatException(
                     draft.functionPlace(),
                     RegisterFunction.refusal(nameless ? name : draft.function.text(), name, form.functions()));
+        }
+        if (type == EventType.INVOKE) {
+            evidence.add(function, draft.key, draft.value);
         }
         return function == null ? null : function.name();
     }
@@ -63,8 +70,6 @@ final class RegisterReading implements Vocabulary {
 
     RecordedHistory history(EventLog log) throws HistoryFormatException {
         PairedEvents events = new PairedEvents(log);
-        KeyDetector evidence = new KeyDetector();
-        events.invocations(evidence::add);
         HistoryForm found = new HistoryForm(form.functions(), form.keyed() || evidence.keyed());
         ActionDecoder meaning = new ActionDecoder(found.keyed(), evidence.versioned(), log.notes);
         HistorySource source = events.convert(pair -> add(pair, meaning, log.notes));
@@ -77,7 +82,7 @@ final class RegisterReading implements Vocabulary {
         if (function == RegisterFunction.NOTHING) {
             return null;
         }
-        Action action = actions.shared(meaning.action(pair.invocation(), pair.completion()));
+        Action action = meaning.action(pair.invocation(), pair.completion());
         Outcome outcome = pair.outcome() == Outcome.OK
                 ? meaning.outcome(action, pair.invocation(), pair.completion())
                 : pair.outcome();

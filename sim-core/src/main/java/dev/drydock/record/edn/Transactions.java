@@ -19,7 +19,7 @@ final class Transactions {
     static boolean looksLikeOne(EdnValue value) {
         return value instanceof EdnValue.Sequence list
                 && !list.elements().isEmpty()
-                && list.elements().getFirst() instanceof EdnValue.Sequence first
+                && list.elements().get(0) instanceof EdnValue.Sequence first
                 && first.elements().size() == PARTS
                 && first.elements().getFirst() instanceof EdnValue.Keyword name
                 && RegisterFunction.named(name.simpleName()) != null;

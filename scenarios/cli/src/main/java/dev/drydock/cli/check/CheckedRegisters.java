@@ -98,10 +98,9 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, boolean 
         if (operations().isEmpty() && recorded.failed().isEmpty()) {
             notes.add("This history has no client operations, only events of the nemesis.");
         }
-        List<Operation> answered = operations().stream()
-                .filter(each -> each.outcome() == Outcome.OK)
-                .toList();
-        if (!answered.isEmpty() && answered.stream().allMatch(each -> each.action() instanceof Action.Write)) {
+        if (operations().stream().anyMatch(each -> each.outcome() == Outcome.OK)
+                && operations().stream()
+                        .allMatch(each -> each.outcome() != Outcome.OK || each.action() instanceof Action.Write)) {
             notes.add("No read or compare-and-set succeeded, so any order of the writes fits.");
         }
         return notes;
