@@ -116,13 +116,16 @@ final class KeyHistoryBuilder {
         EventOrder events =
                 new EventOrder(times(mandatory, Operation::invokedNanos), times(mandatory, Operation::completedNanos));
         List<Coded> all = new ArrayList<>(mandatory);
-        optional.stream().sorted(SWAPS_FIRST.thenComparingInt(this::kindOf)).forEach(all::add);
+        boolean ties = events.ties;
+        if (!optional.isEmpty()) {
+            optional.stream().sorted(SWAPS_FIRST.thenComparingInt(this::kindOf)).forEach(all::add);
+            ties |= optional.stream()
+                    .anyMatch(coded -> events.returnsAt(coded.source().invokedNanos()));
+        }
         int[] after = new int[all.size()];
         Arrays.fill(after, NONE);
         boolean[] special = new boolean[all.size()];
-        if (events.ties
-                || optional.stream()
-                        .anyMatch(coded -> events.returnsAt(coded.source().invokedNanos()))) {
+        if (ties) {
             chainProcesses(all, after, special);
         }
         int[] kind = new int[all.size()];

@@ -191,8 +191,11 @@ final class Characters {
         return Arrays.copyOfRange(buffer, from - (column() - column), from);
     }
 
-    /** Consumes a word of at most 18 digits that ends within the buffer, and returns its value; otherwise returns -1. */
-    long takeDigits() {
+    /** Consumes a word of at most 18 digits and returns its value; otherwise returns -1. */
+    long takeDigits() throws IOException, HistoryFormatException {
+        if (to - from <= MOST_DIGITS) {
+            wordLength();
+        }
         char[] chars = buffer;
         int last = Math.min(to - 1, from + MOST_DIGITS);
         int end = from;

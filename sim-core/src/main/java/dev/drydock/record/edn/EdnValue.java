@@ -76,6 +76,17 @@ sealed interface EdnValue {
 
     /** A vector or list; the two are equal if their elements are. */
     record Sequence(List<EdnValue> elements) implements EdnValue {
+        // Written out, because the generated methods take long to link, and nearly every history needs them.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Sequence sequence && elements.equals(sequence.elements);
+        }
+
+        @Override
+        public int hashCode() {
+            return elements.hashCode();
+        }
+
         @Override
         public String edn() {
             return elements.stream().map(EdnValue::edn).collect(Collectors.joining(" ", "[", "]"));
