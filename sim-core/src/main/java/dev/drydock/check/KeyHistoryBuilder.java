@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -36,7 +35,6 @@ final class KeyHistoryBuilder {
     private final CheckOptions options;
     private final Map<String, Integer> values = new HashMap<>();
     private final Map<Long, Integer> kinds = new HashMap<>();
-    private final Function<Long, Integer> nextKind = key -> kinds.size();
 
     private KeyHistoryBuilder(CheckOptions options) {
         this.options = options;
@@ -163,11 +161,16 @@ final class KeyHistoryBuilder {
 
     private int kindOf(Coded coded) {
         long alike = ((long) coded.action() << 62) | ((long) coded.expected() << 31) | coded.value();
-        return kinds.computeIfAbsent(alike, nextKind);
+        return kind(alike);
     }
 
     /** Returns a separate kind for an operation in such a pair, because it cannot be exchanged with any other. */
     private int ownKind(int number) {
-        return kinds.computeIfAbsent(OWN_KIND | number, nextKind);
+        return kind(OWN_KIND | number);
+    }
+
+    private int kind(long description) {
+        Integer known = kinds.putIfAbsent(description, kinds.size());
+        return known == null ? kinds.size() - 1 : known;
     }
 }

@@ -51,20 +51,20 @@ final class ActionDecoder {
         String key = ONE_OBJECT;
         EdnValue value = invocation.value();
         if (invocation.key() != null) {
-            key = text(invocation.key(), invocation);
+            key = text(invocation.key());
         } else if (keyed
                 && function == RegisterFunction.DELETE
                 && value != null
                 && !value.isNil()
                 && KeyDetector.pair(value) == null) {
-            key = text(value, invocation);
+            key = text(value);
         } else if (keyed) {
             List<EdnValue> pair = KeyDetector.pair(value);
             if (pair == null) {
                 throw new HistoryFormatException(
                         invocation.place(), "this operation has no key; give it as :key or in :value [key value]");
             }
-            key = text(pair.get(0), invocation);
+            key = text(pair.get(0));
             value = pair.get(1);
         }
         value = withoutVersion(value);
@@ -77,11 +77,11 @@ final class ActionDecoder {
                 if (value == null) {
                     throw new HistoryFormatException(invocation.place(), "a write must have a :value");
                 }
-                yield new Action.Write(key, text(value, invocation));
+                yield new Action.Write(key, text(value));
             }
             case CAS -> {
                 List<EdnValue> pair = expectedAndNew(value, invocation);
-                yield new Action.Cas(key, text(pair.get(0), invocation), text(pair.get(1), invocation));
+                yield new Action.Cas(key, text(pair.get(0)), text(pair.get(1)));
             }
             case DELETE -> new Action.Write(key, EdnValue.Scalar.NIL.text());
             case NOTHING -> throw new IllegalStateException("an operation that does nothing has no action");
@@ -89,7 +89,7 @@ final class ActionDecoder {
     }
 
     private void requireKey(String key, ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
-        if (completion.key() != null && !text(completion.key(), completion).equals(key)) {
+        if (completion.key() != null && !text(completion.key()).equals(key)) {
             throw PairedEvents.another(invocation, completion);
         }
     }
@@ -104,7 +104,7 @@ final class ActionDecoder {
             return Outcome.OK;
         }
         List<EdnValue> pair = keyed && invocation.key() == null ? KeyDetector.pair(answer) : null;
-        if (pair != null && text(pair.get(0), completion).equals(action.key())) {
+        if (pair != null && text(pair.get(0)).equals(action.key())) {
             answer = pair.get(1);
         }
         answer = withoutVersion(answer);
@@ -151,13 +151,13 @@ final class ActionDecoder {
         if (keyed && invocation.key() == null) {
             // Some clients answer with the value only; the key is then that of the invocation.
             List<EdnValue> pair = KeyDetector.pair(value);
-            if (pair != null && !text(pair.get(0), completion).equals(key)) {
+            if (pair != null && !text(pair.get(0)).equals(key)) {
                 throw PairedEvents.another(invocation, completion);
             }
             value = pair == null ? value : pair.get(1);
         }
         value = withoutVersion(value);
-        return value.isNil() ? Optional.empty() : Optional.of(text(value, completion));
+        return value.isNil() ? Optional.empty() : Optional.of(text(value));
     }
 
     private EdnValue withoutVersion(EdnValue value) {
@@ -185,7 +185,7 @@ final class ActionDecoder {
         throw new HistoryFormatException(event.place(), "a cas must have a :value [expected new]");
     }
 
-    private String text(EdnValue value, ClientEvent event) throws HistoryFormatException {
+    private String text(EdnValue value) throws HistoryFormatException {
         if (value instanceof EdnValue.Scalar || value instanceof EdnValue.Quoted) {
             return value.text();
         }

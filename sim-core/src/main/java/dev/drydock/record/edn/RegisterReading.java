@@ -5,14 +5,16 @@ import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Reads a history as one of registers. */
 final class RegisterReading implements Vocabulary {
     private static final String TRANSACTION = "txn";
 
     private final HistoryForm form;
-    private final boolean[] allowed = new boolean[RegisterFunction.values().length];
+    private final Set<RegisterFunction> allowed = EnumSet.allOf(RegisterFunction.class);
     private final List<Operation> operations = new ArrayList<>();
     private final List<Operation> failed = new ArrayList<>();
     private final KeyDetector evidence = new KeyDetector();
@@ -22,9 +24,7 @@ final class RegisterReading implements Vocabulary {
 
     RegisterReading(HistoryForm form) {
         this.form = form;
-        for (RegisterFunction function : RegisterFunction.values()) {
-            allowed[function.ordinal()] = function.isAmong(form.functions());
-        }
+        allowed.removeIf(function -> !function.isAmong(form.functions()));
     }
 
     @Override
@@ -45,7 +45,7 @@ final class RegisterReading implements Vocabulary {
         if (type == EventType.INVOKE && function == RegisterFunction.READ) {
             requireOneKey(draft);
         }
-        if (function == null ? !name.equals(TRANSACTION) : !allowed[function.ordinal()]) {
+        if (function == null ? !name.equals(TRANSACTION) : !allowed.contains(function)) {
             throw new HistoryFormatException(
                     draft.functionPlace(),
                     RegisterFunction.refusal(nameless ? name : draft.function.text(), name, form.functions()));
