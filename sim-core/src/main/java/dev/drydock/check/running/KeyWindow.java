@@ -10,6 +10,7 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,7 @@ final class KeyWindow {
         Map<String, Operation> seen = unknown.seenBy(known);
         Optional<List<Operation>> order = order(seen);
         if (order.isEmpty()) {
-            List<Operation> all = with(unknown.since(Long.MIN_VALUE, Map.of()));
+            List<Operation> all = with(unknown.since(Long.MIN_VALUE, Collections.emptyMap()));
             all.addAll(failedWrites);
             abandoned = true;
             checksDue = 0;

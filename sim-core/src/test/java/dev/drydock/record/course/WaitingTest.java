@@ -54,7 +54,7 @@ class WaitingTest {
     void aSummaryChangesNoAnswer() {
         Random random = new Random(2);
         for (int round = 0; round < 300; round++) {
-            Window window = new Window(round % 2 * 500, 4_000, 1);
+            Window window = new Window(round % 2 * 500L, 4_000, 1);
             Waiting whole = new Waiting();
             Waiting summarized = new Waiting();
             long disturbance = -1;
