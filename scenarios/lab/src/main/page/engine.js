@@ -6,6 +6,15 @@ function canRunLab() {
       && WebAssembly.validate(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0, 1, 5, 1, 95, 1, 120, 0));
 }
 
+const MOST_WORKERS = 8;
+
+/** How many workers a run may use: one for each processor and GB of memory, or as many as ?workers= in the address says. */
+function workersOfRun(query = location.search, { hardwareConcurrency = 1, deviceMemory = 4 } = navigator) {
+  const asked = Number(new URLSearchParams(query).get('workers'));
+  return Number.isInteger(asked) && asked > 0 ? Math.min(asked, 4 * MOST_WORKERS)
+    : Math.max(1, Math.min(hardwareConcurrency, Math.floor(deviceMemory), MOST_WORKERS));
+}
+
 class LabError extends Error {
   constructor({ kind, message }) {
     super(message);
@@ -19,6 +28,11 @@ class Engine {
   #lastId = 0;
   #files = new Map();
   #ready = null;
+  #workers;
+
+  constructor(workers = workersOfRun()) {
+    this.#workers = workers;
+  }
 
   /** Loads the module; later calls return the same promise until the worker dies. */
   ready() {
@@ -27,15 +41,16 @@ class Engine {
   }
 
   async #start() {
-    const code = await Promise.all(['runtime.js', 'worker.js'].map(partText));
-    const address = URL.createObjectURL(new Blob(code.map(text => text + '\n'), { type: 'text/javascript' }));
+    const [runtime, worker, helper] = await Promise.all(['runtime.js', 'worker.js', 'helper.js'].map(partText));
+    const script = text => new Blob([runtime, '\n', text], { type: 'text/javascript' });
+    const address = URL.createObjectURL(script(worker));
     this.#worker = new Worker(address);
     this.#worker.onmessage = ({ data }) => this.#hear(data);
     this.#worker.onerror = event => {
       event.preventDefault();
       this.replace({ kind: 'broken', message: event.message || 'The worker ended.' });
     };
-    await this.#ask('load', [part('lab.wasm'), part('charts.json')]);
+    await this.#ask('load', [part('lab.wasm'), part('charts.json'), script(helper)]);
     URL.revokeObjectURL(address);
     for (const [name, text] of this.#files) {
       await this.#ask('put', [name, text]);
@@ -98,6 +113,6 @@ class Engine {
   /** Runs a scenario; the promise has its results. With early, one progress message has those of the first trials. */
   async run(yaml, choices, early, onProgress) {
     await this.ready();
-    return this.#ask('start', [yaml, choices, early], onProgress);
+    return this.#ask('start', [yaml, choices, early, this.#workers], onProgress);
   }
 }

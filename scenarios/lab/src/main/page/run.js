@@ -8,7 +8,7 @@ const SHORT_SECONDS = 60;
 class Pace {
   #start = null;
 
-  /** Seconds left, or null in the first two seconds; millis is the time that the worker has spent. */
+  /** Seconds left, or null in the first two seconds; millis is the time that the run has taken. */
   left(share, millis) {
     if (millis < 1000) {
       return null;
@@ -42,7 +42,7 @@ class Run {
     element('stop-after').addEventListener('click', () => {
       element('stop-after').disabled = true;
       element('question').hidden = true;
-      element('state').textContent = 'Stopping after this trial …';
+      element('state').textContent = 'Stopping after the current trials …';
       engine.call('stop', true);
     });
     element('stop-now').addEventListener('click', () => this.#stopNow());
@@ -132,7 +132,7 @@ class Run {
     const dialog = element('question');
     element('question-text').textContent = `This run will take about ${spoken(total)}: `
       + `${variants > 1 ? `${variants} variants, ` : ''}${trials} ${trials === 1 ? 'trial' : 'trials'}${variants > 1 ? ' each' : ''}.`
-      + (shorter < LONG_SECONDS ? '' : ' A shorter duration in the scenario helps; the command line uses all processors.');
+      + (shorter < LONG_SECONDS ? '' : ' A shorter duration in the scenario helps, and the command line is faster.');
     return new Promise(resolve => {
       const answer = (text, value) => button(text, () => {
         dialog.hidden = true;

@@ -1,14 +1,27 @@
 /* The worker: holds the compiled lab and answers requests. {id, call, args} is answered by {id, result} or {id, error}.
-   A run goes on in slices, so that checks, completion and "stop" are answered while it runs. */
+   A run goes on in slices, so that checks, completion and "stop" are answered while it runs. It lends trials to further workers. */
+import { loadLab } from './worker/compiled.js';
+import { Helpers } from './worker/helpers.js';
+
 const SLICE_MILLIS = 50;
+/** While helpers may be waiting for trials. */
+const SHORT_SLICE_MILLIS = 5;
+/** Drawing the progress takes a processor from the trials. */
+const PROGRESS_MILLIS = 250;
 const EARLY_MILLIS = 2500;
+/** Early results are left out if the whole ones are less than this away. */
+const SOON_MILLIS = 1000;
 const turns = new MessageChannel();
 let lab = null;
+let compiled = null;
+let helperScript = null;
 let charts = null;
 let run = null;
+let scheduled = false;
 
-async function load(module, chartLibrary) {
-  lab = (await TeaVM.wasmGC.load(await partBytes(module))).exports;
+async function load(module, chartLibrary, helper) {
+  ({ lab, module: compiled } = await loadLab(await partBytes(module)));
+  helperScript = URL.createObjectURL(helper);
   charts = partBytes(chartLibrary).then(bytes => JSON.parse(new TextDecoder().decode(bytes)));
 }
 
@@ -24,48 +37,73 @@ function machine() {
 }
 
 /** With early, the results of the first trials are sent while the others run. */
-function start(id, yaml, choices, early) {
-  lab.start(yaml, JSON.stringify(choices));
-  run = { id, early, paused: false, lastTrial: false, done: 0, millis: 0 };
-  turns.port2.postMessage(null);
+function start(id, yaml, choices, early, workers) {
+  fail(new Error('Another run has started.'));
+  const chosen = JSON.stringify(choices);
+  lab.start(yaml, chosen);
+  const helpers = new Helpers(lab, fail);
+  helpers.start(Math.min(workers, lab.width()) - 1, helperScript, () => ({ module: compiled, files: lab.files(), yaml, choices: chosen }));
+  run = { id, early, helpers, paused: false, millis: 0, clock: performance.now(), reported: -Infinity };
+  schedule();
+}
+
+function schedule() {
+  if (!scheduled) {
+    scheduled = true;
+    turns.port2.postMessage(null);
+  }
 }
 
 /** One slice of the run, then a turn for the messages that have arrived. */
 async function moveOn() {
+  scheduled = false;
   if (!run || run.paused) {
     return;
   }
-  const { id } = run;
   try {
-    const began = performance.now();
-    const state = JSON.parse(lab.advance(SLICE_MILLIS));
-    run.millis += performance.now() - began;
-    const stopped = !state.finished && run.lastTrial && state.done > run.done;
-    run.done = state.done;
-    if (state.finished || stopped) {
-      await finish(stopped);
-    } else {
-      const early = run.early && state.done > 1 && run.millis > EARLY_MILLIS;
-      if (early) {
-        run.early = false;
-      }
-      postMessage({ id, progress: { ...state, millis: run.millis, results: early ? results(await charts) : null } });
-      turns.port2.postMessage(null);
+    const state = JSON.parse(lab.advance(run.helpers.anyWorking ? SHORT_SLICE_MILLIS : SLICE_MILLIS));
+    const now = performance.now();
+    run.millis += now - run.clock;
+    run.clock = now;
+    if (state.finished) {
+      finish();
+      return;
+    }
+    run.helpers.feed();
+    schedule();
+    if (run.millis - run.reported >= PROGRESS_MILLIS) {
+      run.reported = run.millis;
+      const early = run.early && state.done > 1 && run.millis > EARLY_MILLIS
+        && run.millis * (1 - state.share) > SOON_MILLIS * state.share;
+      run.early &&= !early;
+      postMessage({ id: run.id, progress: { ...state, millis: run.millis, results: early ? results(await charts) : null } });
     }
   } catch (error) {
-    run = null;
-    postMessage({ id, error: plain(error) });
+    fail(error);
   }
 }
 
-async function finish(stopped) {
-  const { id, done } = run;
+/** Ends the run and its helpers, and returns it. */
+function end() {
+  const ended = run;
   run = null;
-  if (stopped) {
-    lab.stop();
+  ended.helpers.end();
+  return ended;
+}
+
+/** Ends the run with an error, if there is a run. */
+function fail(error) {
+  if (run) {
+    postMessage({ id: end().id, error: plain(error) });
   }
+}
+
+async function finish() {
+  const { id, helpers } = end();
   try {
-    postMessage({ id, result: done > 0 ? { done, stopped, ...results(await charts) } : { done, stopped } });
+    lab.stop();
+    const { done, stopped } = JSON.parse(lab.advance(0));
+    postMessage({ id, result: { done, stopped, trialsByHelper: helpers.trials, ...done > 0 && results(await charts) } });
   } catch (error) {
     postMessage({ id, error: plain(error) });
   }
@@ -88,21 +126,24 @@ const CALLS = {
   pause() {
     if (run) {
       run.paused = true;
+      run.helpers.pause(true);
     }
   },
   resume() {
     if (run && run.paused) {
       run.paused = false;
-      turns.port2.postMessage(null);
+      run.clock = performance.now();
+      run.helpers.pause(false);
+      schedule();
     }
   },
-  /** With afterTrial, the trial that runs is completed first. */
+  /** With afterTrial, the trials that have started are completed first. */
   stop(afterTrial) {
     if (run && afterTrial) {
-      run.lastTrial = true;
+      lab.stopAfterStarted();
       CALLS.resume();
     } else if (run) {
-      return finish(true);
+      return finish();
     }
     return undefined;
   },

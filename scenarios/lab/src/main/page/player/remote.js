@@ -3,7 +3,7 @@
 const viewServer = document.querySelector('meta[name="drydock-view"]');
 
 class RemoteEngine {
-  #address = location.href.split('#')[0];
+  #address = location.origin + location.pathname;
   #page = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 
   constructor() {

@@ -18,10 +18,13 @@ import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads the scenario that is being edited, beside which other files may lie, and begins runs of it. */
 final class Bench {
@@ -51,10 +54,38 @@ final class Bench {
 
     void put(String name, String text) {
         try {
-            Files.createDirectories(folder);
-            Files.writeString(folder.resolve(name), text);
+            Path file = folder.resolve(name);
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the texts of all files beside the scenario by name, including those of containers, as JSON. */
+    String files() {
+        Map<String, Object> texts = new TreeMap<>();
+        try {
+            if (Files.isDirectory(folder)) {
+                addFiles(folder, "", texts);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return JsonText.inScript(texts);
+    }
+
+    private static void addFiles(Path parent, String prefix, Map<String, Object> texts) throws IOException {
+        try (Stream<Path> entries = Files.list(parent)) {
+            for (Path entry : entries.toList()) {
+                String name = prefix + entry.getFileName();
+                if (Files.isDirectory(entry)) {
+                    addFiles(entry, name + "/", texts);
+                } else {
+                    // TeaVM cannot compile Files.readString.
+                    texts.put(name, new String(Files.readAllBytes(entry), StandardCharsets.UTF_8));
+                }
+            }
         }
     }
 
@@ -134,9 +165,18 @@ final class Bench {
     }
 
     LabRun start(String yaml, Choices choices) {
+        return new LabRun(chosen(yaml, choices));
+    }
+
+    /** Prepares to help the run that another worker has started with the same arguments and files. */
+    Helper help(String yaml, Choices choices) {
+        return new Helper(chosen(yaml, choices));
+    }
+
+    private ScenarioRun chosen(String yaml, Choices choices) {
         ScenarioRun run = read(yaml, choices.settings())
                 .writtenAs(new ScenarioText(FILE, yaml))
                 .repeatedBy(choices.command(FILE));
-        return new LabRun(choices.compares() ? run.compared(choices.comparison()) : run);
+        return choices.compares() ? run.compared(choices.comparison()) : run;
     }
 }

@@ -6,12 +6,13 @@ import dev.drydock.player.PlayerDesk;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.page.ChartLibrary;
+import dev.drydock.scenario.run.SlicedRunner;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.typedarrays.Int8Array;
 
-/** The functions that the page's worker calls. Texts and numbers go both ways; larger answers are JSON. */
+/** The functions that the page's workers call. Texts and numbers go both ways; larger answers are JSON. */
 public final class Lab {
     /** In the root of TeaVM's file system, names relative to a file lead nowhere. */
     private static final Path FOLDER = Path.of("/lab");
@@ -19,6 +20,7 @@ public final class Lab {
     private static Bench bench;
     private static Containers containers;
     private static LabRun run;
+    private static Helper helper;
     private static PlayerDesk player;
 
     private Lab() {}
@@ -64,6 +66,12 @@ public final class Lab {
         });
     }
 
+    /** Returns the files beside the scenario, for helpers. */
+    @JSExport
+    public static String files() {
+        return answer(() -> bench().files());
+    }
+
     /** Reads a scenario; the answer has its mistakes, or what would run. */
     @JSExport
     public static String check(String yaml) {
@@ -92,6 +100,58 @@ public final class Lab {
     @JSExport
     public static void stop() {
         run.stop();
+    }
+
+    /** Lets the trials that have started finish, and starts no others. */
+    @JSExport
+    public static void stopAfterStarted() {
+        run.stopAfterStarted();
+    }
+
+    /** Returns how many workers the run can keep busy. */
+    @JSExport
+    public static int width() {
+        return run.width();
+    }
+
+    /** Returns the id of a trial for a helper, or an empty text; see {@link SlicedRunner} for this and the next three. */
+    @JSExport
+    public static String lend(int spare) {
+        return answer(() -> run.lend(spare));
+    }
+
+    @JSExport
+    public static void progress(String id, double share) {
+        run.progress(id, share);
+    }
+
+    @JSExport
+    public static boolean accept(String id, Int8Array result) {
+        return answer(() -> run.accept(id, result.copyToJavaArray()));
+    }
+
+    @JSExport
+    public static void takeBack(String id) {
+        run.takeBack(id);
+    }
+
+    /** Makes this worker a helper of the run that another has begun with the same arguments. */
+    @JSExport
+    public static void help(String yaml, String choices) {
+        helper = answer(() -> bench().help(yaml, new Choices(JsonObject.of(choices))));
+    }
+
+    /** Simulates a lent trial for about this long; returns its result, or null if it has not ended. */
+    @JSExport
+    public static Int8Array helpAdvance(String id, double millis) {
+        byte[] result = answer(() -> helper.advance(id, millis)).orElse(null);
+        return result == null ? null : Int8Array.copyFromJavaArray(result);
+    }
+
+    /** Returns the part of that trial that is done. */
+    @JSExport
+    public static double helpShare() {
+        return helper.share();
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.drydock.lab;
 
 import dev.drydock.lab.containers.Containers;
 import dev.drydock.lab.json.JsonObject;
+import dev.drydock.lab.wire.TrialWire;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.CsvReport;
@@ -37,7 +38,29 @@ final class LabRun {
                 "all", runner.planned(),
                 "share", runner.share(),
                 "events", runner.events(),
-                "finished", !more));
+                "finished", !more,
+                "stopped", !more && runner.isInterrupted()));
+    }
+
+    int width() {
+        return runner.width();
+    }
+
+    /** Returns the id of a trial for a {@link Helper}; an empty text if there is none now. */
+    String lend(int spare) {
+        return runner.lend(spare).map(TrialWire::of).orElse("");
+    }
+
+    void progress(String id, double share) {
+        runner.progress(TrialWire.id(id), share);
+    }
+
+    boolean accept(String id, byte[] result) {
+        return runner.accept(TrialWire.id(id), TrialWire.trial(result));
+    }
+
+    void takeBack(String id) {
+        runner.takeBack(TrialWire.id(id));
     }
 
     int done() {
@@ -46,6 +69,10 @@ final class LabRun {
 
     void stop() {
         runner.stop();
+    }
+
+    void stopAfterStarted() {
+        runner.stopAfterStarted();
     }
 
     String report(ChartLibrary charts, JsonObject machine) {

@@ -36,13 +36,20 @@ final class LabTab {
 
     /** Opens the page; the tests of the class that asks are skipped without a browser. */
     static LabTab open() throws Exception {
+        Browser browser = withWorker(SAMPLE);
+        browser.evaluate("const engine = new Engine(); null");
+        return new LabTab(browser);
+    }
+
+    /** Opens the page, in which every new {@code Engine} has this script at the end of its worker's. */
+    static Browser withWorker(String script) throws Exception {
         Assumptions.assumeTrue(Files.exists(PAGE), "skipped: ./mvnw package builds dist/lab.html");
-        LabTab tab = new LabTab(Browser.startInstalled());
-        tab.browser.open(PAGE.toAbsolutePath().normalize());
-        tab.browser.evaluate(
+        Browser browser = Browser.startInstalled();
+        browser.open(PAGE.toAbsolutePath().normalize());
+        browser.evaluate(
                 "const ofPage = partText; partText = async name => await ofPage(name) + (name === 'worker.js' ? "
-                        + JSON.writeValueAsString(SAMPLE) + " : ''); const engine = new Engine(); null");
-        return tab;
+                        + JSON.writeValueAsString(script) + " : ''); null");
+        return browser;
     }
 
     /** Puts a file beside the scenario. */
@@ -66,7 +73,4 @@ final class LabTab {
     void close() throws Exception {
         browser.close();
     }
-
-    /** Results of the first trials. */
-    record Sample(String report, String record, String measures) {}
 }

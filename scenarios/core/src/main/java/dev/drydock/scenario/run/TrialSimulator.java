@@ -55,7 +55,8 @@ public final class TrialSimulator implements TrialSource {
         return new TrialResult(id, TrialChecks.kept(outcome, spec, id.variant() - 1, id.number(), protocols));
     }
 
-    private static Scenario scenario(TrialId id, Variant variant) {
+    /** Returns the scenario as this trial runs it: as in the pilot, or with the warm-up that the pilot found. */
+    static Scenario scenario(TrialId id, Variant variant) {
         Scenario written = variant.scenario();
         return id.pilot()
                 ? Pilot.piloted(written)

@@ -37,6 +37,7 @@ final class Page {
     private static final Pattern SCRIPT = Pattern.compile("<script src=\"([^\"]+)\"></script>");
     private static final Pattern MODULE_SCRIPT = Pattern.compile("<script type=\"module\" src=\"([^\"]+)\"></script>");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import \\{[^}]*} from '\\./([^']+)';\n");
+    private static final Pattern EXPORT = Pattern.compile("(?m)^export ");
     private static final Pattern FOLDER = Pattern.compile("<.* (?:href|src)=\"([^\"]+)/\\*\\.(\\w+)\".*>\n");
     private static final Pattern POLICY = Pattern.compile("script-src [^;\"]*");
     private static final String MODULE = "lab.wasm";
@@ -57,7 +58,8 @@ final class Page {
         parts.put("editor.js", bytes(text("editor.js")));
         parts.put("scenarios.json", bytes(JsonText.inScript(scenarios(library))));
         parts.put("stories.json", bytes(JsonText.inScript(stories(library))));
-        parts.put("worker.js", bytes(text("parts.js") + text("unpack.js") + text("worker.js")));
+        parts.put("worker.js", bytes(text("parts.js") + text("unpack.js") + script("worker.js")));
+        parts.put("helper.js", bytes(script("worker/helper.js")));
         try (InputStream runtime = Page.class.getClassLoader().getResourceAsStream(RUNTIME)) {
             parts.put("runtime.js", runtime.readAllBytes());
         }
@@ -161,6 +163,11 @@ final class Page {
         return IMPORT.matcher(
                         String.join("", modules(name, new LinkedHashMap<>()).values()))
                 .replaceAll("");
+    }
+
+    /** Like {@link #joined}, as a classic script: a page from a disk cannot start a worker from a module. */
+    private String script(String name) throws IOException {
+        return EXPORT.matcher(joined(name)).replaceAll("");
     }
 
     /** Writes one file that contains everything. */

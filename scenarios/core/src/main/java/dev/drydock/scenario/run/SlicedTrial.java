@@ -1,0 +1,39 @@
+package dev.drydock.scenario.run;
+
+import dev.drydock.record.CheckedTrial;
+import dev.drydock.record.TrialId;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.sim.measure.TrialRun;
+import dev.drydock.trial.TrialSpec;
+import java.util.Optional;
+
+/** One trial that is simulated a little at a time, and checked when it ends. */
+public final class SlicedTrial {
+    /** Events in a slice; they take about a millisecond. */
+    private static final int EVENTS = 1_000;
+
+    private final TrialId id;
+    private final TrialSpec spec;
+    private final long seed;
+    private final Protocols protocols;
+    private final TrialRun trial;
+
+    SlicedTrial(TrialId id, TrialSpec spec, long seed, Protocols protocols) {
+        this.id = id;
+        this.spec = spec;
+        this.seed = seed;
+        this.protocols = protocols;
+        this.trial = TrialChecks.prepare(spec, seed, null, protocols.measureProviders());
+    }
+
+    /** Simulates a slice, and returns the result if it was the last. */
+    public Optional<CheckedTrial> advance() {
+        return trial.advance(EVENTS, seed, id.number())
+                .map(outcome -> TrialChecks.kept(outcome, spec, id.variant() - 1, id.number(), protocols));
+    }
+
+    /** The part of its simulated time that is done, from 0 to 1. */
+    public double share() {
+        return Math.min(1, trial.now() / (double) Math.max(1, spec.measure().durationNanos()));
+    }
+}
