@@ -4,7 +4,6 @@ import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -29,20 +28,16 @@ final class DeletionOrder {
      * Returns the pods that are deleted first, in that order.
      *
      * @param count at least 1
-     * @param related the active pods of each ReplicaSet of the Deployment
+     * @param related the pods of each ReplicaSet of the Deployment
      */
-    List<Pod> first(int count, Collection<Pod> pods, List<Collection<Pod>> related, long now) {
+    List<Pod> first(int count, SetPods pods, List<SetPods> related, long now) {
         nowNanos = now;
-        for (Collection<Pod> set : related) {
-            for (Pod pod : set) {
-                if (pod.isPlaced()) {
-                    onNode[pod.machine()]++;
-                }
-            }
+        for (SetPods set : related) {
+            set.byMachine().forEach((machine, there) -> onNode[machine] += there.size());
         }
         Comparator<Pod> order = this::compare;
         PriorityQueue<Pod> kept = new PriorityQueue<>(order.reversed());
-        for (Pod pod : pods) {
+        for (Pod pod : candidates(count, pods)) {
             if (kept.size() < count) {
                 kept.add(pod);
             } else if (compare(pod, kept.element()) < 0) {
@@ -54,6 +49,29 @@ final class DeletionOrder {
         first.sort(order);
         Arrays.fill(onNode, 0);
         return first;
+    }
+
+    /** Returns pods among which the first are: the unsettled ones, and as many of the fullest machines as it takes. */
+    private List<Pod> candidates(int count, SetPods pods) {
+        List<Pod> candidates = new ArrayList<>(pods.unsettled());
+        int level = Integer.MAX_VALUE;
+        while (candidates.size() < count && level > 0) {
+            int above = level;
+            level = 0;
+            for (int machine : pods.byMachine().keySet()) {
+                level = onNode[machine] < above ? Math.max(level, onNode[machine]) : level;
+            }
+            for (var there : pods.byMachine().entrySet()) {
+                if (onNode[there.getKey()] == level) {
+                    for (Pod pod : there.getValue()) {
+                        if (!pods.unsettled().contains(pod)) {
+                            candidates.add(pod);
+                        }
+                    }
+                }
+            }
+        }
+        return candidates;
     }
 
     private int compare(Pod one, Pod other) {

@@ -6,7 +6,6 @@ import dev.drydock.orchestrator.kube.api.Workload;
 import dev.drydock.orchestrator.kube.api.WorkloadController;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +66,11 @@ final class ReplicaSetController extends WorkloadController {
     }
 
     private void manage(Workload workload, ReplicaSet set) {
-        int missing = set.replicas - set.pods.active().size();
+        int missing = set.replicas - set.pods.active();
         if (missing < 0) {
-            List<Collection<Pod>> related = sets(workload.name()).stream()
-                    .map(each -> each.pods.active())
-                    .toList();
-            deletions.first(-missing, set.pods.active(), related, api.now()).forEach(api::delete);
+            List<SetPods> related =
+                    sets(workload.name()).stream().map(each -> each.pods).toList();
+            deletions.first(-missing, set.pods, related, api.now()).forEach(api::delete);
         }
         long behind = 0;
         int batch = 1;

@@ -1,7 +1,6 @@
 package dev.drydock.orchestrator.kube.deployment;
 
 import dev.drydock.orchestrator.kube.api.Pod;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -12,6 +11,10 @@ import java.util.function.LongConsumer;
 /** The pods of one ReplicaSet, counted as they are written, so that its status takes no visit of every pod. */
 final class SetPods {
     private final Set<Pod> active = new LinkedHashSet<>();
+    /** Active pods that are placed, by machine. */
+    private final Map<Integer, Set<Pod>> byMachine = new LinkedHashMap<>();
+    /** Active pods that are not placed, running and ready. */
+    private final Set<Pod> unsettled = new LinkedHashSet<>();
     /** Pods that are neither finished nor removed; terminating ones included. */
     private final Set<Pod> unfinished = new LinkedHashSet<>();
     /** Active pods that are ready. */
@@ -33,6 +36,11 @@ final class SetPods {
     /** Takes note of a pod that was created or has changed. */
     void written(Pod pod) {
         include(active, pod, pod.isActive());
+        if (pod.isPlaced()) {
+            include(byMachine.computeIfAbsent(pod.machine(), machine -> new LinkedHashSet<>()), pod, pod.isActive());
+        }
+        boolean settled = pod.isPlaced() && pod.phase() == Pod.Phase.RUNNING && pod.isReady();
+        include(unsettled, pod, pod.isActive() && !settled);
         include(unfinished, pod, !pod.isFinished() && !pod.isRemoved());
         Ready now = pod.isActive() && pod.isReady() ? new Ready(pod.status().readySince(), pod.uid()) : null;
         Ready before = now == null ? ready.remove(pod) : ready.put(pod, now);
@@ -57,9 +65,19 @@ final class SetPods {
         }
     }
 
-    /** Returns a view of the pods that count for the ReplicaSet. */
-    Collection<Pod> active() {
-        return active;
+    /** Returns the number of pods that count for the ReplicaSet. */
+    int active() {
+        return active.size();
+    }
+
+    /** Returns a view of the active pods on each machine. */
+    Map<Integer, Set<Pod>> byMachine() {
+        return byMachine;
+    }
+
+    /** Returns a view of the active pods that are not placed, running and ready. */
+    Set<Pod> unsettled() {
+        return unsettled;
     }
 
     /** True if a pod is neither finished nor gone, even if it is terminating. */

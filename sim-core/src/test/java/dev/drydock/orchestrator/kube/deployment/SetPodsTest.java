@@ -75,7 +75,7 @@ class SetPodsTest {
             assertThat(status).isEqualTo(new ReplicaSet.Status(active.size(), ready, available));
             assertThat(pods.anyUnfinished()).isEqualTo(!api.pods("web").stream().allMatch(Pod::isFinished));
             int count = 1 + random.nextInt(4);
-            assertThat(deletions.first(count, pods.active(), List.of(pods.active()), now))
+            assertThat(deletions.first(count, pods, List.of(pods), now))
                     .isEqualTo(active.stream()
                             .sorted(order(active, now))
                             .limit(count)
