@@ -27,6 +27,20 @@ final class LatencyFigures {
         }
     }
 
+    /** Returns the same as {@link Histogram#getMean}, whose pass over all buckets is a noticeable part of a short trial. */
+    static double mean(Histogram histogram) {
+        double sum = 0;
+        long left = histogram.getTotalCount();
+        for (long value = histogram.getMinValue(); left > 0; value = histogram.nextNonEquivalentValue(value)) {
+            long count = histogram.getCountAtValue(value);
+            if (count > 0) {
+                sum += (double) histogram.medianEquivalentValue(value) * (double) count;
+                left -= count;
+            }
+        }
+        return histogram.getTotalCount() == 0 ? 0 : sum / (double) histogram.getTotalCount();
+    }
+
     /**
      * Declares these figures of a time.
      *

@@ -311,7 +311,7 @@ public final class OperationStats {
 
     private static void figures(String kind, Histogram histogram, Map<String, Double> measures) {
         if (histogram.getTotalCount() > 0) {
-            LatencyFigures.measure(kind, Measures.LATENCY_FIGURES, histogram, histogram.getMean(), measures);
+            LatencyFigures.measure(kind, Measures.LATENCY_FIGURES, histogram, LatencyFigures.mean(histogram), measures);
         }
     }
 

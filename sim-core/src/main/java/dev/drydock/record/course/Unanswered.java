@@ -37,7 +37,7 @@ final class Unanswered {
             Histogram all = new Histogram(SIGNIFICANT_DIGITS);
             all.add(answered);
             all.add(ages);
-            LatencyFigures.measure(name, figures, all, all.getMean(), to);
+            LatencyFigures.measure(name, figures, all, LatencyFigures.mean(all), to);
         }
     }
 }
