@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,17 +22,20 @@ import java.util.Optional;
  * Compares the speed of a run that stores its trials with that of the same run without a store, in turns in one process.
  *
  * <pre>
- *   java -cp benchmarks/target/benchmarks.jar dev.drydock.bench.study.StoringRace 3 my.yaml measure.trials=1000
+ *   java -cp benchmarks/target/benchmarks.jar dev.drydock.bench.study.StoringRace 20 my.yaml measure.trials=500
  * </pre>
  *
  * <p>The arguments are the number of turns, the scenario, and its settings. Both sides write the record; the one that
- * stores also writes the tables and the file of all trials. A shorter turn of each warms up first.
+ * stores also writes the tables and the file of all trials. One turn of each warms up first, and the times of the others
+ * are added. Many short turns cancel a drift in the speed of the machine; a single long one does not.
  */
 public final class StoringRace {
-    private static final int WARM_UP_SHARE = 10;
-
     /** Seconds. */
-    private record Cost(double wall, double processor) {}
+    private record Cost(double wall, double processor) {
+        Cost plus(Cost other) {
+            return new Cost(wall + other.wall, processor + other.processor);
+        }
+    }
 
     private StoringRace() {}
 
@@ -42,19 +44,19 @@ public final class StoringRace {
         int turns = Integer.parseInt(arguments[0]);
         ScenarioRun run = ScenarioRun.of(
                 ScenarioText.read(Path.of(arguments[1])), Arrays.copyOfRange(arguments, 2, arguments.length));
-        ScenarioRun shorter = run.withTrials(
-                Collections.nCopies(run.loaded().variants().size(), Math.ceilDiv(run.trials(), WARM_UP_SHARE)));
-        cost(shorter, true);
-        cost(shorter, false);
+        cost(run, true);
+        cost(run, false);
+        Cost stored = new Cost(0, 0);
+        Cost plain = stored;
         for (int turn = 0; turn < turns; turn++) {
             boolean storesFirst = turn % 2 == 0;
             Cost first = cost(run, storesFirst);
             Cost second = cost(run, !storesFirst);
-            Cost stored = storesFirst ? first : second;
-            Cost plain = storesFirst ? second : first;
-            print("wall time", plain.wall(), stored.wall());
-            print("processor time", plain.processor(), stored.processor());
+            stored = stored.plus(storesFirst ? first : second);
+            plain = plain.plus(storesFirst ? second : first);
         }
+        print("wall time", plain.wall(), stored.wall());
+        print("processor time", plain.processor(), stored.processor());
     }
 
     private static void print(String what, double plain, double stored) {
@@ -67,21 +69,17 @@ public final class StoringRace {
                 plain / stored));
     }
 
-    private static double processorSeconds() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
-    }
-
     private static Cost cost(ScenarioRun run, boolean stores) throws IOException {
         RunFolder folder = new RunFolder(Files.createTempDirectory("drydock-race"));
         try {
             long start = System.nanoTime();
-            double used = processorSeconds();
+            double used = ProcessorTime.seconds();
             if (stores) {
                 runStored(run, folder);
             } else {
                 folder.write(run.run());
             }
-            return new Cost((System.nanoTime() - start) / 1e9, processorSeconds() - used);
+            return new Cost((System.nanoTime() - start) / 1e9, ProcessorTime.seconds() - used);
         } finally {
             FileTree.remove(folder.path());
         }

@@ -1,0 +1,133 @@
+# shellcheck shell=bash
+# The tables of docs/performance.md: table_NAME prints one as Markdown. Their inputs are beside this file.
+# shellcheck disable=SC2154,SC2016
+
+here=benchmarks/src/figures
+library=scenarios/library
+protocols=(raft multi-paxos synod fast-paxos epaxos)
+first=$library/raft/leader-crash-five-regions.yaml
+faults=$(echo "$library"/*/random-faults-all-protocols.yaml)
+
+table_whole_runs() {
+  process_heading command
+  process_row '`list`' 5 list
+  run_row '`run leader-crash-five-regions`: 20 trials of 60 s at 500 operations a second' 3 leader-crash-five-regions
+  run_row '`run power-of-two-choices`: 8 policies, 10 trials of 270,000 requests each' 3 power-of-two-choices
+  run_row '`run elections-wan`: 6,000 elections' 3 elections-wan
+  run_row '`run random-faults --trials 10000`' 1 random-faults --trials 10000
+}
+
+table_warm_trials() {
+  local protocol
+  heading scenario 'simulated seconds a second' 'trials a core-hour' 'ns an event'
+  warm_row '`leader-crash-five-regions`' "$first"
+  for protocol in "${protocols[@]}"; do
+    warm_row "\`random-faults-all-protocols\`, \`$protocol\`" "$faults;nodes.group.protocol=$protocol"
+  done
+}
+
+table_long_trials() {
+  process_heading 'one trial, in a heap of 512 MB'
+  DRYDOCK_OPTS=-Xmx512m run_row 'an hour of `leader-crash-five-regions`' 1 leader-crash-five-regions --trials 1 --set duration=1h
+  DRYDOCK_OPTS=-Xmx512m run_row 'a day of it: 43 million operations' 1 leader-crash-five-regions --trials 1 --set duration=24h
+}
+
+table_many_trials() {
+  local trials
+  process_heading 'trials of a small service'
+  for trials in 10,000 1,000,000; do
+    run_row "$trials" 1 "$here/small-service.yaml" --trials "${trials//,/}"
+  done
+  DRYDOCK_OPTS=-Xmx64m process_row '1,000,000 that are stored already, in a heap of 64 MB' 1 \
+    run "$here/small-service.yaml" --trials 1000000 --out "$work/run"
+}
+
+table_storing() {
+  printed program study.StoringRace 20 "$library/raft/random-faults.yaml" measure.trials=100 'sweep.network.loss=[0%,1%,2%,3%,4%]'
+}
+
+table_peers() {
+  # Its first lines name command and hardware.
+  ./drydock bench --peers | sed '1,2d'
+}
+
+table_timers() {
+  jmh_table 'million events per second' '{DRYDOCK: "Drydock"}[.params.kernel] // .params.kernel' \
+    '(.params.timers | tonumber | grouped) + " timers"' score TimerBenchmark
+}
+
+table_two_cores() {
+  jmh_table 'million events per second' '(.params.pending | tonumber | grouped) + " pending"' \
+    '{one: "one simulation", two: "two, on two cores"}[method]' score TwoCoresBenchmark
+}
+
+table_delays() {
+  jmh_table 'million events per second' '{CAMEL: "two humps", PARETO: "Pareto"}[.params.delays] // (.params.delays | ascii_downcase | sub("_"; " "))' \
+    '{DRYDOCK: "Drydock", QUAD_HEAP: "4-ary heap"}[.params.kernel] + ", " + (.params.pending | tonumber | grouped) + " pending"' \
+    score IncrementsBenchmark
+}
+
+table_commits() {
+  local all
+  all=$(IFS=, && echo "${protocols[*]}")
+  jmh_table 'thousand commits per second' '"`\(.params.protocol)`"' '(.params.inFlight | tonumber | grouped) + " in flight"' \
+    'score / 1e3' ConsensusThroughputBenchmark -p "protocol=$all" -wi 6
+  echo
+  jmh_table 'the same, if all commands interfere' '"`\(.params.protocol)`"' '(.params.inFlight | tonumber | grouped) + " in flight"' \
+    'score / 1e3' ConsensusThroughputBenchmark -p protocol=epaxos -p interfering=true -wi 6
+}
+
+table_two_choices() {
+  jmh_table servers '.params.servers | tonumber | grouped' '"million requests per second"' score TwoChoicesBenchmark
+}
+
+table_discovery() {
+  jmh_table 'ns a request' \
+    '{client: "10 clients, each connected to every server", "tcp-proxy": "100 clients with 100 connections each, through a TCP proxy"}[.params.mode]' \
+    '{none: "neither", zookeeper: "ZooKeeper", etcd: "etcd", consul: "Consul"}[.params.registry]' score DiscoveryBenchmark
+}
+
+table_queues() {
+  jmh_table 'million messages per second' '{flow: "a load of 80 %", backlog: "a backlog of ten million, published and drained"}[method]' \
+    '{rabbitmq: "RabbitMQ", kafka: "Kafka", "round-robin": "pushed by `round-robin`"}[.params.policy // .params.broker]' \
+    'score / 1e6' MessageQueueBenchmark -f 1
+}
+
+table_picks() {
+  jmh_table 'ns a request' '"`\(.params.policy)`"' '(.params.servers | tonumber | grouped) + " servers"' score 'PickBenchmark.request' \
+    -f 1 -p servers=100,1000 \
+    -p policy=random,round-robin,weighted-round-robin,two-choices,peak-ewma,least-outstanding,jsq,least-work,clairvoyant
+  echo
+  jmh_table 'ms to build the table' '"`\(.params.policy)`"' '(.params.servers | tonumber | grouped) + " servers"' 'score / 1e3' \
+    TableBuildBenchmark -f 1 -p policy=ring-hash,maglev
+}
+
+table_placement() {
+  printed placements
+}
+
+placements() {
+  program placement.WorstFitRace 2000 4000 120
+  program placement.KubernetesFill
+}
+
+table_live() {
+  process_heading command
+  # The first run builds the images.
+  ./drydock live raft-leader-kill --out "$work/first" >/dev/null
+  process_row '`live raft-leader-kill`: five containers, a kill, checks, 20 simulated trials, report' 1 \
+    live raft-leader-kill --out "$work/live"
+}
+
+table_etcd() {
+  printed program live.EtcdRace folder=target clients=1,16,128 bytes=100 ways=DRYDOCK,ETCD_LEAN
+}
+
+table_histories() {
+  program check.CheckerLadder 'only=keys100|keys1000' "folder=$work"
+  process_heading '`check`'
+  process_row '100,000 operations on 100 keys' 5 check "$work/keys100.edn"
+  process_row '600,000 operations on 1,000 keys' 3 check "$work/keys1000.edn"
+  echo
+  printed program check.CheckerLadder
+}
