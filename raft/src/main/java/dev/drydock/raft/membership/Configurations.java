@@ -8,26 +8,16 @@ import java.util.List;
  * The configurations in a node's log, in the order of their indices. "A server always uses the latest configuration in
  * its log, regardless of whether the entry is committed" (§6); if that entry is deleted, the previous configuration
  * applies again.
+ *
+ * @param placed the configurations; the first is the one in effect where the log begins; never empty
  */
-public final class Configurations {
+public record Configurations(List<Placed> placed) {
 
     /** A configuration and the index of its entry; 0 for the initial one. */
     public record Placed(long index, Configuration configuration) {}
 
-    private final List<Placed> placed;
-
-    // Nearly every step asks about the latest configuration.
-    private final Configuration latest;
-    private final long latestIndex;
-    private final int plainVoters;
-
-    private Configurations(List<Placed> placed) {
-        this.placed = List.copyOf(placed);
-        this.latest = placed.getLast().configuration();
-        this.latestIndex = placed.getLast().index();
-        this.plainVoters = latest.isJoint() || !latest.learners().isEmpty()
-                ? 0
-                : latest.voters().size();
+    public Configurations {
+        placed = List.copyOf(placed);
     }
 
     /** Returns the configurations of a log that begins after an index, where this configuration was in effect. */
@@ -35,24 +25,22 @@ public final class Configurations {
         return new Configurations(List.of(new Placed(index, configuration)));
     }
 
-    /** All configurations; the first is the one in effect where the log begins. Never empty. */
-    public List<Placed> placed() {
-        return placed;
-    }
-
     /** The number of voters in the latest configuration; 0 if it is joint or has learners. */
     public int plainVoters() {
-        return plainVoters;
+        Configuration latest = latest();
+        return latest.isJoint() || !latest.learners().isEmpty()
+                ? 0
+                : latest.voters().size();
     }
 
     /** The latest configuration, which is the one in use. */
     public Configuration latest() {
-        return latest;
+        return placed.get(placed.size() - 1).configuration();
     }
 
     /** The index of the latest configuration's entry. */
     public long latestIndex() {
-        return latestIndex;
+        return placed.get(placed.size() - 1).index();
     }
 
     /** Returns the configuration in effect after the entry at an index. */
@@ -90,7 +78,7 @@ public final class Configurations {
 
     /** Returns these without the configurations after an index; the first one always remains. */
     public Configurations truncate(long lastIndex) {
-        if (lastIndex >= latestIndex) {
+        if (lastIndex >= latestIndex()) {
             return this;
         }
         int last = placeAt(lastIndex);
@@ -101,20 +89,5 @@ public final class Configurations {
     public Configurations compact(long index) {
         int first = placeAt(index);
         return first == 0 ? this : new Configurations(placed.subList(first, placed.size()));
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Configurations configurations && placed.equals(configurations.placed);
-    }
-
-    @Override
-    public int hashCode() {
-        return placed.hashCode();
-    }
-
-    @Override
-    public String toString() {
-        return placed.toString();
     }
 }
