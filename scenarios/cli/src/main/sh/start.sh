@@ -107,9 +107,13 @@ if [ -n "$drydock_terminal" ] && [ -z "$drydock_columns" ]; then
 fi
 [ ! -t 0 ] || drydock_terminal=$drydock_terminal,in
 
-# Short commands are over before the better compiler pays for itself, and before a collector's threads do.
-case ${1-} in
-  run | compare | replay | check | view) drydock_kind='-XX:TieredStopAtLevel=4 -XX:+UseParallelGC' ;;
+# Short commands are over before the better compiler pays for itself, and before a collector's threads do. With its usual settings it
+# would take a third of a usual run, so it gets only the hottest methods, and inlines less.
+drydock_kind='-XX:TieredStopAtLevel=4 -XX:+UseParallelGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9
+  -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000'
+case "$* " in
+  'run '* | 'compare '* | 'replay '* | 'view '* | 'check '*--timeout*) ;;
+  'check '*) drydock_kind='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=2000' ;;
   *) drydock_kind='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
 esac
 
