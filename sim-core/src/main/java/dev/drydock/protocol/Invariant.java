@@ -19,7 +19,7 @@ public interface Invariant<S> {
      * changes none of these parts, {@link #stepped} must neither find a new violation nor have anything to remember,
      * because it may not be called. Asked once, before the run.
      */
-    default Optional<Watch<S>> watches() {
+    default Optional<WatchedParts<S>> watches() {
         return Optional.empty();
     }
 

@@ -32,7 +32,7 @@ public final class Watchers<S> {
         private final int[] watching = new int[Integer.SIZE];
 
         /** Null while all of them see every step. */
-        private Watch.Parts<S> parts;
+        private WatchedParts.Parts<S> parts;
 
         private int always;
         private int checked;
@@ -42,12 +42,12 @@ public final class Watchers<S> {
         }
 
         @SuppressWarnings("ReferenceEquality") // only saves comparisons
-        boolean takes(int place, Optional<Watch<S>> watch) {
+        boolean takes(int place, Optional<WatchedParts<S>> watch) {
             return place - first < Integer.SIZE
                     && (parts == null || watch.isEmpty() || watch.get().parts() == parts);
         }
 
-        void add(int place, Optional<Watch<S>> watch) {
+        void add(int place, Optional<WatchedParts<S>> watch) {
             int bit = 1 << (place - first);
             checked |= bit;
             if (watch.isEmpty()) {
@@ -79,7 +79,7 @@ public final class Watchers<S> {
         this.invariants = new ArrayList<>(invariants);
         this.listener = listener;
         for (int place = 0; place < invariants.size(); place++) {
-            Optional<Watch<S>> watch = invariants.get(place).watches();
+            Optional<WatchedParts<S>> watch = invariants.get(place).watches();
             if (all.isEmpty() || !all.get(all.size() - 1).takes(place, watch)) {
                 all.add(new Neighbours<>(place));
             }

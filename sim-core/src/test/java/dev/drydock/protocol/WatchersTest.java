@@ -21,10 +21,10 @@ class WatchersTest {
 
     /** Says that the index never decreases, and remembers the highest. */
     private static final class Ascending implements Invariant<State> {
-        private final Optional<Watch<State>> watch;
+        private final Optional<WatchedParts<State>> watch;
         private int highest;
 
-        Ascending(Optional<Watch<State>> watch) {
+        Ascending(Optional<WatchedParts<State>> watch) {
             this.watch = watch;
         }
 
@@ -34,7 +34,7 @@ class WatchersTest {
         }
 
         @Override
-        public Optional<Watch<State>> watches() {
+        public Optional<WatchedParts<State>> watches() {
             return watch;
         }
 
@@ -51,7 +51,7 @@ class WatchersTest {
     }
 
     private int comparisons;
-    private final Watch.Parts<State> parts = (before, after) -> {
+    private final WatchedParts.Parts<State> parts = (before, after) -> {
         comparisons++;
         return (before.term() == after.term() ? 0 : TERM) | (before.log().equals(after.log()) ? 0 : INDEX);
     };
@@ -61,7 +61,7 @@ class WatchersTest {
     }
 
     private Ascending watching(int bits) {
-        return new Ascending(Optional.of(new Watch<>(parts, bits)));
+        return new Ascending(Optional.of(new WatchedParts<>(parts, bits)));
     }
 
     @Test
@@ -83,7 +83,10 @@ class WatchersTest {
         List<Invariant<State>> laws = new ArrayList<>();
         List<Integer> watchingTheIndex = new ArrayList<>();
         for (int place = 0; place < 70; place++) {
-            laws.add(place == 40 ? new Ascending(Optional.of(new Watch<>((one, next) -> 0, INDEX))) : watching(INDEX));
+            laws.add(
+                    place == 40
+                            ? new Ascending(Optional.of(new WatchedParts<>((one, next) -> 0, INDEX)))
+                            : watching(INDEX));
             watchingTheIndex.addAll(place == 40 ? List.of() : List.of(place));
         }
         List<Integer> broken = new ArrayList<>();

@@ -1,6 +1,6 @@
 package dev.drydock.paxos.invariant;
 
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import java.util.Optional;
 
 /**
@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param <B> the numbers of proposals
  * @param <V> the values
  */
-public final class Changes<S, B extends Comparable<B>, V> implements Watch.Parts<S> {
+public final class Changes<S, B extends Comparable<B>, V> implements WatchedParts.Parts<S> {
     private final Evidence<S, B, V> evidence;
     private final News<B, V> news = new News<>();
     private S lastBefore;
@@ -23,8 +23,8 @@ public final class Changes<S, B extends Comparable<B>, V> implements Watch.Parts
     }
 
     /** Returns the watch of an invariant that reads the news with these bits. */
-    public Optional<Watch<S>> watch(int bits) {
-        return Optional.of(new Watch<>(this, bits));
+    public Optional<WatchedParts<S>> watch(int bits) {
+        return Optional.of(new WatchedParts<>(this, bits));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.drydock.paxos.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import java.util.Optional;
 
 /**
@@ -29,7 +29,7 @@ public abstract class NewsLaw<S, B extends Comparable<B>, V> implements Invarian
     }
 
     @Override
-    public final Optional<Watch<S>> watches() {
+    public final Optional<WatchedParts<S>> watches() {
         return changes.watch(watched);
     }
 

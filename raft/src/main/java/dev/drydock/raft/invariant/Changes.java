@@ -1,7 +1,7 @@
 package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.role.Leader;
 import java.util.Optional;
@@ -29,13 +29,13 @@ final class Changes {
     /** The snapshots, or the base of the log. */
     static final int COMPACTION = 1 << 6;
 
-    private static final Watch.Parts<RaftState> PARTS = Changes::between;
+    private static final WatchedParts.Parts<RaftState> PARTS = Changes::between;
 
     private Changes() {}
 
     /** Returns what {@link Invariant#watches} returns for these parts. */
-    static Optional<Watch<RaftState>> watch(int parts) {
-        return Optional.of(new Watch<>(PARTS, parts));
+    static Optional<WatchedParts<RaftState>> watch(int parts) {
+        return Optional.of(new WatchedParts<>(PARTS, parts));
     }
 
     @SuppressWarnings("ReferenceEquality") // a part may be reported although it is equal

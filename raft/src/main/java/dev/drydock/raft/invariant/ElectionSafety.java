@@ -2,7 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import dev.drydock.raft.RaftState;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,7 +21,7 @@ public final class ElectionSafety implements Invariant<RaftState> {
     }
 
     @Override
-    public Optional<Watch<RaftState>> watches() {
+    public Optional<WatchedParts<RaftState>> watches() {
         return Changes.watch(Changes.LEADERSHIP);
     }
 

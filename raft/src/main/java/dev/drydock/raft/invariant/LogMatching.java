@@ -2,7 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
@@ -35,7 +35,7 @@ public final class LogMatching implements Invariant<RaftState> {
     }
 
     @Override
-    public Optional<Watch<RaftState>> watches() {
+    public Optional<WatchedParts<RaftState>> watches() {
         return Changes.watch(Changes.LOG);
     }
 

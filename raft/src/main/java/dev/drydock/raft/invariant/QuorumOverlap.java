@@ -2,7 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.membership.Configuration;
 import dev.drydock.raft.membership.Configurations;
@@ -30,7 +30,7 @@ public final class QuorumOverlap implements Invariant<RaftState> {
     }
 
     @Override
-    public Optional<Watch<RaftState>> watches() {
+    public Optional<WatchedParts<RaftState>> watches() {
         return Changes.watch(Changes.LEADERSHIP | Changes.CONFIGURATIONS);
     }
 

@@ -2,7 +2,7 @@ package dev.drydock.raft.invariant;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.snapshot.SnapshotHeader;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class SnapshotAgreement implements Invariant<RaftState> {
     }
 
     @Override
-    public Optional<Watch<RaftState>> watches() {
+    public Optional<WatchedParts<RaftState>> watches() {
         return Changes.watch(Changes.COMPACTION);
     }
 

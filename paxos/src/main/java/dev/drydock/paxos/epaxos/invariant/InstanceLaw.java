@@ -5,13 +5,13 @@ import dev.drydock.paxos.epaxos.EPaxosState;
 import dev.drydock.paxos.epaxos.invariant.Changes.Change;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import java.util.List;
 import java.util.Optional;
 
 /** An invariant over the instances that a step changed. It forgets those that all replicas have dropped for good. */
 abstract class InstanceLaw implements Invariant<EPaxosState> {
-    private static final Watch<EPaxosState> WATCH = new Watch<>(InstanceLaw::changed, 1);
+    private static final WatchedParts<EPaxosState> WATCH = new WatchedParts<>(InstanceLaw::changed, 1);
 
     private final String name;
     private final Changes changes;
@@ -43,7 +43,7 @@ abstract class InstanceLaw implements Invariant<EPaxosState> {
     }
 
     @Override
-    public final Optional<Watch<EPaxosState>> watches() {
+    public final Optional<WatchedParts<EPaxosState>> watches() {
         return Optional.of(WATCH);
     }
 

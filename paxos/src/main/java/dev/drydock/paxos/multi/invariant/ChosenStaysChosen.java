@@ -13,7 +13,7 @@ import dev.drydock.paxos.multi.log.Value;
 import dev.drydock.paxos.multi.role.Leader;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.Watch;
+import dev.drydock.protocol.WatchedParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class ChosenStaysChosen implements Invariant<MultiPaxosState> {
     }
 
     @Override
-    public Optional<Watch<MultiPaxosState>> watches() {
+    public Optional<WatchedParts<MultiPaxosState>> watches() {
         return changes.watch(News.ACCEPTED | News.LEARNED | News.SNAPSHOT);
     }
 

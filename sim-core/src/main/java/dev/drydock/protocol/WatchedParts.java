@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param bits one bit for each watched part
  * @param <S> the state of one node
  */
-public record Watch<S>(Parts<S> parts, int bits) {
+public record WatchedParts<S>(Parts<S> parts, int bits) {
 
     /**
      * Divides the state of a node into at most 32 parts, each with its own bit.
@@ -28,7 +28,7 @@ public record Watch<S>(Parts<S> parts, int bits) {
     }
 
     /** Checks that at least one part is watched. */
-    public Watch {
+    public WatchedParts {
         Objects.requireNonNull(parts);
         if (bits == 0) {
             throw new IllegalArgumentException("an invariant must watch at least one part, but no bit is set");
