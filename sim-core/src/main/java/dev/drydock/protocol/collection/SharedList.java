@@ -20,7 +20,7 @@ public final class SharedList<E> {
     private static final int MASK = CHUNK - 1;
     private static final int FIRST = 8;
     private static final int TOP = 10;
-    private static final long[] NO_TOTALS = {0};
+    private static final long[][] NO_TOTALS = {};
     private static final SharedList<?> EMPTY = new SharedList<>(new Chunks(new Object[0][], -1), 0);
 
     /** Chunks shared by versions, and the number of slots used by the longest; -1 if none may be extended in place. */
@@ -28,8 +28,8 @@ public final class SharedList<E> {
         private Object[][] table;
         private int used;
 
-        /** For each index up to {@link #measured}, the total of the elements before it. */
-        private long[] totals = NO_TOTALS;
+        /** For each of the first {@link #measured} elements, its total with those before it; laid out as the table is. */
+        private long[][] totals = NO_TOTALS;
 
         private int measured;
 
@@ -148,15 +148,28 @@ public final class SharedList<E> {
         if (to > chunks.measured) {
             measureUpTo(to, measure);
         }
-        return chunks.totals[to] - chunks.totals[from];
+        return totalBefore(to) - totalBefore(from);
+    }
+
+    private long totalBefore(int index) {
+        return index == 0 ? 0 : chunks.totals[(index - 1) >> CHUNK_BITS][(index - 1) & MASK];
     }
 
     private void measureUpTo(int to, ToIntFunction<E> measure) {
-        if (to >= chunks.totals.length) {
-            chunks.totals = Arrays.copyOf(chunks.totals, 2 * to);
+        if (chunks.totals.length < chunks.table.length) {
+            chunks.totals = Arrays.copyOf(chunks.totals, chunks.table.length);
         }
+        long total = totalBefore(chunks.measured);
         for (int place = chunks.measured; place < to; place++) {
-            chunks.totals[place + 1] = chunks.totals[place] + measure.applyAsInt(get(place));
+            int chunk = place >> CHUNK_BITS;
+            long[] totals = chunks.totals[chunk];
+            if (totals == null || totals.length == (place & MASK)) {
+                int length = chunks.table[chunk].length;
+                totals = totals == null ? new long[length] : Arrays.copyOf(totals, length);
+                chunks.totals[chunk] = totals;
+            }
+            total += measure.applyAsInt(get(place));
+            totals[place & MASK] = total;
         }
         chunks.measured = to;
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -73,5 +74,23 @@ class SharedListTest {
             length++;
         }
         return length;
+    }
+
+    @Test
+    void totalsFollowEveryVersionAcrossChunks() {
+        Random random = new Random(1);
+        List<SharedList<Integer>> versions = new ArrayList<>(List.of(SharedList.empty()));
+        for (int step = 0; step < 500; step++) {
+            SharedList<Integer> list =
+                    step % 5 == 0 ? versions.get(random.nextInt(versions.size())) : versions.getLast();
+            list = list.appendAll(
+                    random.ints(random.nextInt(40), 0, 100).boxed().toArray());
+            versions.add(list);
+            int to = random.nextInt(list.size() + 1);
+            int from = random.nextInt(to + 1);
+
+            assertThat(list.total(from, to, Integer::intValue))
+                    .isEqualTo(IntStream.range(from, to).mapToLong(list::get).sum());
+        }
     }
 }
