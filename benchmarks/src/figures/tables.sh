@@ -6,7 +6,7 @@ here=benchmarks/src/figures
 library=scenarios/library
 protocols=(raft multi-paxos synod fast-paxos epaxos)
 first=$library/raft/leader-crash-five-regions.yaml
-faults=$(echo "$library"/*/random-faults-all-protocols.yaml)
+faults=$library/compare/random-faults-all-protocols.yaml
 
 table_whole_runs() {
   process_heading command
@@ -23,6 +23,53 @@ table_warm_trials() {
   warm_row '`leader-crash-five-regions`' "$first"
   for protocol in "${protocols[@]}"; do
     warm_row "\`random-faults-all-protocols\`, \`$protocol\`" "$faults;nodes.group.protocol=$protocol"
+  done
+}
+
+table_growth() {
+  local each small
+  heading 'what grows' 'before, ms a trial' 'after' 'times the work' exponent
+  for each in "${protocols[@]}"; do
+    small="$faults;nodes.group.protocol=$each"
+    growth_row "5 to 51 nodes of \`$each\`; work is messages" 1 "$small" "$small;nodes.group.count=51" messages
+  done
+  for each in two-choices jsq least-work; do
+    small="$here/servers.yaml;services.api.balancer.policy=$each"
+    growth_row "100 to 1,000 servers of \`$each\`, and their load" 10 "$small" \
+      "$small;services.api.servers.count=1000;services.api.traffic.arrivals.poisson=90000/s"
+  done
+  for each in swarm kubernetes; do
+    small="$here/rollout.yaml;nodes.orchestrator=$each"
+    growth_row "100 to 1,000 replicas of a rollout under \`$each\`, and their machines" 10 "$small" \
+      "$small;machines.count=100;nodes.containers.web.replicas=1000;nodes.containers.web.update.parallelism=200;services.api.traffic.arrivals.poisson=100/s"
+  done
+}
+
+table_page() {
+  ./mvnw -q -B -Ppackages -Dmaven.test.skip -pl scenarios/lab -am package >&2
+  heading 'seconds from **Run** until' 'the first report' 'the whole report'
+  node scenarios/lab/src/test/js/page-race.mjs --json --rounds 3 dist/lab.html 'dist/lab.html?workers=1' |
+    jq -r "$formats"' .[] | [if .page | contains("?") then "one worker" else "a worker for each core" end, (.first, .whole | figure)] | row'
+}
+
+# Prints a Compose file with this many services of two replicas.
+services() {
+  local i
+  echo services:
+  for ((i = 0; i < $1; i++)); do
+    echo "  s$i: { image: shop/s$i, deploy: { replicas: 2, resources: { reservations: { cpus: '0.$((25 + i % 3 * 25))', memory: $((256 + i % 4 * 256))M } } } }"
+  done
+}
+
+table_place() {
+  local policy count
+  process_heading '`place`'
+  for policy in swarm best-fit kubernetes min-cost-flow; do
+    for count in 200 2000; do
+      services "$count" >"$work/compose.yaml"
+      process_row "\`$policy\`, ${count/2000/2,000} services on $((count * 3 / 10)) machines" 3 \
+        place "$work/compose.yaml" --machines "$((count * 3 / 10)),cpu=4,memory=16GiB" --policy "$policy"
+    done
   done
 }
 
@@ -49,11 +96,6 @@ table_storing() {
 table_peers() {
   # Its first lines name command and hardware.
   ./drydock bench --peers | sed '1,2d'
-}
-
-table_timers() {
-  jmh_table 'million events per second' '{DRYDOCK: "Drydock"}[.params.kernel] // .params.kernel' \
-    '(.params.timers | tonumber | grouped) + " timers"' score TimerBenchmark
 }
 
 table_two_cores() {
@@ -96,13 +138,13 @@ table_queues() {
 table_picks() {
   jmh_table 'ns a request' '"`\(.params.policy)`"' '(.params.servers | tonumber | grouped) + " servers"' score 'PickBenchmark.request' \
     -f 1 -p servers=100,1000 \
-    -p policy=random,round-robin,weighted-round-robin,two-choices,peak-ewma,least-outstanding,jsq,least-work,clairvoyant
+    -p policy=random,round-robin,weighted-round-robin,two-choices,peak-ewma,least-outstanding
   echo
   jmh_table 'ms to build the table' '"`\(.params.policy)`"' '(.params.servers | tonumber | grouped) + " servers"' 'score / 1e3' \
     TableBuildBenchmark -f 1 -p policy=ring-hash,maglev
 }
 
-table_placement() {
+table_schedulers() {
   printed placements
 }
 
