@@ -49,6 +49,11 @@ ends 1 drydock run group.yaml --out failed --no-report --set 'expect=[unavailabi
 prints '^Failed\.'
 ends 0 drydock report group --monitor
 grep -q 'A leader crashes' group/report.html || fail "the report must have the title"
+mkdir cut
+cp group/history.edn cut/history-start.edn
+ends 2 drydock check cut
+ends 0 drydock replay group --history whole.edn --out cut
+cmp whole.edn group/history.edn
 ends 0 drydock replay group --trial 2
 prints 'leader in term [2-9]'
 grep -q AppendEntries group/trace.jsonl || fail "the trace must have the messages"

@@ -23,6 +23,7 @@ final class DrydockFiles {
             RunFolder.RUN,
             RunFolder.LATENCIES,
             RunFolder.HISTORY,
+            RunFolder.HISTORY_START,
             RunFolder.TRACE,
             RunFolder.COMPRESSED_TRACE,
             RunFolder.REPORT,

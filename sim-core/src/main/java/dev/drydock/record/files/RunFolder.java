@@ -29,6 +29,10 @@ public record RunFolder(Path path) {
     public static final String RUN = "run.json";
     public static final String LATENCIES = "latencies.hlog";
     public static final String HISTORY = "history.edn";
+
+    /** The beginning of a history that is too long for {@link #HISTORY}. */
+    public static final String HISTORY_START = "history-start.edn";
+
     public static final String TRACE = "trace.jsonl";
     public static final String COMPRESSED_TRACE = "trace.jsonl.gz";
     public static final String REPORT = "report.html";
@@ -86,7 +90,7 @@ public record RunFolder(Path path) {
     /** Returns a file that Drydock did not write but that has the name of a run's file. */
     public Optional<Path> inTheWay() {
         DrydockFiles own = DrydockFiles.in(path);
-        return Stream.of(RUN, LATENCIES, HISTORY, REPORT, MEASURES, TRIALS, STORED_TRIALS)
+        return Stream.of(RUN, LATENCIES, HISTORY, HISTORY_START, REPORT, MEASURES, TRIALS, STORED_TRIALS)
                 .flatMap(name -> own.inTheWay(name).stream())
                 .findFirst();
     }

@@ -12,8 +12,11 @@ final class OperationLog {
     /** The operations that were not passed to the check for good; null for one in progress. */
     private List<Operation> recent = new ArrayList<>();
 
-    /** The earlier operations if all are kept; otherwise the history at the time of the first check. */
-    private final List<Operation> kept = new ArrayList<>();
+    /** The operations before those; empty once the history is too long to be kept whole. */
+    private final List<Operation> earlier = new ArrayList<>();
+
+    /** The history at the time of the first check. */
+    private List<Operation> beginning = List.of();
 
     private long passed;
     private int checkAt = -1;
@@ -56,10 +59,13 @@ final class OperationLog {
             ended--;
         }
         limit.check().add(all.subList(0, ended), all.subList(ended, all.size()));
-        if (limit.keepsAll()) {
-            kept.addAll(all.subList(0, ended));
-        } else if (!isLong) {
-            kept.addAll(all);
+        if (isWhole()) {
+            earlier.addAll(all.subList(0, ended));
+        } else {
+            earlier.clear();
+        }
+        if (!isLong) {
+            beginning = all;
         }
         isLong = true;
         recent = new ArrayList<>(recent.subList(ended, recent.size()));
@@ -82,11 +88,16 @@ final class OperationLog {
         if (!isLong) {
             return recentSoFar();
         }
-        List<Operation> all = new ArrayList<>(kept);
-        if (limit.keepsAll()) {
-            all.addAll(recentSoFar());
+        if (!isWhole()) {
+            return beginning;
         }
+        List<Operation> all = new ArrayList<>(earlier);
+        all.addAll(recentSoFar());
         return all;
+    }
+
+    private boolean isWhole() {
+        return size() <= limit.whole();
     }
 
     /** Checks the last piece of a long trial that has ended, and records the result. */
@@ -96,7 +107,7 @@ final class OperationLog {
                 limit.check().add(recentSoFar(), List.of());
                 checkAt = -1;
             }
-            recording.checked(limit.check(), limit.keepsAll() ? 0 : size() - kept.size());
+            recording.checked(limit.check(), isWhole() ? 0 : size() - beginning.size());
         }
     }
 }

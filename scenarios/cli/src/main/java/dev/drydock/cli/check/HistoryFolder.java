@@ -1,6 +1,8 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.CommandLineText;
+import dev.drydock.record.files.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,12 +37,14 @@ record HistoryFolder(List<Path> files, List<String> notes) {
         if (!here.isEmpty()) {
             return new HistoryFolder(here, List.of());
         }
+        requireWhole(folder);
         try {
             for (String link : List.of("latest", "current")) {
                 List<Path> last = histories(folder.resolve(link));
                 if (!last.isEmpty()) {
                     return new HistoryFolder(last, List.of());
                 }
+                requireWhole(folder.resolve(link));
             }
             List<Path> runs = new ArrayList<>(below(folder, LEVELS));
             if (!runs.isEmpty()) {
@@ -60,6 +64,15 @@ record HistoryFolder(List<Path> files, List<String> notes) {
 
     private static List<Path> histories(Path run) {
         return NAMES.stream().map(run::resolve).filter(Files::isRegularFile).toList();
+    }
+
+    /** Refuses a run whose history was too long to be kept. */
+    private static void requireWhole(Path run) {
+        if (Files.exists(run.resolve(RunFolder.HISTORY_START))) {
+            throw new InputException(run + ": this folder must contain a whole history, not only its beginning in "
+                    + RunFolder.HISTORY_START + "; write the whole with drydock replay "
+                    + CommandLineText.quoted(run.toString()) + " --history FILE");
+        }
     }
 
     private static List<Path> below(Path folder, int levels) throws IOException {

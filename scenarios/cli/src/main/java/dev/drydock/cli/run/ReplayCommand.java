@@ -75,6 +75,12 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "Where to write trace.jsonl. Default: the folder of the run.")
     private Path out;
 
+    @Option(
+            names = "--history",
+            paramLabel = "FILE",
+            description = "Also write all operations of the trial's clients, for drydock check.")
+    private Path history;
+
     @ArgGroup(exclusive = false, heading = "%nPrint every event:%n")
     private TraceFilter filter = new TraceFilter();
 
@@ -96,8 +102,12 @@ public final class ReplayCommand implements Callable<Integer> {
         List<String> settings = seed == null ? List.of() : List.of("seed=" + seed);
         ScenarioRun read = given.toRun(scenario.parsed(settings), protocols);
         Loaded loaded = read.loaded();
-        TrialReplay replay =
-                new TrialReplay(variant, trial, filter, spec.commandLine().getOut());
+        TrialReplay replay = new TrialReplay(
+                variant,
+                trial,
+                filter,
+                Optional.ofNullable(history),
+                spec.commandLine().getOut());
         boolean asItWas = given.run().isPresent() && seed == null && !scenario.changesScenario();
         if (asItWas) {
             GivenRun run = simulated(given.run().get());

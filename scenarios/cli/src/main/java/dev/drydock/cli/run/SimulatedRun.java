@@ -93,6 +93,7 @@ final class SimulatedRun {
                     options.variant,
                     options.trial,
                     new TraceFilter(),
+                    Optional.empty(),
                     spec.commandLine().getOut());
             given.run().map(GivenRun::record).ifPresent(replay::checkIsIn);
             return replay.run(loaded.variants(), protocols, place.home(), place.record(), interruption);

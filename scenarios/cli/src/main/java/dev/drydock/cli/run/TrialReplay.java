@@ -16,6 +16,7 @@ import dev.drydock.report.wording.Places;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.ReplayedTrial;
 import dev.drydock.scenario.run.TrialSeeds;
 import java.io.PrintWriter;
@@ -31,8 +32,9 @@ import java.util.function.Consumer;
  *
  * @param variant of a sweep, starting at 1
  * @param trial starting at 1
+ * @param history file for the operations of all clients; empty if they are not wanted
  */
-record TrialReplay(int variant, int trial, TraceFilter filter, PrintWriter out) {
+record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> history, PrintWriter out) {
 
     TrialReplay {
         if (trial < 1) {
@@ -73,13 +75,17 @@ record TrialReplay(int variant, int trial, TraceFilter filter, PrintWriter out) 
             BooleanSupplier unwanted) {
         checkVariant(variants.size());
         Variant chosen = variants.get(variant - 1);
+        if (history.isPresent() && chosen.scenario().workload().isEmpty()) {
+            throw new InputException("--history needs a group with clients, but this scenario has no workload");
+        }
         TrialOutcome outcome;
         Path trace;
         try (TraceWriter writer = folder.trace()) {
             TracePrinter printer = new TracePrinter(out, filter);
             Consumer<TraceEvent> both = writer.andThen(printer);
             long seed = TrialSeeds.of(chosen.scenario().seed(), trial);
-            outcome = ReplayedTrial.run(chosen.scenario().trial(protocols), seed, trial, both, unwanted);
+            outcome = ReplayedTrial.run(
+                    chosen.scenario().trial(protocols), seed, trial, both, unwanted, history.isPresent());
             writer.commit();
             trace = writer.path();
             printer.finish();
@@ -91,7 +97,13 @@ record TrialReplay(int variant, int trial, TraceFilter filter, PrintWriter out) 
         if (!filter.isGiven()) {
             Timeline.print(out, outcome.record(), places);
         }
-        return conclude(outcome.record(), places, run.flatMap(this::recorded), trace);
+        int status = conclude(outcome.record(), places, run.flatMap(this::recorded), trace);
+        history.ifPresent(file -> {
+            Records.write(outcome.history(), file);
+            out.println("History: " + file);
+            out.flush();
+        });
+        return status;
     }
 
     private void checkVariant(int variants) {

@@ -57,7 +57,8 @@ record RecordedEvent(long nanos, String node, String kind, String mark, String t
             }
         }
         if (withHistory != null) {
-            for (Operation operation : operations(withHistory.file(RunFolder.HISTORY))) {
+            Path start = withHistory.file(RunFolder.HISTORY_START);
+            for (Operation operation : operations(Files.exists(start) ? start : withHistory.file(RunFolder.HISTORY))) {
                 String client = "client " + operation.process();
                 events.add(new RecordedEvent(
                         operation.invokedNanos(), "", OF_CLIENT, "", client + " asks: " + asked(operation.action())));

@@ -5,6 +5,7 @@ import dev.drydock.record.CommandLineText;
 import dev.drydock.record.History;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.edn.EdnHistoryWriter;
+import dev.drydock.record.files.PendingFile;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.Reports;
@@ -12,6 +13,7 @@ import java.io.BufferedWriter;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -54,12 +56,22 @@ public final class Records {
 
     private static void write(History history, RunFolder folder) {
         if (!history.operations().isEmpty()) {
-            folder.write(RunFolder.HISTORY, out -> {
-                Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
-                EdnHistoryWriter.write(history, writer);
-                writer.flush();
-            });
+            // Whoever checks history.edn must not take the verdict about a part for that about the whole.
+            write(history, folder.file(history.omitted() == 0 ? RunFolder.HISTORY : RunFolder.HISTORY_START));
         }
+    }
+
+    /**
+     * Writes a history as EDN.
+     *
+     * @throws RecordFileException if the file cannot be written
+     */
+    public static void write(History history, Path file) {
+        PendingFile.write(file, out -> {
+            Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+            EdnHistoryWriter.write(history, writer);
+            writer.flush();
+        });
     }
 
     /**

@@ -3,8 +3,9 @@ package dev.drydock.scenario.run;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
+import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.TrialSpec;
-import java.util.List;
+import dev.drydock.trial.Trials;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -29,8 +30,23 @@ public final class ReplayedTrial {
      */
     public static TrialOutcome run(
             TrialSpec spec, long seed, int number, Consumer<TraceEvent> trace, BooleanSupplier unwanted) {
-        CheckedTrial trial =
-                TrialChecks.of(TrialChecks.prepare(spec, seed, trace, List.of()).run(seed, number, unwanted));
+        return run(spec, seed, number, trace, unwanted, true);
+    }
+
+    /**
+     * Like the other method.
+     *
+     * @param wholeHistory false to keep only the beginning of a long history
+     */
+    public static TrialOutcome run(
+            TrialSpec spec,
+            long seed,
+            int number,
+            Consumer<TraceEvent> trace,
+            BooleanSupplier unwanted,
+            boolean wholeHistory) {
+        TrialRun run = TrialChecks.limited(Trials.of(spec, seed, trace), wholeHistory ? Integer.MAX_VALUE : 0);
+        CheckedTrial trial = TrialChecks.of(run.run(seed, number, unwanted));
         return new TrialOutcome(trial.record(), trial.history(), trial.latencies());
     }
 }

@@ -173,7 +173,11 @@ public abstract class Run {
 
     /** Creates a trial that has not started. */
     final TrialRun prepare(Planned planned) {
-        return TrialChecks.prepare(planned.spec(), planned.seed(), null, protocols.measureProviders());
+        return TrialChecks.prepare(
+                planned.spec(),
+                planned.seed(),
+                TrialChecks.hasHistory(planned.variant(), planned.number()),
+                protocols.measureProviders());
     }
 
     /** Checks a finished trial and drops what is not kept of it. */

@@ -266,7 +266,7 @@ public final class ScenarioRun {
                 loaded.variants().stream().map(ScenarioRun::once).toList(),
                 protocols,
                 1,
-                (spec, first, one) -> TrialChecks.prepare(spec, seed, null, protocols.measureProviders())
+                (spec, first, one) -> TrialChecks.prepare(spec, seed, true, protocols.measureProviders())
                         .run(seed, number, () -> false),
                 RunProgress.SILENT));
     }

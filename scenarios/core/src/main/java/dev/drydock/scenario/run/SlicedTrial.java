@@ -23,7 +23,8 @@ public final class SlicedTrial {
         this.spec = spec;
         this.seed = seed;
         this.protocols = protocols;
-        this.trial = TrialChecks.prepare(spec, seed, null, protocols.measureProviders());
+        this.trial = TrialChecks.prepare(
+                spec, seed, TrialChecks.hasHistory(id.variant() - 1, id.number()), protocols.measureProviders());
     }
 
     /** Simulates a slice, and returns the result if it was the last. */

@@ -6,7 +6,6 @@ import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Checks;
 import dev.drydock.record.History;
 import dev.drydock.record.MeasureProvider;
-import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
@@ -21,12 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Checks the histories of trials: that of a short one when it has ended, that of a long one while it runs. */
 final class TrialChecks {
-    /** The most operations of a short trial, and those that are kept of a long one: about 35 MB. */
+    /** The most operations of a short trial, and those that are kept of a history that is too long: about 35 MB. */
     private static final int MOST_KEPT = 250_000;
+
+    /** The most operations of the history that a run writes to its folder whole. */
+    private static final int MOST_WRITTEN = 1_000_000;
 
     /** Number of operations between two checks of a long trial. */
     private static final int PIECE = 50_000;
@@ -36,15 +37,23 @@ final class TrialChecks {
     /**
      * Creates a trial that has not started, and whose history is checked while it runs if it gets long.
      *
-     * @param trace receives every event; null for none
+     * @param written true if the run keeps the history of this trial
      * @param measures of plug-ins; the whole history is kept if one of them may read it
      */
-    static TrialRun prepare(TrialSpec spec, long seed, Consumer<TraceEvent> trace, List<MeasureProvider> measures) {
-        TrialRun run = Trials.of(spec, seed, trace);
+    static TrialRun prepare(TrialSpec spec, long seed, boolean written, List<MeasureProvider> measures) {
+        boolean read = measures.stream().anyMatch(MeasureProvider::readsHistory);
+        return limited(Trials.of(spec, seed, null), read ? Integer.MAX_VALUE : written ? MOST_WRITTEN : MOST_KEPT);
+    }
+
+    /**
+     * Lets a trial that has not started check its history while it runs, if it gets long.
+     *
+     * @param whole the most operations of a history that it keeps whole
+     */
+    static TrialRun limited(TrialRun run, int whole) {
         for (Part part : run.parts()) {
             if (part instanceof ClusterRun<?, ?> group) {
-                boolean keepsAll = measures.stream().anyMatch(MeasureProvider::readsHistory);
-                group.limit(new HistoryLimit(MOST_KEPT, PIECE, new RunningLinearizability(), keepsAll));
+                group.limit(new HistoryLimit(MOST_KEPT, PIECE, new RunningLinearizability(), whole));
             }
         }
         return run;
@@ -57,8 +66,9 @@ final class TrialChecks {
                 ? Optional.empty()
                 : Optional.of(String.format(
                         Locale.ROOT,
-                        "The check of linearizability received all %,d operations of the first trial, but history.edn"
-                                + " has only the first %,d.",
+                        "The check of linearizability received all %,d operations of the first trial, which are too many"
+                                + " for history.edn. history-start.edn has the first %,d; drydock replay FOLDER"
+                                + " --history FILE writes all.",
                         kept + first.omitted(),
                         kept));
     }

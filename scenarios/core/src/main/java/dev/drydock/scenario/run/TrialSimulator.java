@@ -50,7 +50,8 @@ public final class TrialSimulator implements TrialSource {
         Scenario scenario = scenario(id, variant(order));
         TrialSpec spec = scenario.trial(protocols);
         long seed = TrialSeeds.of(scenario.seed(), id.number());
-        TrialOutcome outcome = TrialChecks.prepare(spec, seed, null, protocols.measureProviders())
+        TrialOutcome outcome = TrialChecks.prepare(
+                        spec, seed, TrialChecks.hasHistory(id.variant() - 1, id.number()), protocols.measureProviders())
                 .run(seed, id.number(), () -> false);
         return new TrialResult(id, TrialChecks.kept(outcome, spec, id.variant() - 1, id.number(), protocols));
     }

@@ -9,6 +9,7 @@ import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TrialBytes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
@@ -17,8 +18,10 @@ import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.sim.workload.HistoryLimit;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,18 +45,18 @@ class LongHistoryTest {
                 .trial(protocols);
     }
 
-    private static TrialOutcome limited(TrialSpec spec, boolean keepsAll) {
+    private static TrialOutcome limited(TrialSpec spec, int whole) {
         TrialRun run = Trials.of(spec, 1, null);
         ((ClusterRun<?, ?>) run.parts().getFirst())
-                .limit(new HistoryLimit(KEPT, 20, new RunningLinearizability(), keepsAll));
+                .limit(new HistoryLimit(KEPT, 20, new RunningLinearizability(), whole));
         return run.run(1, 1, () -> false);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {OPEN, "{ closed: { clients: 2 } }"})
-    void haveTheSameRecordAndABeginningThatIsLinearizableByItself(String arrivals) {
+    void haveTheSameRecordAndABeginningThatIsLinearizableByItself(String arrivals, @TempDir Path path) {
         CheckedTrial whole = TrialChecks.of(Trials.run(spec(arrivals), 1, 1));
-        CheckedTrial trial = TrialChecks.of(limited(spec(arrivals), false));
+        CheckedTrial trial = TrialChecks.of(limited(spec(arrivals), 2 * KEPT));
         assertThat(trial.record()).isEqualTo(whole.record());
         History history = trial.history();
         assertThat(history.operations().stream().map(Operation::invokedNanos))
@@ -65,14 +68,21 @@ class LongHistoryTest {
                 .isEqualTo(whole.history().operations().size());
         assertThat(HistoryChecks.linearizable(history).status()).isEqualTo(Verdict.Status.HELD);
         assertThat(TrialBytes.trial(TrialBytes.of(trial)).history()).isEqualTo(history);
-        assertThat(TrialChecks.note(history)).get().asString().endsWith("has only the first 100.");
+        assertThat(TrialChecks.note(history)).get().asString().contains("history-start.edn has the first 100;");
+        RunFolder folder = new RunFolder(path);
+        String any = "{ scenario: y, duration: 1s, nodes: { group: { protocol: raft } } }";
+        Records.write(ScenarioRun.of(new ScenarioText("y.yaml", any)).run(), null, history, folder);
+        assertThat(folder.file(RunFolder.HISTORY_START)).isNotEmptyFile();
+        assertThat(folder.file(RunFolder.HISTORY)).doesNotExist();
         assertThat(TrialChecks.note(whole.history())).isEmpty();
     }
 
     @Test
-    void keepTheWholeHistoryForMeasuresThatReadIt() {
+    void keepTheWholeHistoryUpToALimit() {
         CheckedTrial whole = TrialChecks.of(Trials.run(spec(OPEN), 1, 1));
-        CheckedTrial trial = TrialChecks.of(limited(spec(OPEN), true));
+        int size = whole.history().operations().size();
+        assertThat(limited(spec(OPEN), size - 1).history().omitted()).isEqualTo(size - KEPT);
+        CheckedTrial trial = TrialChecks.of(limited(spec(OPEN), size));
         assertThat(trial.history()).isEqualTo(whole.history());
         assertThat(trial.record()).isEqualTo(whole.record());
     }
