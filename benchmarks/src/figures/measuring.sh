@@ -8,7 +8,8 @@ jar=benchmarks/target/benchmarks.jar
 # shellcheck disable=SC2016
 formats='
   def grouped: tostring | if length > 3 then (.[:-3] | grouped) + "," + .[-3:] else . end;
-  def decimals($n): (. * pow(10; $n) | round | tostring) | ("0" * ($n + 1 - length) // "") + . | .[:-$n] + "." + .[-$n:];
+  def decimals($n): (if . < 0 then "-" else "" end) as $sign | (fabs * pow(10; $n) | round | tostring) | ("0" * ($n + 1 - length) // "") + . |
+    $sign + .[:-$n] + "." + .[-$n:];
   def figure: if . < 0.1 then decimals(3) elif . < 2 then decimals(2) elif . < 20 then decimals(1) elif . < 1000 then round | tostring
     else pow(10; (log10 | floor) - 2) as $unit | (. / $unit | round) * $unit | round | grouped end;
   def row: "| " + join(" | ") + " |";
@@ -71,9 +72,9 @@ growth_row() {
 }
 
 # jmh_table TITLE ROW COLUMN VALUE ARGUMENT...: JMH's results as a table. Row, column and value are jq expressions of one result;
-# results of the same cell are joined.
+# results of the same cell are joined. The variables forks and warmups override JMH's -f and -wi.
 jmh_table() {
-  "$JAVA_HOME/bin/java" -jar "$jar" -f 2 -wi 3 -i 3 -w 1 -r 1 -foe true -rf json -rff "$work/jmh.json" -o "$work/jmh.log" "${@:5}" >&2
+  "$JAVA_HOME/bin/java" -jar "$jar" -f "${forks:-2}" -wi "${warmups:-3}" -i 3 -w 1 -r 1 -foe true -rf json -rff "$work/jmh.json" -o "$work/jmh.log" "${@:5}" >&2
   jq -r --arg title "$1" "$formats"' def method: .benchmark | sub(".*\\."; ""); def score: .primaryMetric.score;
     map({row: ('"$2"'), column: ('"$3"'), value: ('"$4"' | figure)}) | (map(.column) | distinct) as $columns
     | ([$title] + $columns | heading),

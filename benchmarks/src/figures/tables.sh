@@ -110,13 +110,13 @@ table_delays() {
 }
 
 table_commits() {
-  local all
+  local all warmups=6
   all=$(IFS=, && echo "${protocols[*]}")
   jmh_table 'thousand commits per second' '"`\(.params.protocol)`"' '(.params.inFlight | tonumber | grouped) + " in flight"' \
-    'score / 1e3' ConsensusThroughputBenchmark -p "protocol=$all" -wi 6
+    'score / 1e3' ConsensusThroughputBenchmark -p "protocol=$all"
   echo
   jmh_table 'the same, if all commands interfere' '"`\(.params.protocol)`"' '(.params.inFlight | tonumber | grouped) + " in flight"' \
-    'score / 1e3' ConsensusThroughputBenchmark -p protocol=epaxos -p interfering=true -wi 6
+    'score / 1e3' ConsensusThroughputBenchmark -p protocol=epaxos -p interfering=true
 }
 
 table_two_choices() {
@@ -130,18 +130,20 @@ table_discovery() {
 }
 
 table_queues() {
+  local forks=1
   jmh_table 'million messages per second' '{flow: "a load of 80 %", backlog: "a backlog of ten million, published and drained"}[method]' \
     '{rabbitmq: "RabbitMQ", kafka: "Kafka", "round-robin": "pushed by `round-robin`"}[.params.policy // .params.broker]' \
-    'score / 1e6' MessageQueueBenchmark -f 1
+    'score / 1e6' MessageQueueBenchmark
 }
 
 table_picks() {
+  local forks=1
   jmh_table 'ns a request' '"`\(.params.policy)`"' '(.params.servers | tonumber | grouped) + " servers"' score 'PickBenchmark.request' \
-    -f 1 -p servers=100,1000 \
+    -p servers=100,1000 \
     -p policy=random,round-robin,weighted-round-robin,two-choices,peak-ewma,least-outstanding
   echo
   jmh_table 'ms to build the table' '"`\(.params.policy)`"' '(.params.servers | tonumber | grouped) + " servers"' 'score / 1e3' \
-    TableBuildBenchmark -f 1 -p policy=ring-hash,maglev
+    TableBuildBenchmark -p policy=ring-hash,maglev
 }
 
 table_schedulers() {
