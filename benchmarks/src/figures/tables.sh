@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The tables of docs/performance.md: table_NAME prints one as Markdown. Their inputs are beside this file.
-# shellcheck disable=SC2154,SC2016
+# shellcheck disable=SC2154,SC2016,SC2034
 
 here=benchmarks/src/figures
 library=scenarios/library
