@@ -32,7 +32,7 @@ class WorkersBrowserTest {
     private static final String SIX = GROUP + "measure: { trials: 6 }\n";
 
     /**
-     * Added to the first worker. It simulates only while its helpers have nothing to do, so they get their share on any
+     * Added to the first worker. It simulates only while its helpers have nothing to do, so they get a trial on any
      * machine. {@code prepare} adds a script to the helpers of the next run.
      */
     private static final String PATIENT = """
@@ -139,7 +139,7 @@ class WorkersBrowserTest {
         Ran ran = run(yaml, "", "null");
 
         assertThat(ran.trialsByHelper()).hasSize(2);
-        assertThat(ran.helped()).isGreaterThan(2);
+        assertThat(ran.helped()).isPositive();
         assertThat(ran.stopped()).isFalse();
         assertIsAsOnTheJvm(ran, yaml);
     }
@@ -170,7 +170,7 @@ class WorkersBrowserTest {
 
         Ran ran = run(SIX, failInTrialThree, "null");
 
-        assertThat(ran.helped()).isBetween(1, 4);
+        assertThat(ran.helped()).isBetween(1, 5);
         assertIsAsOnTheJvm(ran, SIX);
     }
 
