@@ -53,6 +53,11 @@ run_row() {
   process_row "$1" "$2" run "${@:3}" --restart --out "$work/run"
 }
 
+# memory_row TITLE SCENARIO ARGUMENT...: only the peak memory of a run.
+memory_row() {
+  process_row "$1" 1 run "${@:2}" --jobs 1 --out "$work/run" | awk -F ' [|] ' '{ print $1 " | " $NF }'
+}
+
 process_heading() {
   heading "$1" 'wall time, s' 'processor time, s' 'peak memory, MiB'
 }

@@ -7,6 +7,8 @@ library=scenarios/library
 protocols=(raft multi-paxos synod fast-paxos epaxos)
 first=$library/raft/leader-crash-five-regions.yaml
 faults=$library/compare/random-faults-all-protocols.yaml
+# Tables that other work does not spoil, because they have only memory; and "live", whose containers would count as other work.
+beside_other_work=(long-trials many-trials live)
 
 table_whole_runs() {
   process_heading command
@@ -74,19 +76,20 @@ table_place() {
 }
 
 table_long_trials() {
-  process_heading 'one trial, in a heap of 512 MB'
-  DRYDOCK_OPTS=-Xmx512m run_row 'an hour of `leader-crash-five-regions`' 1 leader-crash-five-regions --trials 1 --set duration=1h
-  DRYDOCK_OPTS=-Xmx512m run_row 'a day of it: 43 million operations' 1 leader-crash-five-regions --trials 1 --set duration=24h
+  local duration
+  heading 'one trial of `leader-crash-five-regions`, in a heap of 512 MB' 'peak memory of the process, MiB'
+  for duration in 1h 24h; do
+    DRYDOCK_OPTS=-Xmx512m memory_row "\`--set duration=$duration\`" leader-crash-five-regions --trials 1 --set "duration=$duration" --restart
+  done
 }
 
 table_many_trials() {
   local trials
-  process_heading 'trials of a small service'
+  heading trials 'peak memory, MiB'
   for trials in 10,000 1,000,000; do
-    run_row "$trials" 1 "$here/small-service.yaml" --trials "${trials//,/}"
+    memory_row "$trials" "$here/small-service.yaml" --trials "${trials//,/}" --restart
   done
-  DRYDOCK_OPTS=-Xmx64m process_row '1,000,000 that are stored already, in a heap of 64 MB' 1 \
-    run "$here/small-service.yaml" --trials 1000000 --out "$work/run"
+  DRYDOCK_OPTS=-Xmx64m memory_row '1,000,000 that are stored already, in a heap of 64 MB' "$here/small-service.yaml" --trials 1000000
 }
 
 table_storing() {
