@@ -52,6 +52,10 @@ grep -q 'A leader crashes' group/report.html || fail "the report must have the t
 mkdir cut
 cp group/history.edn cut/history-start.edn
 ends 2 drydock check cut
+mkdir -p both/earlier
+cp group/history.edn both/earlier
+cp -r cut both/later
+ends 2 drydock check both
 ends 0 drydock replay group --history whole.edn --out cut
 cmp whole.edn group/history.edn
 ends 0 drydock replay group --trial 2

@@ -50,6 +50,7 @@ record HistoryFolder(List<Path> files, List<String> notes) {
             if (!runs.isEmpty()) {
                 runs.sort(Comparator.comparing((Path run) -> run.getFileName().toString())
                         .thenComparing(Path::toString));
+                requireWhole(runs.getLast());
                 String note = "The folder " + folder + " has " + runs.size() + " runs; this is the latest.";
                 return new HistoryFolder(histories(runs.getLast()), runs.size() > 1 ? List.of(note) : List.of());
             }
@@ -68,7 +69,7 @@ record HistoryFolder(List<Path> files, List<String> notes) {
 
     /** Refuses a run whose history was too long to be kept. */
     private static void requireWhole(Path run) {
-        if (Files.exists(run.resolve(RunFolder.HISTORY_START))) {
+        if (histories(run).isEmpty() && Files.exists(run.resolve(RunFolder.HISTORY_START))) {
             throw new InputException(run + ": this folder must contain a whole history, not only its beginning in "
                     + RunFolder.HISTORY_START + "; write the whole with drydock replay "
                     + CommandLineText.quoted(run.toString()) + " --history FILE");
@@ -79,7 +80,7 @@ record HistoryFolder(List<Path> files, List<String> notes) {
         List<Path> runs = new ArrayList<>();
         try (Stream<Path> entries = Files.list(folder)) {
             for (Path entry : entries.filter(Files::isDirectory).sorted().toList()) {
-                if (!histories(entry).isEmpty()) {
+                if (!histories(entry).isEmpty() || Files.exists(entry.resolve(RunFolder.HISTORY_START))) {
                     runs.add(entry);
                 } else if (levels > 1) {
                     runs.addAll(below(entry, levels - 1));
