@@ -2,14 +2,11 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.Action;
 import dev.drydock.record.FaultBand;
-import dev.drydock.record.Measure;
-import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.SeriesPoint;
-import dev.drydock.record.Traits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +14,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Statistics of the clients' operations in one trial: counts, latencies, unavailability, and a series of intervals. */
@@ -228,7 +224,7 @@ public final class OperationStats {
         lost.forEach((kind, ofKind) -> {
             long begun = ofKind.count + latencies.get(kind).getTotalCount() + (kind.equals("cas") ? refused : 0);
             if (begun > 0) {
-                measures.put(lostOf(kind), ofKind.count / (double) begun);
+                measures.put(OperationMeasures.lostOf(kind), ofKind.count / (double) begun);
             }
         });
         long waited = recovered;
@@ -315,128 +311,11 @@ public final class OperationStats {
         }
     }
 
-    /** Returns the name of the measure with the share of the operations of a kind that were given up. */
-    private static String lostOf(String kind) {
-        return kind.equals("all") ? Measures.LOST_OPERATIONS : "lost." + (kind.equals("cas") ? kind : kind + "s");
-    }
-
     private static String kind(Action action) {
         return switch (action) {
             case Action.Read read -> "read";
             case Action.Write write -> "write";
             case Action.Cas cas -> "cas";
         };
-    }
-
-    /** Declares what this measures. */
-    public static List<Measure> measures() {
-        return Stream.of(countMeasures(), latencyMeasures(), availabilityMeasures())
-                .flatMap(List::stream)
-                .toList();
-    }
-
-    private static List<Measure> countMeasures() {
-        return Measure.group(
-                "Operations",
-                Measure.rate(Measures.THROUGHPUT, "Throughput", "Successful operations per second.")
-                        .ranked(30)
-                        .answering(90)
-                        .tolerating(0.05),
-                Measure.count(
-                                Measures.OPERATIONS_OK,
-                                "Successful operations",
-                                "Number of operations that started after the warm-up and succeeded.")
-                        .preferring(Better.HIGHER)
-                        .phrased("number of successful operations"),
-                Measure.count(
-                                Measures.OPERATIONS_REFUSED,
-                                "Refused compare-and-sets",
-                                "Number of compare-and-sets that found another value, which is a correct answer.")
-                        .preferring(Better.NEITHER)
-                        .phrased("number of refused compare-and-sets"),
-                Measure.count(
-                                Measures.OPERATIONS_FAILED,
-                                "Failed or refused operations",
-                                "Number of operations that certainly did not take effect.")
-                        .phrased("number of failed or refused operations"),
-                Measure.count(
-                                Measures.OPERATIONS_UNKNOWN,
-                                "Unknown outcomes",
-                                "Number of operations that were given up and may have taken effect.")
-                        .phrased("number of unknown outcomes")
-                        .ranked(50),
-                lostMeasure("all", "operations").ranked(40).tolerating(0.02),
-                lostMeasure("read", "reads"),
-                lostMeasure("write", "writes"),
-                lostMeasure("cas", "compare-and-sets"),
-                Measure.count(Measures.RETRIES, "Retries", "Number of attempts after the first one of an operation.")
-                        .phrased("number of retries"));
-    }
-
-    private static Measure lostMeasure(String kind, String what) {
-        return Measure.share(
-                        lostOf(kind),
-                        "Given-up " + what,
-                        "Share of " + what + " that clients gave up without an answer.")
-                .phrased("share of " + what + " that were given up")
-                .stated("%s of the " + what + " were given up")
-                .with(traits -> traits.kind(Traits.Kind.LOSS).ifZero("no " + what + " were given up"));
-    }
-
-    private static List<Measure> availabilityMeasures() {
-        return Measure.group(
-                "Availability",
-                Measure.period(
-                                Measures.OUTAGE,
-                                "Longest outage",
-                                "Longest time from a moment at which an operation was waiting until the next answer to"
-                                        + " any, or to the end of the load.")
-                        .ranked(290)
-                        .answering(50)
-                        .tolerating(0.25)
-                        .with(traits -> traits.ifUnended("an outage lasted to the end, for %s or more")),
-                Measure.period(
-                                Measures.UNAVAILABILITY,
-                                "Unavailability",
-                                "Longest period without a successful operation, up to the end of the load.")
-                        .phrased("longest gap between successes")
-                        .ranked(295)
-                        .answering(95)
-                        .tolerating(0.25),
-                Measure.period(
-                                Measures.RECOVERY,
-                                "Recovery from a fault",
-                                "Mean time from the start of a fault to the first success of an operation that started"
-                                        + " after it, or to the end of the load if there was none.")
-                        .phrased("time to recover from a fault")
-                        .ranked(300)
-                        .tolerating(0.25));
-    }
-
-    private static List<Measure> latencyMeasures() {
-        return Stream.of(
-                        figures("all", "Latency of all operations", "operations"),
-                        figures("read", "Read latency", "reads"),
-                        figures("write", "Write latency", "writes"),
-                        figures("cas", "Compare-and-set latency", "compare-and-sets"))
-                .flatMap(List::stream)
-                .map(each -> switch (each.name()) {
-                    case "read.p50" -> each.ranked(240);
-                    case "read.p99" -> each.ranked(250).answering(80);
-                    case "write.p50" -> each.ranked(260);
-                    case "write.p99" -> each.ranked(270).answering(70);
-                    case "cas.p99" -> each.ranked(280);
-                    default -> each;
-                })
-                .toList();
-    }
-
-    private static List<Measure> figures(String kind, String title, String what) {
-        return LatencyFigures.measures(
-                kind,
-                Measures.LATENCY_FIGURES,
-                title,
-                "latency of successful " + what + ", from their intended start.",
-                lostOf(kind));
     }
 }

@@ -12,6 +12,7 @@ import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Cost;
 import dev.drydock.record.course.Leadership;
+import dev.drydock.record.course.OperationMeasures;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Simulation;
@@ -304,7 +305,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
 
     /** Declares the measures of a group and its clients. */
     public static List<Measure> measures() {
-        return Stream.of(OperationStats.measures(), Leadership.measures(), Cost.measures())
+        return Stream.of(OperationMeasures.all(), Leadership.measures(), Cost.measures())
                 .flatMap(List::stream)
                 .toList();
     }
