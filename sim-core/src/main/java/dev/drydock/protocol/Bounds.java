@@ -78,7 +78,11 @@ public record Bounds(double least, boolean open, double most, boolean openAbove)
     /** The name of a component in scenario files: its key, or its name without {@code Nanos} at the end. */
     public static String name(RecordComponent component) {
         About about = component.getAnnotation(About.class);
-        return about == null || about.key().isEmpty() ? component.getName().replaceFirst("Nanos$", "") : about.key();
+        if (about != null && !about.key().isEmpty()) {
+            return about.key();
+        }
+        String name = component.getName();
+        return name.endsWith("Nanos") ? name.substring(0, name.length() - "Nanos".length()) : name;
     }
 
     private static DoubleFunction<String> print(RecordComponent component) {

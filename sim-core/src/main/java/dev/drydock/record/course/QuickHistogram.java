@@ -18,8 +18,12 @@ final class QuickHistogram {
     private long[] counts = {};
 
     private boolean pending;
-    /** Number of values that went straight into the histogram. */
-    private int direct;
+
+    /** The first values; those from {@link #moved} on are not in the histogram yet. */
+    private final long[] first = new long[FEW];
+
+    private int listed;
+    private int moved;
 
     QuickHistogram(int significantDigits) {
         this.histogram = new Histogram(significantDigits);
@@ -47,14 +51,22 @@ final class QuickHistogram {
         if (value < 0) {
             throw new IllegalArgumentException("a time must be at least 0, not " + value + " ns");
         }
-        histogram.recordValue(value);
-        if (++direct > FEW) {
+        if (listed < FEW) {
+            first[listed++] = value;
+        } else {
             counts = Arrays.copyOf(counts, ((bucket >> bits) + 1) << bits);
+            record(value);
         }
     }
 
     /** Returns the histogram of the values so far; always the same object. */
     Histogram histogram() {
+        // The largest first, because a histogram grows by catching an exception.
+        Arrays.sort(first, moved, listed);
+        for (int place = listed - 1; place >= moved; place--) {
+            histogram.recordValue(first[place]);
+        }
+        moved = listed;
         if (pending) {
             int top = counts.length - 1;
             while (counts[top] == 0) {
