@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class LiveOutcomeTest {
@@ -97,6 +98,24 @@ class LiveOutcomeTest {
                         tuple("complete", Verdict.Status.HELD));
         assertThat(outcome.history().operations()).hasSize(4);
         assertThat(outcome.latencies().get("write").getTotalCount()).isEqualTo(3);
+    }
+
+    @Test
+    void aGroupIsOverloadedOnlyIfItsBacklogKeepsGrowing() {
+        assertThat(measuresWithLatency(start -> 5)).containsEntry(Measures.OVERLOADED, 0.0);
+        assertThat(measuresWithLatency(start -> 5 + start)).containsEntry(Measures.OVERLOADED, 1.0);
+        assertThat(LiveOutcome.of(killedLeader(List.of(), List.of())).record().measures())
+                .doesNotContainKey(Measures.OVERLOADED);
+    }
+
+    private static Map<String, Double> measuresWithLatency(LongUnaryOperator latency) {
+        List<Attempted> operations = new ArrayList<>();
+        for (int start = 0; start < 1_000; start++) {
+            long end = start + latency.applyAsLong(start);
+            Action write = new Action.Write("k", "v" + start);
+            operations.add(new Attempted(new Operation(start, write, start, start, end, Outcome.OK), end, 1));
+        }
+        return LiveOutcome.of(killedLeader(List.of(), operations)).record().measures();
     }
 
     @Test

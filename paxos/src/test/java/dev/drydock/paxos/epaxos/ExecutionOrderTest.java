@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,8 +35,18 @@ class ExecutionOrderTest {
 
     @Test
     void executesAsThePlainAlgorithmDoes() {
+        compare(30);
+    }
+
+    @Test
+    @Tag("long")
+    void executesManyMoreGraphsAsThePlainAlgorithmDoes() {
+        compare(1_000);
+    }
+
+    private static void compare(int graphs) {
         int stepsWithBlockers = 0;
-        for (int seed = 0; seed < 150; seed++) {
+        for (int seed = 0; seed < graphs; seed++) {
             RecordedEffects<EPaxosMessage> effects = new RecordedEffects<>();
             EPaxosState state = EPAXOS.start(Start.fresh(GROUP.get(0), GROUP), effects);
             PlainExecution plain = new PlainExecution(GROUP);
@@ -49,7 +60,7 @@ class ExecutionOrderTest {
             assertThat(state.executed()).isEqualTo(Deps.of(0, INSTANCES, INSTANCES, INSTANCES));
             assertThat(state.waits().blockers().isEmpty()).isTrue();
         }
-        assertThat(stepsWithBlockers).isGreaterThan(1_000);
+        assertThat(stepsWithBlockers).isGreaterThan(6 * graphs);
     }
 
     /** Returns a Commit, and mostly a PreAccept, for each instance of the other replicas, more or less out of order. */

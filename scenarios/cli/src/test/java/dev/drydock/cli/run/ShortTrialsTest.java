@@ -42,6 +42,18 @@ class ShortTrialsTest {
     }
 
     @Test
+    void trialsWithFaultsAreSaidToDifferOnlyIfTheyDo() {
+        String faulty = RANDOM.replace("count: 1", "count: 1, faults: [ { at: 500ms, slow: all, factor: 1.1 } ]");
+        String constant = faulty.replace("{ exponential: 10ms }", "10ms").replace("count: 1", "count: 1, cores: 16");
+
+        assertThat(run("800/s", faulty.replace("10ms", "1ms"), "answer: sojourn.p99")
+                        .answer())
+                .contains("The trials differ in sojourn.p99, which is")
+                .doesNotContain("longer");
+        assertThat(run("300/s", constant, "answer: sojourn.p99").answer()).doesNotContain("differ");
+    }
+
+    @Test
     void itIsQuietWhereItDoesNotMatter() {
         Answered loose = run("10/s", RANDOM, "answer: sojourn.p50\nexpect: [sojourn.p99 < 1s]");
         Answered constant = run("10/s", "work: 10ms, servers: { count: 1, cores: 8 }", "answer: sojourn.p99");

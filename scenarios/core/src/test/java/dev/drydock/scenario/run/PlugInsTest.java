@@ -140,7 +140,10 @@ class PlugInsTest {
                         Of trial 1.
                         """, "Theory")
                 .doesNotContain("Add a server");
-        assertThat(HtmlReport.render(run))
+        String page = HtmlReport.render(run);
+        // AssertJ takes quadratic time for a subsequence.
+        assertThat(page.substring(
+                        page.indexOf(">Server load</h2>"), page.indexOf(">Expectations and checks</h2>") + 30))
                 .containsSubsequence(
                         ">Server load</h2>",
                         ">The busiest server</h2><p>One of 3 servers &lt;works&gt; most.</p>",
