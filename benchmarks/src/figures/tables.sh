@@ -77,9 +77,9 @@ table_place() {
 
 table_long_trials() {
   local duration
-  heading 'one trial of `leader-crash-five-regions`, in a heap of 512 MB' 'peak memory of the process, MiB'
+  heading 'one trial of `leader-crash-five-regions`, in a heap of 320 MB' 'peak memory of the process, MiB'
   for duration in 1h 24h; do
-    DRYDOCK_OPTS=-Xmx512m memory_row "\`--set duration=$duration\`" leader-crash-five-regions --trials 1 --set "duration=$duration" --restart
+    DRYDOCK_OPTS=-Xmx320m memory_row "\`--set duration=$duration\`" leader-crash-five-regions --trials 1 --set "duration=$duration" --restart
   done
 }
 
