@@ -32,10 +32,8 @@ public record Waits(
 
     /** Returns this with more instances at the end of those that wait for a missing one. */
     Waits awaiting(List<Waiter> more, Instance missing) {
-        SharedList<Waiter> all = waiting.get(missing.key()).orElse(SharedList.empty());
-        for (Waiter waiter : more) {
-            all = all.append(waiter);
-        }
+        SharedList<Waiter> all =
+                waiting.get(missing.key()).orElse(SharedList.empty()).appendAll(more.toArray());
         return new Waits(executions, waiting.with(missing.key(), all), blockers, deferred);
     }
 

@@ -149,7 +149,7 @@ final class PlaceLatencies {
         if (parts.getFirst().histogram != null) {
             Histogram all = new Histogram(SIGNIFICANT_DIGITS);
             parts.forEach(part -> all.add(part.histogram));
-            LatencyFigures.measure(name, PlaceMeasures.FIGURES, all, all.getMean(), measures);
+            LatencyFigures.measure(name, PlaceMeasures.FIGURES, all, LatencyFigures.mean(all), measures);
             return;
         }
         long[] sorted = new long[parts.stream().mapToInt(part -> part.size).sum()];

@@ -21,7 +21,6 @@ final class OperationLog {
     private long passed;
     private int checkAt = -1;
     private HistoryLimit limit;
-    private boolean isLong;
 
     /** @param processes all that exist at any time */
     OperationLog(List<ClientProcess> processes) {
@@ -64,10 +63,9 @@ final class OperationLog {
         } else {
             earlier.clear();
         }
-        if (!isLong) {
+        if (!isLong()) {
             beginning = all;
         }
-        isLong = true;
         recent = new ArrayList<>(recent.subList(ended, recent.size()));
         passed += ended;
         checkAt = recent.size() + Math.max(limit.piece(), recent.size());
@@ -85,7 +83,7 @@ final class OperationLog {
 
     /** Returns the operations that are kept; those in progress have an unknown outcome. */
     List<Operation> operations() {
-        if (!isLong) {
+        if (!isLong()) {
             return recentSoFar();
         }
         if (!isWhole()) {
@@ -96,13 +94,17 @@ final class OperationLog {
         return all;
     }
 
+    private boolean isLong() {
+        return !beginning.isEmpty();
+    }
+
     private boolean isWhole() {
         return size() <= limit.whole();
     }
 
     /** Checks the last piece of a long trial that has ended, and records the result. */
     void record(Recording recording) {
-        if (isLong) {
+        if (isLong()) {
             if (checkAt >= 0) {
                 limit.check().add(recentSoFar(), List.of());
                 checkAt = -1;

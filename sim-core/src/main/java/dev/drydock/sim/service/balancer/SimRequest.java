@@ -30,7 +30,7 @@ public final class SimRequest extends PendingRequest {
         super(number);
     }
 
-    @SuppressWarnings("ReferenceEquality") // Balancers and origins are told apart by identity.
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     void arrives(RequestDraw demand, RequestOrigin from, Balancer at, long now) {
         about(demand.key, demand.priority);
         arrived = now;

@@ -30,7 +30,7 @@ public final class Jobs {
      * @param work in nanoseconds of a core of speed 1
      * @param deadline when its caller stops waiting, as far as its server knows; {@link Long#MAX_VALUE} for never
      */
-    @SuppressWarnings("ReferenceEquality") // Senders are told apart by identity.
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     public Job open(JobSender sender, int request, int number, int server, long work, long deadline) {
         Job job = rows.open();
         job.identify(number, server, simulation.now());

@@ -79,7 +79,7 @@ public final class Prefetcher implements EventPreview {
     }
 
     /** Drops the events of all but this service's servers. */
-    @SuppressWarnings("ReferenceEquality") // Services are told apart by identity.
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     private void keepOwn() {
         int kept = 0;
         for (int i = 0; i < count; i++) {
