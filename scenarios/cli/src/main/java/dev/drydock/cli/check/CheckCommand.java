@@ -103,7 +103,8 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             converter = CheckConverters.Reading.class,
             description = "Meaning of a compare-and-set with :fail. observed: the object held another value, unless"
                     + " :error gives another reason; ignored: nothing, as in Knossos; either: like ignored, with a note"
-                    + " if observed would change the result. Default: either.")
+                    + " if observed would change the result. Default: either; for the history.edn"
+                    + " of a run's folder, observed.")
     private FailedCas failedCas;
 
     @Option(

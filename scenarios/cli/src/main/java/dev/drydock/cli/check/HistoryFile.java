@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipException;
 
 /**
@@ -41,7 +42,9 @@ record HistoryFile(String name, Checked history, List<String> notes) {
         }
         try {
             Path path = Path.of(name);
-            return Files.isDirectory(path) ? best(HistoryFolder.of(path), asked) : read(path, asked, List.of());
+            return Files.isDirectory(path)
+                    ? best(HistoryFolder.of(path), asked)
+                    : read(path, RunOfHistory.of(path), asked, List.of());
         } catch (InvalidPathException e) {
             throw new InputException(name + ": not a valid file name");
         }
@@ -57,8 +60,10 @@ record HistoryFile(String name, Checked history, List<String> notes) {
             if (first != null) {
                 notes.add("This file was used because another one cannot be read: " + first.getMessage());
             }
+            Optional<RunOfHistory> run = RunOfHistory.of(file);
+            run.ifPresent(RunOfHistory::requireTypical);
             try {
-                return read(file, asked, notes);
+                return read(file, run, asked, notes);
             } catch (InputException e) {
                 first = first == null ? e : first;
             }
@@ -66,9 +71,11 @@ record HistoryFile(String name, Checked history, List<String> notes) {
         throw first;
     }
 
-    private static HistoryFile read(Path file, ModelChoice asked, List<String> notes) {
+    private static HistoryFile read(Path file, Optional<RunOfHistory> run, ModelChoice asked, List<String> before) {
+        List<String> notes = new ArrayList<>(before);
+        run.ifPresent(own -> notes.addAll(own.notes()));
         try (Reader text = HistoryFileText.of(file)) {
-            return read(file.toString(), text, asked, notes);
+            return read(file.toString(), text, run.isPresent() ? asked.asInRuns() : asked, notes);
         } catch (IOException e) {
             throw unreadable(file.toString(), e);
         }

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * @param other another model; if both are empty, the history decides between the models of registers
  * @param initial as the user wrote it
  */
-record ModelChoice(Optional<Model> register, Optional<Spec<?>> other, FailedCas failedCas, Optional<String> initial) {
+record ModelChoice(
+        Optional<Model> register, Optional<Spec<?>> other, Optional<FailedCas> failedCas, Optional<String> initial) {
     /**
      * @param name null for the model of the plug-ins if they have only one, or else for a register
      * @param failedCas null if the option was not given
@@ -48,8 +49,12 @@ record ModelChoice(Optional<Model> register, Optional<Spec<?>> other, FailedCas 
         } else if (other.isPresent() && failedCas != null) {
             throw new InputException("--failed-cas is for registers, not for the model " + wanted + "; leave it out");
         }
-        return new ModelChoice(
-                register, other, failedCas == null ? FailedCas.UNCERTAIN : failedCas, Optional.ofNullable(initial));
+        return new ModelChoice(register, other, Optional.ofNullable(failedCas), Optional.ofNullable(initial));
+    }
+
+    /** Returns this choice with a failed compare-and-set read as Drydock's runs read it, unless the user has chosen. */
+    ModelChoice asInRuns() {
+        return new ModelChoice(register, other, failedCas.or(() -> Optional.of(FailedCas.OBSERVED)), initial);
     }
 
     private static List<String> names(List<Spec<?>> specs) {
@@ -84,7 +89,7 @@ record ModelChoice(Optional<Model> register, Optional<Spec<?>> other, FailedCas 
                 : CheckedRegisters.of(
                         EdnHistory.recorded(text, register.map(CheckedRegisters::form)),
                         register,
-                        failedCas,
+                        failedCas.orElse(FailedCas.UNCERTAIN),
                         initial.orElse("nil"));
     }
 }
