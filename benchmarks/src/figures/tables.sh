@@ -107,13 +107,14 @@ table_two_cores() {
 }
 
 table_delays() {
+  local forks=1
   jmh_table 'million events per second' '{CAMEL: "two humps", PARETO: "Pareto"}[.params.delays] // (.params.delays | ascii_downcase | sub("_"; " "))' \
     '{DRYDOCK: "Drydock", QUAD_HEAP: "4-ary heap"}[.params.kernel] + ", " + (.params.pending | tonumber | grouped) + " pending"' \
     score IncrementsBenchmark
 }
 
 table_commits() {
-  local all warmups=6
+  local all forks=1 warmups=6
   all=$(IFS=, && echo "${protocols[*]}")
   jmh_table 'thousand commits per second' '"`\(.params.protocol)`"' '(.params.inFlight | tonumber | grouped) + " in flight"' \
     'score / 1e3' ConsensusThroughputBenchmark -p "protocol=$all"
