@@ -9,8 +9,8 @@ function figuresOf(reportText, measuresCsv) {
   return {
     title: textOf(report, 'h1'),
     answer: textOf(report, '.answer'),
-    verdict: textOf(report, '.banner strong'),
-    state: report.querySelector('.banner')?.classList[1] ?? 'open',
+    verdict: report.querySelector('header[data-verdict]').dataset.verdict,
+    state: report.querySelector('header[data-state]').dataset.state,
     tiles: [...report.querySelectorAll('.tile')].map(tile => {
       const name = textOf(tile, '.tile-name');
       const notes = [...tile.querySelectorAll('.tile-note')].map(note => note.textContent);

@@ -35,20 +35,25 @@ final class HeadSection {
     static DomContent of(
             RunRecord run, boolean live, Optional<LiveComparison> beside, Optional<FailureSection> failure) {
         return header(
-                p(live ? "Drydock live run" : run.comparing() == null ? "Drydock run" : "Drydock comparison")
-                        .withClass("eyebrow"),
-                h1(run.title()),
-                each(BusyNote.of(run, beside).stream().toList(), note -> p(note).withClass("banner undecided")),
-                failure.map(FailureSection::html).orElseGet(() -> answer(Answer.of(run, beside))),
-                failure.isPresent() ? answer(beside.flatMap(found -> LiveAnswer.of(run, found))) : PageFrame.nothing(),
-                each(
-                        run.warnings(),
-                        warning -> p(strong("Warning: "), text(warning)).withClass("banner undecided")),
-                failure.isPresent() && !run.interrupted()
-                        ? p(RunOutcome.sentence(run)).withClass("note")
-                        : outcome(run),
-                each(Interrupted.gaps(run), gap -> p(gap).withClass("note")),
-                PageFrame.contents());
+                        p(live ? "Drydock live run" : run.comparing() == null ? "Drydock run" : "Drydock comparison")
+                                .withClass("eyebrow"),
+                        h1(run.title()),
+                        each(BusyNote.of(run, beside).stream().toList(), note -> p(note).withClass("banner undecided")),
+                        failure.map(FailureSection::html).orElseGet(() -> answer(Answer.of(run, beside))),
+                        failure.isPresent()
+                                ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))
+                                : PageFrame.nothing(),
+                        each(
+                                run.warnings(),
+                                warning -> p(strong("Warning: "), text(warning)).withClass("banner undecided")),
+                        failure.isPresent() && !run.interrupted()
+                                ? p(RunOutcome.sentence(run)).withClass("note")
+                                : outcome(run),
+                        each(Interrupted.gaps(run), gap -> p(gap).withClass("note")),
+                        PageFrame.contents())
+                // The lab page lists runs by these.
+                .withData("verdict", RunOutcome.word(run))
+                .withData("state", state(run));
     }
 
     private static DomContent answer(Optional<String> sentence) {
@@ -59,7 +64,10 @@ final class HeadSection {
 
     private static DomContent outcome(RunRecord run) {
         return div(strong(RunOutcome.word(run) + " "), text(RunOutcome.sentence(run)))
-                .withClass(
-                        "banner " + (RunOutcome.isOpen(run) ? "open" : RunOutcome.styleClass(RunOutcome.status(run))));
+                .withClass("banner " + state(run));
+    }
+
+    private static String state(RunRecord run) {
+        return RunOutcome.isOpen(run) ? "open" : RunOutcome.styleClass(RunOutcome.status(run));
     }
 }

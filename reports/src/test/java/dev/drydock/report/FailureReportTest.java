@@ -14,6 +14,11 @@ class FailureReportTest {
     private static final String PAGE = HtmlReport.render(SampleFailures.twoLeaders());
 
     @Test
+    void theHeaderHasTheVerdictForTheLabPage() {
+        assertThat(PAGE).contains("<header data-verdict=\"Failed.\" data-state=\"broken\">");
+    }
+
+    @Test
     void thePageBeginsWithTheCauseItsDrawingAndTheCommandThatRepeatsIt() {
         assertThat(PAGE.substring(PAGE.indexOf("</h1>"), PAGE.indexOf("<nav")))
                 .containsSubsequence(

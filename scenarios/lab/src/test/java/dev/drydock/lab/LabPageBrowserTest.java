@@ -114,4 +114,18 @@ class LabPageBrowserTest {
                 .isZero();
         assertThat(browser.problems()).isEmpty();
     }
+
+    @Test
+    void aRunThatFailedIsListedAsFailed() throws Exception {
+        browser.evaluate("document.querySelector('.cm-content').focus(); document.execCommand('selectAll');"
+                + " document.execCommand('insertText', false, '{ scenario: Slow, duration: 1s, expect: [sojourn.mean < 1ms],"
+                + " services: { api: { traffic: { arrivals: { poisson: 50/s } }, work: 10ms, servers: { count: 1 },"
+                + " balancer: { policy: random } } } }')");
+        browser.evaluate("document.getElementById('trials').value = 1; document.getElementById('run').click()");
+        await("!document.getElementById('report').hidden && document.getElementById('progress').hidden");
+
+        assertThat(browser.evaluate("document.querySelector('.sign.broken').parentElement.ariaLabel")
+                        .asString())
+                .isEqualTo("Show the report of run 1: Failed.");
+    }
 }
