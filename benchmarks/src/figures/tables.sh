@@ -7,8 +7,10 @@ library=scenarios/library
 protocols=(raft multi-paxos synod fast-paxos epaxos)
 first=$library/raft/leader-crash-five-regions.yaml
 faults=$library/compare/random-faults-all-protocols.yaml
-# Tables that other work does not spoil, because they have only memory; and "live", whose containers would count as other work.
-beside_other_work=(long-trials many-trials live)
+# Tables that other work does not spoil, because they have only memory.
+of_memory=(long-trials many-trials)
+# Tables whose containers or browsers would count as other work, which is therefore measured just after them.
+judged_afterwards=(live page)
 
 table_whole_runs() {
   process_heading command
