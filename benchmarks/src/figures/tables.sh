@@ -147,9 +147,6 @@ table_picks() {
   jmh_table 'ns a request' '"`\(.params.policy)`"' '(.params.servers | tonumber | grouped) + " servers"' score 'PickBenchmark.request' \
     -p servers=100,1000 \
     -p policy=random,round-robin,weighted-round-robin,two-choices,peak-ewma,least-outstanding
-  echo
-  jmh_table 'ms to build the table' '"`\(.params.policy)`"' '(.params.servers | tonumber | grouped) + " servers"' 'score / 1e3' \
-    TableBuildBenchmark -p policy=ring-hash,maglev
 }
 
 table_schedulers() {
