@@ -8,9 +8,10 @@ import dev.drydock.protocol.TimerName;
  * One event of a schedule, as a value, so that schedules can be stored, shortened and replayed. Its text is the {@link
  * Script} command that performs it.
  */
-public sealed interface Action {
+public sealed interface Action extends Event {
 
     /** Performs the action; returns false, and does nothing, if it is not possible now. */
+    @Override
     boolean perform(Group<?, ?> group);
 
     /** Starts every node that is down. */

@@ -65,7 +65,11 @@ public record Counterexample(String law, String violation, List<Action> actions)
      * @throws IllegalArgumentException if the actions do not break that law
      */
     public static Counterexample shrink(Supplier<? extends Group<?, ?>> groups, List<Action> actions, String law) {
-        return new Shrinking(groups, law).shrink(actions);
+        Shrinking.Played shortest = new Shrinking(groups, law).shrink(actions);
+        return new Counterexample(
+                law,
+                shortest.violation(),
+                shortest.actions().stream().map(Action.class::cast).toList());
     }
 
     /**

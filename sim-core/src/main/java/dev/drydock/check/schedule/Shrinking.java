@@ -16,17 +16,22 @@ final class Shrinking {
     private static final int SMALL = 80;
 
     /** An action, its number in the schedule, and the message or write that it acted on. */
-    private record Step(int number, Action action, Optional<Origin> about) {}
+    private record Step(int number, Event action, Optional<Origin> about) {}
 
     /** The steps performed until the law was broken, and equivalent actions. */
-    private record Played(List<Step> steps, List<Action> actions, String violation) {}
+    record Played(List<Step> steps, List<Event> actions, String violation) {}
 
     private final Supplier<? extends Group<?, ?>> groups;
     private final String law;
+    private long work;
 
     Shrinking(Supplier<? extends Group<?, ?>> groups, String law) {
         this.groups = groups;
         this.law = law;
+    }
+
+    long work() {
+        return work;
     }
 
     static String lawOf(String violation) {
@@ -37,7 +42,7 @@ final class Shrinking {
         return thrown.getClass().getSimpleName();
     }
 
-    Counterexample shrink(List<Action> schedule) {
+    Played shrink(List<? extends Event> schedule) {
         Played shortest = play(untraced(schedule))
                 .orElseThrow(() -> new IllegalArgumentException("these actions do not break " + law));
         int size;
@@ -50,7 +55,7 @@ final class Shrinking {
                 shortest = leaveOutPairs(shortest);
             }
         } while (shortest.actions().size() < size);
-        return new Counterexample(law, shortest.violation(), shortest.actions());
+        return shortest;
     }
 
     private Played leaveOutPieces(Played played) {
@@ -98,9 +103,9 @@ final class Shrinking {
         return shortest;
     }
 
-    private static List<Step> untraced(List<Action> schedule) {
+    private static List<Step> untraced(List<? extends Event> schedule) {
         List<Step> steps = new ArrayList<>();
-        for (Action action : schedule) {
+        for (Event action : schedule) {
             steps.add(new Step(steps.size() + 1, action, Optional.empty()));
         }
         return steps;
@@ -111,6 +116,7 @@ final class Shrinking {
         Group<?, ?> group = groups.get();
         Played played = new Played(new ArrayList<>(), new ArrayList<>(), "");
         for (Step step : steps) {
+            work++;
             Optional<String> violation = perform(group, step, played);
             if (violation.isPresent()) {
                 return lawOf(violation.get()).equals(law)
@@ -127,7 +133,7 @@ final class Shrinking {
         Optional<Origin> about = step.about().or(() -> about(group, step.action()));
         boolean performed = false;
         try {
-            Optional<Action> next = next(group, step.action(), about);
+            Optional<Event> next = next(group, step.action(), about);
             while (next.isPresent()) {
                 played.actions().add(next.get());
                 if (!next.get().perform(group)) {
@@ -148,7 +154,7 @@ final class Shrinking {
     }
 
     /** Returns the origin of the message or write that an action would act on now. */
-    private static Optional<Origin> about(Group<?, ?> group, Action action) {
+    private static Optional<Origin> about(Group<?, ?> group, Event action) {
         return switch (action) {
             case Action.OneMessage one ->
                 group.place(one.from(), one.to(), one.which())
@@ -159,7 +165,7 @@ final class Shrinking {
     }
 
     /** Returns the action that has a step's meaning now; empty if its message or write does not exist. */
-    private static Optional<Action> next(Group<?, ?> group, Action action, Optional<Origin> about) {
+    private static Optional<Event> next(Group<?, ?> group, Event action, Optional<Origin> about) {
         return switch (action) {
             case Action.OneMessage one ->
                 about.flatMap(origin -> group.links().place(origin))
@@ -173,7 +179,7 @@ final class Shrinking {
     }
 
     /** Repeats a sync until the intended write is durable, since earlier writes finish first. */
-    private static Optional<Action> again(Group<?, ?> group, Action action, Optional<Origin> about) {
+    private static Optional<Event> again(Group<?, ?> group, Event action, Optional<Origin> about) {
         return action instanceof Action.Sync && about.isPresent() && group.isSound()
                 ? next(group, action, about)
                 : Optional.empty();

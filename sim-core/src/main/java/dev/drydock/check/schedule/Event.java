@@ -1,0 +1,58 @@
+package dev.drydock.check.schedule;
+
+/**
+ * Something that happens in a {@link Group}, as a value. Its {@code toString} is the {@link Script} command that performs
+ * it. Most events are {@link Action}s; the others are listed here.
+ */
+public interface Event {
+
+    /** Performs the event; returns false, and does nothing, if it is not possible now. */
+    boolean perform(Group<?, ?> group);
+
+    /** Damages the journal of a node that is down, so that only its first records remain. */
+    record Corrupt(int node, int keptRecords) implements Event {
+        @Override
+        public boolean perform(Group<?, ?> group) {
+            boolean down = !group.isUp(node);
+            if (down) {
+                group.corrupt(node, keptRecords);
+            }
+            return down;
+        }
+
+        @Override
+        public String toString() {
+            return "corrupt n" + node + " " + keptRecords;
+        }
+    }
+
+    /** Loses all messages in flight. */
+    record DropAll() implements Event {
+        @Override
+        public boolean perform(Group<?, ?> group) {
+            boolean any = group.waiting() > 0;
+            group.loseAll();
+            return any;
+        }
+
+        @Override
+        public String toString() {
+            return "drop";
+        }
+    }
+
+    /** Cuts the link from one node to another, in one direction. */
+    record Cut(int from, int to) implements Event {
+        @Override
+        public boolean perform(Group<?, ?> group) {
+            boolean works = !group.isCut(from, to);
+            group.cut(from, to);
+            return works;
+        }
+
+        @Override
+        public String toString() {
+            return "cut n" + from + " n" + to;
+        }
+    }
+}

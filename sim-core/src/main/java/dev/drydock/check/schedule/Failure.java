@@ -1,0 +1,101 @@
+package dev.drydock.check.schedule;
+
+import dev.drydock.protocol.Administration;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.Command;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Events that break a law, with the group in which they do. {@link Reducer} makes them few.
+ *
+ * @param law the name of the law, or the simple name of the exception that the protocol threw
+ * @param violation the law, a colon, and how it was broken
+ * @param members number of members, which are all down at first
+ * @param spares number of further nodes that are not members
+ * @param events all of them are possible, and the last one breaks the law
+ */
+public record Failure(String law, String violation, int members, int spares, List<Event> events) {
+    /** Begins the line that marks a script as a regression test; the name of the law follows. */
+    public static final String REGRESSION = "# regression: ";
+
+    /** The last command of a regression test. */
+    public static final String EXPECTATION = "expect not broken";
+
+    private static final int COLUMNS = 76;
+
+    public Failure {
+        events = List.copyOf(events);
+    }
+
+    /**
+     * Returns a script that {@code drydock play} opens as it is. It is a regression test, too: {@code drydock play FILE
+     * --check} fails for as long as its commands break a law, and skips those that are no longer possible.
+     *
+     * @param protocol the name of the protocol's provider
+     * @param options of the group, such as {@code preVote=false}
+     */
+    public List<String> script(String protocol, List<String> options) {
+        List<String> lines = new ArrayList<>();
+        lines.add("# title: How " + protocol + (isException() ? " throws " : " breaks ") + law);
+        lines.add(REGRESSION + law);
+        lines.add("$ protocol " + protocol);
+        lines.add(("$ group " + members + " " + String.join(" ", options)).strip());
+        for (int spare = 0; spare < spares; spare++) {
+            lines.add("$ spare");
+        }
+        commands().forEach(command -> lines.add("$ " + command));
+        lines.addAll(comment(violation));
+        lines.add("$ " + EXPECTATION);
+        return List.copyOf(lines);
+    }
+
+    /** Whether the protocol threw an exception, which takes the place of the law. */
+    public boolean isException() {
+        return law.matches("\\S*(Exception|Error)");
+    }
+
+    /**
+     * Returns the script command of each event. Clients are numbered from 1 in the order of their first requests, and a
+     * repeated request is {@code again}.
+     */
+    public List<String> commands() {
+        List<ClientRequest> requests = new ArrayList<>();
+        List<String> commands = new ArrayList<>();
+        for (Event event : events) {
+            commands.add(event instanceof Action.Ask ask ? command(ask, requests) : event.toString());
+        }
+        return List.copyOf(commands);
+    }
+
+    private static String command(Action.Ask ask, List<ClientRequest> earlier) {
+        String node = " n" + ask.node();
+        if (earlier.contains(ask.request())) {
+            return "again" + node + " " + (earlier.indexOf(ask.request()) + 1);
+        }
+        earlier.add(ask.request());
+        Command command = ask.request().command();
+        if (command instanceof Administration) {
+            return "administer" + node + " " + Transcript.of(command);
+        }
+        if (command.readOnly()) {
+            return "read" + node + (command.equals(Word.read()) ? "" : " " + command.touches());
+        }
+        return "write" + node + " " + Transcript.of(command);
+    }
+
+    /** Returns a text as comment lines that fit a terminal. */
+    private static List<String> comment(String text) {
+        List<String> lines = new ArrayList<>();
+        String line = "#";
+        for (String word : text.strip().split("\\s+", -1)) {
+            if (line.length() > 1 && line.length() + 1 + word.length() > COLUMNS) {
+                lines.add(line);
+                line = "#";
+            }
+            line += " " + word;
+        }
+        lines.add(line);
+        return lines;
+    }
+}
