@@ -151,7 +151,7 @@ export class GroupHall {
     this.#fill(this.#calls, listed, () => (listed.length ? [callList(listed)] : []));
     this.#fill(this.#banner, [mistake, broken], () => [
       mistake ? make('p', { className: 'mistake', title: mistake.rule }, make('b', {}, 'Wrong on purpose: '), mistake.description) : '',
-      broken.length ? make('p', { className: 'violated' }, make('b', {}, `✗ ${broken[0].law} is broken: `), broken[0].text,
+      broken.length ? make('p', { className: 'violated' }, make('b', {}, `✗ ${broken[0].heading}: `), broken[0].text,
         broken.length > 1 ? `. Also: ${broken.slice(1).map(each => each.law).join(', ')}.` : '.') : '',
     ]);
     this.#drawLegend(picture, follows);

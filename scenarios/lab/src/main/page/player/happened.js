@@ -14,7 +14,7 @@ class PlayerHappened {
   show({ position, last, nodes, say: remark }, { broken }) {
     const { title, why = [], does = [] } = last ?? { title: 'Nothing has happened yet.', why: remark ? [remark] : [] };
     const changes = nodes.find(({ name }) => name === last?.node)?.facts?.filter(fact => fact.before !== undefined) ?? [];
-    const laws = broken.filter(each => each.position === position).map(({ law, text }) => `${law} is broken: ${text}`);
+    const laws = broken.filter(each => each.position === position).map(({ heading, text }) => `${heading}: ${text}`);
     this.body.replaceChildren(
       ...laws.map(law => make('p', { className: 'law' }, law)),
       make('p', { className: 'title' }, title),

@@ -5,6 +5,7 @@ import dev.drydock.cli.check.CheckJson;
 import dev.drydock.cli.manifest.ImportJson;
 import dev.drydock.cli.play.homework.HomeworkJson;
 import dev.drydock.cli.play.homework.LessonJson;
+import dev.drydock.cli.play.homework.RegressionsJson;
 import dev.drydock.cli.rollout.PlacedJson;
 import dev.drydock.cli.stored.Repetition;
 import dev.drydock.cli.stored.RunPair;
@@ -40,7 +41,7 @@ final class OutputSchemas {
         all.put("place", List.of(PlaceJson.class));
         all.put("import", List.of(ImportJson.class));
         all.put("lint", List.of(LintJson.Problems.class, LintJson.Rules.class));
-        all.put("play", List.of(HomeworkJson.class, LessonJson.class));
+        all.put("play", List.of(HomeworkJson.class, LessonJson.class, RegressionsJson.class));
         return all;
     }
 

@@ -71,7 +71,7 @@ final class PlayByHand implements Play {
         Tape tape = play.tape();
         Story story = play.story();
         String protocol = play.protocol().provider().name();
-        Map<String, Object> overview = Overview.of(tape, tape.count() == 0 ? 0 : tape.time(tape.count() - 1));
+        Map<String, Object> overview = Overview.of(tape, tape.lastTime());
         overview.put("kind", "own");
         String group = tape.nodes() + (tape.nodes() == 1 ? " node with " : " nodes with ") + protocol;
         overview.put("title", story.title().isEmpty() ? group : story.title());

@@ -17,6 +17,7 @@ import dev.drydock.scenario.Protocols;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +43,12 @@ import picocli.CommandLine.Spec;
                     + " A moment of a simulated trial can be looked at in the same way, and continued by hand.",
             "",
             "Commands are read from standard input; 'help' lists them. With --check, the scripts that students have"
-                    + " saved are replayed against the goals of a story."
+                    + " saved are replayed against the goals of a story, and saved counterexamples run as regression tests."
         },
-        exitCodeList = {"0:success", "1:with --check: a goal is not reached, or a chapter does not play as written"},
+        exitCodeList = {
+            "0:success",
+            "1:with --check: a goal is not reached, a chapter does not play as written, or a regression script does not pass"
+        },
         footer = {
             "  # three nodes with Raft",
             "  drydock play raft",
@@ -55,7 +59,9 @@ import picocli.CommandLine.Spec;
             "  # a script",
             "  printf 'timeout n1 election\\ndeliver\\n' | drydock play raft",
             "  # homework",
-            "  drydock play lesson.txt --check submissions --csv grades.csv"
+            "  drydock play lesson.txt --check submissions --csv grades.csv",
+            "  # are the bugs of saved counterexamples gone?",
+            "  drydock play regressions --check"
         })
 public final class PlayCommand implements Callable<Integer> {
     private final InputStream in;
@@ -73,7 +79,8 @@ public final class PlayCommand implements Callable<Integer> {
     @Parameters(
             index = "1..*",
             paramLabel = "SCRIPTS",
-            description = "With --check: the students' files, or folders that contain them.")
+            description =
+                    "With --check: the students' files or further regression scripts, or folders that contain them.")
     private List<Path> submissions = new ArrayList<>();
 
     @Option(names = "--chapter", paramLabel = "N", description = "Open this chapter of a story. Default: all in turn.")
@@ -147,18 +154,29 @@ public final class PlayCommand implements Callable<Integer> {
         Screen screen = new Screen(out, Console.style(), Console.converses(), plugins());
         Optional<Situation.OfScript> found = found(opening);
         if (found.isEmpty()) {
-            return playTrial(opening, protocols, screen);
+            return check.isGiven() && Files.isDirectory(Path.of(source))
+                    ? checkRegressions(protocols, out)
+                    : playTrial(opening, protocols, screen);
         }
         GivenLesson given = lesson(
                 check.isGiven() ? source : found.get().name(), found.get().text(), protocols);
         if (!check.isGiven()) {
             return answer == null ? playLesson(given, found.get().text(), chapter, screen) : playAnswer(given, screen);
         }
+        if (given.lesson().isRegression() && Opening.isScript(source)) {
+            return checkRegressions(protocols, out);
+        }
         try {
             return check.run(given, submissions, out);
         } catch (InputException wrong) {
             throw reworded(wrong, this::located);
         }
+    }
+
+    private int checkRegressions(Protocols protocols, PrintWriter out) {
+        List<Path> paths = new ArrayList<>(submissions);
+        paths.addFirst(Path.of(source));
+        return check.runRegressions(paths, protocols, plugins(), Opening::scenarios, out);
     }
 
     private String plugins() {

@@ -160,8 +160,15 @@ final class GroupPicture<S, M extends Message, O extends Record> {
     private List<Map<String, Object>> broken() {
         return play.tape().violations().stream()
                 .filter(violation -> violation.step() < frame.position())
-                .map(violation ->
-                        JsonMap.of("law", violation.law(), "text", violation.how(), "step", violation.step() + 1))
+                .map(violation -> JsonMap.of(
+                        "law",
+                        violation.law(),
+                        "heading",
+                        violation.heading(),
+                        "text",
+                        violation.how(),
+                        "step",
+                        violation.step() + 1))
                 .toList();
     }
 

@@ -47,10 +47,14 @@ final class CommandUse {
      * @throws InputException if the word names none
      */
     static int requireNode(Group<?, ?> group, String word) {
+        return requireNode(group.size(), word);
+    }
+
+    static int requireNode(int nodes, String word) {
         int node = node(word);
-        if (node < 1 || node > group.size()) {
-            throw new InputException("there is no " + (node < 1 ? "node '" + word + "'" : word)
-                    + "; the nodes are n1 to n" + group.size());
+        if (node < 1 || node > nodes) {
+            throw new InputException(
+                    "there is no " + (node < 1 ? "node '" + word + "'" : word) + "; the nodes are n1 to n" + nodes);
         }
         return node;
     }
@@ -84,7 +88,7 @@ final class CommandUse {
         forms.addAll(OWN);
         forms.removeIf(form -> !form.name().equals(command.get(0)));
         String last = command.getLast();
-        boolean numbered = List.of("write", "read", "administer").contains(command.get(0)) && last.matches("#[0-9]+");
+        boolean numbered = hasNewClient(command) && last.matches("#[0-9]+");
         int count = command.size() - (numbered ? 1 : 0);
         if (!forms.isEmpty() && forms.stream().noneMatch(form -> fits(form, count))) {
             throw new InputException("'" + String.join(" ", command) + "' has too "
@@ -115,12 +119,49 @@ final class CommandUse {
      * @throws InputException if not; the message says why
      */
     static void checkEffect(Group<?, ?> group, List<String> command) {
+        String why = whyIdle(group, command);
+        if (!why.isEmpty()) {
+            throw new InputException(why);
+        }
+    }
+
+    /** False if a command would do nothing, or names a message that is not in flight or a timer that is not set. */
+    static boolean isPossible(Group<?, ?> group, List<String> command) {
+        return switch (command.getFirst()) {
+            case "timeout" -> isSet(group, command.get(1), command.get(2));
+            case "deliver-one", "lose-one", "duplicate-one" -> {
+                String which = command.size() > 3 ? command.get(3) : "1";
+                // Performing the command reports what is no number.
+                yield !which.matches("[0-9]{1,9}")
+                        || group.place(
+                                        requireNode(group, command.get(1)),
+                                        requireNode(group, command.get(2)),
+                                        Integer.parseInt(which))
+                                .isPresent();
+            }
+            default -> whyIdle(group, command).isEmpty();
+        };
+    }
+
+    /** True if a node has set a timer; both are named as in commands. */
+    static boolean isSet(Group<?, ?> group, String node, String timer) {
+        return group.node(requireNode(group, node)).timers().stream()
+                .anyMatch(each -> Transcript.of(each).equals(timer));
+    }
+
+    /** True if a command makes a new client send a request. */
+    static boolean hasNewClient(List<String> command) {
+        return List.of("write", "read", "administer").contains(command.getFirst());
+    }
+
+    /** Returns why a command would do nothing; empty if it would do something. */
+    private static String whyIdle(Group<?, ?> group, List<String> command) {
         int node = command.size() < 2 ? 0 : node(command.get(1));
         if (node > 0) {
             requireNode(group, command.get(1));
         }
         boolean up = node > 0 && group.isUp(node);
-        String why = switch (command.get(0)) {
+        return switch (command.get(0)) {
             case "crash" -> node > 0 && !up ? command.get(1) + " is down already" : "";
             case "start" ->
                 up
@@ -135,9 +176,6 @@ final class CommandUse {
             case "next-timer" -> all(group, false) ? "no timer is set, because all nodes are down" : "";
             default -> "";
         };
-        if (!why.isEmpty()) {
-            throw new InputException(why);
-        }
     }
 
     private static String messages(Group<?, ?> group, List<String> command) {
@@ -145,7 +183,7 @@ final class CommandUse {
             return group.waiting() == 0 ? "no message is under way" : "";
         }
         if (command.size() != 3) {
-            return "'" + command.get(0) + "' must name two nodes, or none";
+            throw new InputException("'" + command.get(0) + "' must name two nodes, or none");
         }
         return group.place(requireNode(group, command.get(1)), requireNode(group, command.get(2)), 1)
                         .isPresent()

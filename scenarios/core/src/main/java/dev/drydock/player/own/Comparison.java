@@ -11,7 +11,7 @@ import java.util.List;
 record Comparison(String sign, String value) {
     private static final List<String> SIGNS = List.of("=", ">=", "<=", ">", "<");
     private static final List<String> SPOKEN = List.of("", "at least ", "at most ", "more than ", "less than ");
-    private static final String NUMBER = "[0-9]{1,18}";
+    private static final int MOST_DIGITS = 18;
 
     /** @param name of what is compared, for errors */
     static Comparison of(String name, List<String> words) {
@@ -29,19 +29,32 @@ record Comparison(String sign, String value) {
 
     /** Returns itself, or throws an {@link InputException} unless the value is a number. */
     Comparison numeric(String name) {
-        if (!value.matches(NUMBER)) {
+        if (!isNumber(value)) {
             throw new InputException("'" + name + "' must be compared with a whole number, not '" + value + "'");
         }
         return this;
     }
 
     boolean accepts(String actual) {
-        if (sign.equals("=") || !actual.matches(NUMBER)) {
+        if (sign.equals("=") || !isNumber(actual)) {
             // As in "accepted red in 1.1".
             return actual.equals(value) || actual.startsWith(value + " in ");
         }
-        int order = Long.compare(Long.parseLong(actual), Long.parseLong(value));
+        return accepts(Long.parseLong(actual));
+    }
+
+    /** The value must be {@linkplain #numeric numeric}. */
+    boolean accepts(long actual) {
+        int order = Long.compare(actual, Long.parseLong(value));
         return order == 0 ? sign.endsWith("=") : sign.startsWith(order > 0 ? ">" : "<");
+    }
+
+    private static boolean isNumber(String text) {
+        boolean digits = !text.isEmpty() && text.length() <= MOST_DIGITS;
+        for (int place = 0; digits && place < text.length(); place++) {
+            digits = text.charAt(place) >= '0' && text.charAt(place) <= '9';
+        }
+        return digits;
     }
 
     @Override

@@ -26,13 +26,23 @@ record Condition(String claim, String denial, BooleanSupplier test, Supplier<Str
         return new Condition(
                 joined(parts.stream().map(Condition::claim).toList(), " and "),
                 joined(parts.stream().map(Condition::denial).toList(), " or "),
-                () -> parts.stream().allMatch(Condition::holds),
+                () -> !anyIs(false, parts),
                 () -> parts.stream()
                         .filter(part -> !part.holds())
                         .findFirst()
                         .orElse(parts.getFirst())
                         .actual
                         .get());
+    }
+
+    /** Returns whether one of these conditions has this value. Searches ask this for every state. */
+    static boolean anyIs(boolean value, List<Condition> conditions) {
+        for (Condition condition : conditions) {
+            if (condition.holds() == value) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String joined(List<String> parts, String last) {

@@ -3,33 +3,34 @@ package dev.drydock.player.own;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Nearest;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Reads the conditions of {@code expect} and of goals; {@code docs/stories.md} lists them. */
 final class Conditions {
-    private static final List<String> WORDS =
-            List.of("any", "all", "not", "leaders", "message", "client", "acknowledged", "read", "broken");
-    private static final int MOST_PARTS = 20;
-
     private final Group<?, ?> group;
     private final Views<?, ?, ?> views;
     private final Vocabulary vocabulary;
     private final ClientConditions clients;
+    private final Supplier<Optional<String>> obstacle;
 
-    Conditions(Group<?, ?> group, Views<?, ?, ?> views, ClientCalls calls, Vocabulary vocabulary) {
+    /** @param obstacle says why the group makes no progress from now on; empty if it does */
+    Conditions(
+            Group<?, ?> group,
+            Views<?, ?, ?> views,
+            ClientCalls calls,
+            Vocabulary vocabulary,
+            Supplier<Optional<String>> obstacle) {
+        this.obstacle = obstacle;
         this.group = group;
         this.views = views;
         this.vocabulary = vocabulary;
         this.clients = new ClientConditions(group, calls, vocabulary);
     }
 
-    /** Where a condition stands: in {@code expect}, or in a goal, where only reads count that began after a frame. */
+    /** Where a condition is used: in {@code expect}, or in a goal, where only reads count that began after a frame. */
     private record Use(boolean isFinal, IntSupplier since) {}
 
     /**
@@ -51,79 +52,29 @@ final class Conditions {
     }
 
     private Condition read(String text, Use use) {
-        for (String word : text.split(" +", -1)) {
-            if (word.matches("(?i)or|&&?|\\|\\|?|#.*") || (word.equalsIgnoreCase("and") && !word.equals("and"))) {
-                throw new InputException("a condition has only 'not' and 'and', and no comment; not '" + word + "'");
-            }
-        }
-        String[] parts = text.strip().split(" +and +", -1);
-        if (parts.length > MOST_PARTS) {
-            throw new InputException("a condition must have at most " + MOST_PARTS + " parts, not " + parts.length);
-        }
-        List<Condition> all = new ArrayList<>();
-        for (String part : parts) {
-            List<String> words = Arrays.asList(part.split(" +"));
-            boolean not = words.getFirst().equals("not");
-            all.add(not ? one(words.subList(1, words.size()), use).not() : one(words, use));
-        }
-        return Condition.all(all);
-    }
-
-    private Condition one(List<String> words, Use use) {
-        String first = words.isEmpty() ? "" : words.getFirst();
-        List<String> rest = words.subList(Math.min(1, words.size()), words.size());
-        String text = String.join(" ", rest);
-        return switch (first) {
-            case "any", "all" -> ofSome(first.equals("all"), rest);
-            case "leaders" -> leaders(Comparison.of(first, rest).numeric(first));
+        return new ConditionText(views, vocabulary).read(text, (first, rest) -> switch (first) {
             case "message" -> message(rest);
             case "client" -> clients.client(rest, use.isFinal());
             case "acknowledged" -> clients.acknowledged(rest);
             case "read" -> clients.read(rest, use.since());
-            case "broken" -> broken(text);
-            default -> {
-                if (CommandUse.node(first) == 0) {
-                    throw new InputException("a condition must begin with a node such as n1, or with "
-                            + Nearest.oneOf(WORDS) + (first.isEmpty() ? "" : "; not '" + first + "'"));
-                }
-                yield of(CommandUse.requireNode(group, first), rest);
-            }
-        };
+            case "progress" -> progress(rest, use);
+            default -> broken(String.join(" ", rest));
+        });
     }
 
-    private Condition of(int node, List<String> words) {
-        return new NodeConditions(group, node, () -> views.of(node), vocabulary).read(words);
-    }
-
-    private Condition ofSome(boolean all, List<String> words) {
-        List<Condition> each = IntStream.rangeClosed(1, group.size())
-                .mapToObj(node -> of(node, words))
-                .toList();
-        String claim = each.getFirst().claim().substring("n1".length());
+    private Condition progress(List<String> words, Use use) {
+        if (!words.isEmpty()) {
+            throw new InputException("nothing must follow 'progress'");
+        }
+        if (!use.isFinal()) {
+            throw new InputException("'progress' can only follow 'expect'; in a goal, name a write: acknowledged x=1");
+        }
+        Optional<String> stuck = obstacle.get();
         return new Condition(
-                (all ? "every node" : "some node") + claim,
-                (all ? "not every node" : "no node") + claim,
-                () -> all
-                        ? each.stream().allMatch(Condition::holds)
-                        : each.stream().anyMatch(Condition::holds),
-                () -> each.stream().map(one -> one.actual().get()).collect(Collectors.joining("; ")));
-    }
-
-    private Condition leaders(Comparison wanted) {
-        Supplier<String> count = () -> ""
-                + IntStream.rangeClosed(1, group.size())
-                        .filter(node -> group.node(node).leads().isPresent())
-                        .count();
-        return new Condition(
-                leading(wanted.toString()),
-                "it is not so that " + leading(wanted.toString()),
-                () -> wanted.accepts(count.get()),
-                () -> leading(count.get()));
-    }
-
-    private static String leading(String count) {
-        return (count.equals("0") ? "no node acts" : count + (count.matches("(.* )?1") ? " node acts" : " nodes act"))
-                + " as leader";
+                "the group makes progress",
+                "the group makes no progress",
+                stuck::isEmpty,
+                () -> stuck.orElse("a new write is acknowledged once the faults end"));
     }
 
     /** The words after the two nodes must all be in the text of the message. */

@@ -1,8 +1,6 @@
 package dev.drydock.player.own;
 
-import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Transcript;
-import dev.drydock.check.schedule.Word;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Role;
 import dev.drydock.protocol.StateView;
@@ -11,34 +9,34 @@ import dev.drydock.protocol.StateView.Progress;
 import dev.drydock.scenario.text.Nearest;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Reads the conditions about one node. Those about a node that is down are about its disk. */
+/** Reads the conditions about one node. */
 final class NodeConditions {
     private static final List<String> ROLES = Arrays.stream(Role.values())
             .map(role -> Transcript.word(role.name()))
             .toList();
     private static final List<String> WORDS = List.of("up", "down", "log", "has", "committed", "applied");
 
-    private final Group<?, ?> group;
+    private final NodeSource nodes;
     private final int node;
     private final String name;
     private final Supplier<StateView> view;
     private final Vocabulary vocabulary;
 
-    /** @param view of the node with its whole log */
-    NodeConditions(Group<?, ?> group, int node, Supplier<StateView> view, Vocabulary vocabulary) {
+    NodeConditions(NodeSource nodes, int node, Vocabulary vocabulary) {
         this.vocabulary = vocabulary;
-        this.group = group;
+        this.nodes = nodes;
         this.node = node;
         this.name = "n" + node;
-        this.view = view;
+        this.view = () -> nodes.view(node);
     }
 
     /** @param words those after the name of the node */
@@ -49,10 +47,13 @@ final class NodeConditions {
         String first = words.getFirst();
         List<String> rest = words.subList(1, words.size());
         if (rest.isEmpty() && ROLES.contains(first)) {
-            return is(article(first), () -> role().equals(article(first)));
+            Optional<Role> wanted = Arrays.stream(Role.values())
+                    .filter(role -> Transcript.word(role.name()).equals(first))
+                    .findFirst();
+            return is(article(first), () -> nodes.role(node).equals(wanted));
         }
         if (rest.isEmpty() && (first.equals("up") || first.equals("down"))) {
-            return is(first, () -> group.isUp(node) == first.equals("up"));
+            return is(first, () -> nodes.isUp(node) == first.equals("up"));
         }
         List<String> facts =
                 view.get().facts().stream().map(StateView.Fact::name).toList();
@@ -73,10 +74,9 @@ final class NodeConditions {
     }
 
     private String role() {
-        return group.node(node)
-                .role()
+        return nodes.role(node)
                 .map(role -> article(Transcript.word(role.name())))
-                .orElse(group.isUp(node) ? "up" : "down");
+                .orElse(nodes.isUp(node) ? "up" : "down");
     }
 
     private Condition fact(String fact, List<String> words) {
@@ -84,7 +84,7 @@ final class NodeConditions {
         if (view.get().fact(fact).matches("[0-9]+")) {
             wanted.numeric(fact);
         } else if (wanted.value().matches("(?i)n[0-9]+")) {
-            CommandUse.requireNode(group, wanted.value());
+            CommandUse.requireNode(nodes.size(), wanted.value());
         }
         Supplier<String> value = () -> {
             String found = view.get().fact(fact);
@@ -152,17 +152,13 @@ final class NodeConditions {
     private Condition applied(String text, List<String> count) {
         Comparison wanted = Comparison.of("applied", count.isEmpty() ? List.of(">=", "1") : count)
                 .numeric("applied " + text);
-        if (!(group.words().write(text) instanceof Word word)) {
-            throw new InputException("'applied' is not known in a play that continues a trial; use 'committed'");
-        }
-        Supplier<String> times =
-                () -> "" + Collections.frequency(group.node(node).writes(word.part()), text);
+        IntSupplier times = nodes.applied(node, text);
         String often = count.isEmpty() ? "" : " " + times(wanted.toString());
         return new Condition(
                 name + " has applied " + text + often,
                 name + " has not applied " + text + often,
-                () -> wanted.accepts(times.get()),
-                () -> name + " has applied " + text + " " + times(times.get()));
+                () -> wanted.accepts(times.getAsInt()),
+                () -> name + " has applied " + text + " " + times(Integer.toString(times.getAsInt())));
     }
 
     private static String times(String count) {

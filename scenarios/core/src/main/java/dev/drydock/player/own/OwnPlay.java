@@ -7,6 +7,7 @@ import dev.drydock.player.story.Chapter;
 import dev.drydock.player.story.Lesson;
 import dev.drydock.player.story.Narration;
 import dev.drydock.player.story.Passage;
+import dev.drydock.player.story.Regression;
 import dev.drydock.player.story.Story;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.InputException;
@@ -36,6 +37,10 @@ public final class OwnPlay {
     private Passage end;
 
     private Stage stage;
+
+    /** Null unless this is a regression script. */
+    private RegressionRun regression;
+
     private List<String> remarks = List.of();
 
     /** A command that has been performed, from a position on and between two frames. */
@@ -85,7 +90,9 @@ public final class OwnPlay {
     private void replay(List<Passage> passages, Passage after) {
         played.clear();
         warnings.clear();
-        stage = new Stage(protocols, scenarios, spares(passages), new Vocabulary(chapter.told()));
+        stage = new Stage(
+                protocols, scenarios, spares(passages), new Vocabulary(chapter.told()), lesson.isRegression());
+        regression = lesson.isRegression() ? new RegressionRun(lesson.regression(), stage) : null;
         boolean strict = lesson.isStrict();
         for (Passage passage : passages) {
             try {
@@ -102,7 +109,7 @@ public final class OwnPlay {
 
     /** See {@link Lesson#isStrict}. */
     private void checkEffect(Passage passage, boolean strict) {
-        if (passage.line() == 0 || !stage.isOpen()) {
+        if (passage.line() == 0 || !stage.isOpen() || regression != null) {
             return;
         }
         try {
@@ -125,7 +132,9 @@ public final class OwnPlay {
     private List<String> add(Passage passage) {
         int position = stage.position();
         int from = stage.frame();
-        List<String> lines = stage.perform(passage.command());
+        List<String> lines = regression != null && passage.line() > 0
+                ? regression.perform(passage)
+                : stage.perform(passage.command());
         remarks = TrialMoment.isOpening(passage.command()) ? lines : remarks;
         played.add(new Played(passage, position, from, stage.frame()));
         stage.pursuit().ifPresent(Pursuit::count);
@@ -349,6 +358,13 @@ public final class OwnPlay {
         return stage.pursuit().map(Pursuit::attempt);
     }
 
+    /** The verdict of a regression script; empty for other scripts, and once a command was added or taken back. */
+    public Optional<Regression> regression() {
+        return regression != null && passages().equals(chapter.commands())
+                ? Optional.of(regression.verdict())
+                : Optional.empty();
+    }
+
     /** The commands that do nothing, in a script that may have such; each sentence begins with the line. */
     public List<String> warnings() {
         return List.copyOf(warnings);
@@ -400,8 +416,11 @@ public final class OwnPlay {
     /** Returns what the script tells; without parts if it has only commands. */
     public Story story() {
         Narration narration = new Narration();
+        Optional<Regression> verdict = regression();
+        verdict.ifPresent(each -> narration.add(Regression.page(each.introduction()), frame(0).position(), 0));
         played.forEach(each -> narration.add(each.passage(), each.position(), each.from()));
         narration.add(end, stage.position(), stage.frame());
+        verdict.ifPresent(each -> narration.add(Regression.page(each.text()), stage.position(), stage.frame()));
         return narration.story(lesson);
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.GroupMoment;
 import dev.drydock.check.schedule.Words;
+import dev.drydock.player.tape.Halting;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.Command;
 import dev.drydock.protocol.Display;
@@ -21,11 +22,9 @@ import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateMachine;
 import dev.drydock.protocol.StateView;
 import dev.drydock.protocol.TimerName;
-import dev.drydock.scenario.keys.ProtocolOptions;
-import dev.drydock.scenario.text.Nearest;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.cluster.ProtocolSpec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -48,8 +48,6 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
     /** As in scenario files. */
     private static final int MOST_NODES = 101;
 
-    private static final String MISTAKE = "mistake";
-
     private final ProtocolProvider<S, M, O> provider;
     private final Display<S, M> display;
     private final int spares;
@@ -59,6 +57,9 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
     private ProtocolSpec<S, M, O> protocol;
     private SeededMistake<S, M, O> mistake;
     private Tape tape;
+
+    /** Gets the exceptions of the protocol, which then halt their nodes; null if they make the command fail. */
+    private Consumer<RuntimeException> halting;
 
     /** @param spares number of nodes that the script will add to the group */
     OwnWords(ProtocolProvider<S, M, O> provider, int spares) {
@@ -75,6 +76,11 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
         this.spares = 0;
         this.replicated = Replicated.KEYS_AND_VALUES;
         this.protocol = protocol;
+    }
+
+    /** From now on, an exception in a step halts the node, and is passed to the listener; null ends that. */
+    void haltOnExceptions(Consumer<RuntimeException> listener) {
+        halting = listener;
     }
 
     Replicated replicated() {
@@ -104,51 +110,13 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
         if (members < 1 || members + spares > MOST_NODES) {
             throw new InputException("a group must have 1 to " + MOST_NODES + " nodes, not " + (members + spares));
         }
-        Optional<SeededMistake<S, M, O>> made = mistakeIn(options);
-        O chosen = ProtocolOptions.read(
-                provider, options.stream().filter(option -> !isMistake(option)).toList());
-        provider.check(chosen, members);
-        ProtocolSpec<S, M, O> spec =
-                new ProtocolSpec<>(made.map(each -> each.in(provider)).orElse(provider), chosen);
+        ProtocolSpec<S, M, O> spec = GroupOptions.read(provider, members, options);
         Group<S, M> group = new Group<>(members, watched(spec.create()), provider.invariants(), this);
         protocol = spec;
-        mistake = made.orElse(null);
+        mistake = GroupOptions.mistake(provider, options).orElse(null);
         tape = new Tape(members + spares);
         group.watch(tape, 0);
         return group;
-    }
-
-    /** Whether an option chooses a mistake. A protocol without mistakes may have an option of that name itself. */
-    private boolean isMistake(String option) {
-        return (option.equals(MISTAKE) || option.startsWith(MISTAKE + "="))
-                && (!provider.mistakes().isEmpty()
-                        || Arrays.stream(provider.defaults().getClass().getRecordComponents())
-                                .noneMatch(component -> component.getName().equals(MISTAKE)));
-    }
-
-    private Optional<SeededMistake<S, M, O>> mistakeIn(List<String> options) {
-        List<String> given = options.stream().filter(this::isMistake).toList();
-        if (given.isEmpty()) {
-            return Optional.empty();
-        }
-        if (given.size() > 1) {
-            throw new InputException("a group can make only one mistake, not " + given.size() + "; keep one of "
-                    + String.join(", ", given));
-        }
-        List<SeededMistake<S, M, O>> known = provider.mistakes();
-        if (known.isEmpty()) {
-            throw new InputException(
-                    provider.name() + " has no mistakes to choose from; leave out " + given.getFirst());
-        }
-        List<String> names = known.stream().map(SeededMistake::name).toList();
-        String name = given.getFirst().replaceFirst(MISTAKE + "=?", "");
-        if (name.isEmpty()) {
-            throw new InputException("mistake= must be followed by a name: " + Nearest.oneOf(names));
-        }
-        if (!names.contains(name)) {
-            throw new InputException(provider.name() + " has no mistake '" + name + "'" + Nearest.hint(name, names));
-        }
-        return Optional.of(known.get(names.indexOf(name)));
     }
 
     /**
@@ -176,17 +144,35 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
             @Override
             public S start(Start start, Effects<M> effects) {
                 started.add(start.self().number());
-                return reported(() -> own.start(start, watched(effects)));
+                return reported(() -> {
+                    try {
+                        return own.start(start, watched(effects));
+                    } catch (RuntimeException thrown) {
+                        failedToStart(start, thrown);
+                        throw thrown;
+                    }
+                });
             }
 
             @Override
             public S step(S state, Input<M> input, Effects<M> effects) {
-                return reported(() -> own.step(state, input, watched(effects)));
+                return halting == null
+                        ? reported(() -> own.step(state, input, watched(effects)))
+                        : Halting.step(own, state, input, watched(effects), halting);
             }
         };
     }
 
-    /** Tells the failure of a protocol from a wrong command. */
+    /** A start that fails leaves no state, so the group cannot report it as a step. */
+    private void failedToStart(Start start, RuntimeException thrown) {
+        if (halting != null) {
+            halting.accept(thrown);
+            tape.became(
+                    tape.lastTime(), start.self(), TimelineEvent.Kind.HALTED, Halting.reason(thrown) + " at its start");
+        }
+    }
+
+    /** Distinguishes the failure of a protocol from a wrong command. */
     private static <S> S reported(Supplier<S> step) {
         try {
             return step.get();

@@ -1,7 +1,6 @@
 package dev.drydock.player.own;
 
 import dev.drydock.check.schedule.Group;
-import dev.drydock.check.schedule.Transcript;
 import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Goal;
 import dev.drydock.player.story.WrongLine;
@@ -83,9 +82,7 @@ final class Pursuit {
         if (!allows(command.getFirst())) {
             throw new InputException("this goal must be reached without '" + command.getFirst() + "'");
         }
-        if (command.getFirst().equals("timeout")
-                && group.node(CommandUse.requireNode(group, command.get(1))).timers().stream()
-                        .noneMatch(timer -> Transcript.of(timer).equals(command.get(2)))) {
+        if (command.getFirst().equals("timeout") && !CommandUse.isSet(group, command.get(1), command.get(2))) {
             throw new InputException("on the way to a goal only timers that are set can fire, and the " + command.get(2)
                     + " timer of " + command.get(1) + " is not");
         }

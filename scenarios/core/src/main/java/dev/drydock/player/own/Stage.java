@@ -31,6 +31,14 @@ final class Stage {
     private final Function<String, ScenarioText> scenarios;
     private final int spares;
     private final Vocabulary vocabulary;
+    private final boolean showsExceptions;
+
+    /** The commands so far that may have changed the group. */
+    private final List<String> performed = new ArrayList<>();
+
+    /** An exception of the step that is being taken; null if there is none. */
+    private RuntimeException thrown;
+
     private boolean spoilt;
     private OwnWords<?, ?, ?> words;
     private Script<?, ?> script;
@@ -47,8 +55,15 @@ final class Stage {
     /**
      * @param scenarios finds the scenario that a script continues
      * @param spares number of nodes that the script will add to the group
+     * @param showsExceptions true if an exception of the protocol goes on the tape; otherwise its command fails
      */
-    Stage(Protocols protocols, Function<String, ScenarioText> scenarios, int spares, Vocabulary vocabulary) {
+    Stage(
+            Protocols protocols,
+            Function<String, ScenarioText> scenarios,
+            int spares,
+            Vocabulary vocabulary,
+            boolean showsExceptions) {
+        this.showsExceptions = showsExceptions;
         this.vocabulary = vocabulary;
         this.protocols = protocols;
         this.scenarios = scenarios;
@@ -130,6 +145,14 @@ final class Stage {
      * @throws InputException if it is invalid, or the protocol fails
      */
     List<String> perform(String command) {
+        List<String> lines = attempt(command);
+        if (!command.startsWith("expect ")) {
+            performed.add(command);
+        }
+        return lines;
+    }
+
+    private List<String> attempt(String command) {
         List<String> typed = Arrays.asList(command.strip().split(" +"));
         try {
             if (TrialMoment.isOpening(command)) {
@@ -159,8 +182,27 @@ final class Stage {
             throw new InputException(wrong.getMessage(), wrong);
         } catch (RuntimeException failure) {
             spoilt = true;
-            throw new InputException(String.valueOf(failure.getMessage()), failure);
+            if (!showsExceptions || frames == null) {
+                throw new InputException(String.valueOf(failure.getMessage()), failure);
+            }
+            if (tape().violations().stream().noneMatch(Tape.Violation::thrown)) {
+                tape().thrown(failure);
+            }
+            return List.of();
         }
+    }
+
+    /** Returns why the group would acknowledge no new write if all faults ended now. A copy of it finds that out. */
+    private Optional<String> obstacle() {
+        Stage copy = new Stage(protocols, scenarios, spares, vocabulary, showsExceptions);
+        performed.forEach(copy::perform);
+        copy.words.haltOnExceptions(null);
+        return Recovery.obstacle(copy, words.replicated());
+    }
+
+    /** The names of all laws that are checked. */
+    List<String> laws() {
+        return new Views<>(protocol(), group()).laws();
     }
 
     private List<String> interpret(List<String> command) {
@@ -192,11 +234,16 @@ final class Stage {
         });
     }
 
-    private void expect(String text) {
+    /** Reads a condition that is to hold now. */
+    Condition expectation(String text) {
         if (!isOpen()) {
             throw new InputException("expect must follow the command that opens the group, such as $ group 3");
         }
-        Condition condition = conditions.ofExpectation(text);
+        return conditions.ofExpectation(text);
+    }
+
+    private void expect(String text) {
+        Condition condition = expectation(text);
         if (!condition.holds()) {
             throw new InputException("the story expects that " + condition.claim() + ", but "
                     + condition.actual().get());
@@ -213,8 +260,15 @@ final class Stage {
         clockwork = new Clockwork(group());
         frames = new Frames(group(), tape(), clockwork, views::disk);
         calls = new ClientCalls(tape().messages());
-        conditions = new Conditions(group(), views, calls, vocabulary);
+        conditions = new Conditions(group(), views, calls, vocabulary, this::obstacle);
+        if (showsExceptions) {
+            words.haltOnExceptions(exception -> thrown = exception);
+        }
         tape().afterEachStep(() -> {
+            if (thrown != null) {
+                tape().thrown(thrown);
+                thrown = null;
+            }
             frames.afterStep();
             afterFrame();
         });

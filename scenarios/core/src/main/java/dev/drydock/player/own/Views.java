@@ -2,22 +2,27 @@ package dev.drydock.player.own;
 
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.Word;
 import dev.drydock.protocol.Display;
+import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RecordedEffects;
+import dev.drydock.protocol.Role;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateView;
 import dev.drydock.sim.cluster.ProtocolSpec;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What people see of the nodes and messages of a group as it is now. */
 @SuppressWarnings("unchecked") // The group runs this protocol.
-final class Views<S, M extends Message, O extends Record> {
+final class Views<S, M extends Message, O extends Record> implements NodeSource {
     /** Of a longer log, the end is seen. */
     private static final int MOST_ENTRIES = 10_000;
 
@@ -31,9 +36,37 @@ final class Views<S, M extends Message, O extends Record> {
         this.display = protocol.provider().display();
     }
 
+    @Override
+    public int size() {
+        return group.size();
+    }
+
+    @Override
+    public boolean isUp(int node) {
+        return group.isUp(node);
+    }
+
+    @Override
+    public Optional<Role> role(int node) {
+        return group.node(node).role();
+    }
+
+    @Override
+    public IntSupplier applied(int node, String write) {
+        if (!(group.words().write(write) instanceof Word word)) {
+            throw new InputException("'applied' is not known in a play that continues a trial; use 'committed'");
+        }
+        return () -> Collections.frequency(group.node(node).writes(word.part()), write);
+    }
+
     /** Returns the view of a node, or of its disk while it is down. */
-    StateView of(int node) {
-        return group.node(node).state().map(this::view).or(() -> disk(node)).orElse(StateView.of(List.of()));
+    @Override
+    public StateView view(int node) {
+        return group.node(node)
+                .state()
+                .map(state -> whole(display, state))
+                .or(() -> disk(node))
+                .orElse(StateView.of(List.of()));
     }
 
     /** Returns what a node would start with; empty if the protocol cannot read its journal. */
@@ -44,14 +77,15 @@ final class Views<S, M extends Message, O extends Record> {
                 .toList();
         Start start = new Start(new NodeId(node), members, group.node(node).journal(), Start.Condition.INTACT);
         try {
-            return Optional.of(view(protocol.create().start(start, new RecordedEffects<>())));
+            return Optional.of(whole(display, protocol.create().start(start, new RecordedEffects<>())));
         } catch (RuntimeException unreadable) {
             // Starting the node reports it.
             return Optional.empty();
         }
     }
 
-    private StateView view(S state) {
+    /** Returns the view of a state with its whole log. */
+    static <S> StateView whole(Display<S, ?> display, S state) {
         StateView ends = display.view(state, new StateView.Window(1, 0));
         long from = Math.max(ends.firstIndex(), ends.lastIndex() - MOST_ENTRIES + 1);
         return display.view(state, new StateView.Window(from, (int) Math.max(0, ends.lastIndex() - from + 1)));

@@ -68,7 +68,11 @@ public final class Digest {
         }
         for (Tape.Violation violation : tape.violations()) {
             if (isIn(violation.step(), first, last)) {
-                add(events, violation.step(), Rank.BROKEN, "breaks " + violation.law() + ": " + violation.how());
+                add(
+                        events,
+                        violation.step(),
+                        Rank.BROKEN,
+                        (violation.thrown() ? "throws " : "breaks ") + violation.law() + ": " + violation.how());
             }
         }
         List<Event> chosen = new ArrayList<>(events.values());

@@ -39,10 +39,16 @@ public final class Overview {
                 "broken",
                         tape.violations().stream()
                                 .map(each -> JsonMap.of(
-                                        "position", each.step() + 1,
-                                        "time", each.nanos(),
-                                        "law", each.law(),
-                                        "text", each.how()))
+                                        "position",
+                                        each.step() + 1,
+                                        "time",
+                                        each.nanos(),
+                                        "law",
+                                        each.law(),
+                                        "heading",
+                                        each.heading(),
+                                        "text",
+                                        each.how()))
                                 .toList());
     }
 

@@ -52,7 +52,7 @@ final class StepText<S, M extends Message> {
                 "broken",
                         tape.violations().stream()
                                 .filter(violation -> violation.step() == step)
-                                .map(violation -> violation.law() + " is broken: " + violation.how())
+                                .map(violation -> violation.heading() + ": " + violation.how())
                                 .toList());
     }
 

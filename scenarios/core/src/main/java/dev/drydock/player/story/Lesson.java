@@ -9,9 +9,10 @@ import java.util.List;
  * @param title may be empty
  * @param about what it shows, in a sentence or two; may be empty
  * @param place in lists of stories; those without one come last
+ * @param regression the law that it once broke, if it is a {@linkplain Regression regression script}; otherwise empty
  * @param chapters at least one
  */
-public record Lesson(String title, String about, int place, List<Chapter> chapters) {
+public record Lesson(String title, String about, int place, String regression, List<Chapter> chapters) {
     public Lesson {
         chapters = List.copyOf(chapters);
     }
@@ -36,6 +37,11 @@ public record Lesson(String title, String about, int place, List<Chapter> chapte
                     + ", not " + number);
         }
         return chapters.get(number - 1);
+    }
+
+    /** True if it has the line {@code # regression: LAW}. */
+    public boolean isRegression() {
+        return !regression.isEmpty();
     }
 
     /**

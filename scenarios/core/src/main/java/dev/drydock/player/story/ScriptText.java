@@ -14,11 +14,13 @@ final class ScriptText {
     private static final String TITLE = "title:";
     private static final String ABOUT = "about:";
     private static final String PLACE = "place:";
+    private static final String REGRESSION = "regression:";
     private static final String SHOW = "show:";
 
     private final List<Chapter> chapters = new ArrayList<>();
     private String title = "";
     private String about = "";
+    private String regression = "";
     private int place = Integer.MAX_VALUE;
     private int number;
 
@@ -54,11 +56,20 @@ final class ScriptText {
         String plain = content.startsWith("\uFEFF") ? content.substring(1) : content;
         // In scripts of tests, indented lines are results; they have no expectations, goals or chapters.
         boolean isStory = plain.lines().anyMatch(line -> line.matches("[*!].*|\\s*\\$\\s*expect .*"));
-        plain.lines()
+        List<String> lines = plain.lines()
                 .map(line -> isStory && line.strip().startsWith("$") ? line.strip() : line.stripTrailing())
-                .forEach(script::add);
+                .toList();
+        int closing = lines.size();
+        while (closing > 0 && !lines.get(closing - 1).startsWith("$")) {
+            closing--;
+        }
+        for (String line : lines) {
+            // What was printed after a counterexample may have been saved with it.
+            boolean printed = script.number >= closing && !script.regression.isEmpty() && !line.startsWith("#");
+            script.add(printed ? "" : line);
+        }
         script.endChapter();
-        return new Lesson(script.title, script.about, script.place, script.chapters);
+        return new Lesson(script.title, script.about, script.place, script.regression, script.chapters);
     }
 
     private void add(String line) {
@@ -76,6 +87,9 @@ final class ScriptText {
         afterCommand = first == '$';
         if (afterCommand) {
             require(!rest.isEmpty(), "a command must follow $, such as $ start");
+            require(
+                    regression.isEmpty() || !rest.matches("scenario\\b.*"),
+                    "a regression script must be about a group of nodes, not a scenario of services");
             endPassage(rest);
             return;
         }
@@ -87,6 +101,9 @@ final class ScriptText {
             text.add(line);
             return;
         }
+        require(
+                regression.isEmpty() || "!*".indexOf(first) < 0,
+                "a regression script must have neither goals nor chapters");
         switch (first) {
             case ' ' -> require(line.isBlank(), "a line must not begin with a space");
             case '#' -> comment(rest);
@@ -153,6 +170,10 @@ final class ScriptText {
                     given.matches("[0-9]{1,4}"),
                     "the place of a story must be a whole number such as 3, not '" + given + "'");
             place = Integer.parseInt(given);
+        } else if (words.startsWith(REGRESSION) && heading && regression.isEmpty()) {
+            regression = words.substring(REGRESSION.length()).strip();
+            require(!regression.isEmpty(), "a law must follow 'regression:', such as Log Matching");
+            inAbout = false;
         } else if (words.startsWith(ABOUT) && heading && about.isEmpty()) {
             about = words.substring(ABOUT.length()).strip();
             inAbout = true;

@@ -46,7 +46,7 @@ public final class States<S, M extends Message> {
         RecordedEffects<M> ignored = new RecordedEffects<>();
         for (int place = from + 1; place <= last; place++) {
             if (tape.kind(steps.get(place)) == Tape.Kind.INPUT) {
-                state = protocol.step(state, input(steps.get(place)), ignored);
+                state = Halting.step(protocol, state, input(steps.get(place)), ignored, thrown -> {});
                 ignored.take();
             }
         }
@@ -67,7 +67,7 @@ public final class States<S, M extends Message> {
     public void repeat(int step, Effects<M> effects) {
         switch (tape.kind(step)) {
             case START -> protocol.start((Start) tape.content(step), effects);
-            case INPUT -> protocol.step(at(tape.node(step), step), input(step), effects);
+            case INPUT -> Halting.step(protocol, at(tape.node(step), step), input(step), effects, thrown -> {});
             default -> {
                 // The machine's part alone.
             }

@@ -49,8 +49,17 @@ public final class Tape implements Witness {
     /** The first time that any node applies the entry of an index. */
     public record Commit(int step, long index) {}
 
-    /** A law that does not hold after a step. */
-    public record Violation(int step, long nanos, String law, String how) {}
+    /**
+     * A law that does not hold after a step.
+     *
+     * @param thrown true if the law is the simple name of an exception that was thrown in the step
+     */
+    public record Violation(int step, long nanos, String law, String how, boolean thrown) {
+        /** Says what happened, such as {@code Log Matching is broken}. */
+        public String heading() {
+            return law + (thrown ? " is thrown" : " is broken");
+        }
+    }
 
     /** What a start of a node that is down would find, from a position on. */
     private record Stored(int position, Start next) {}
@@ -101,6 +110,11 @@ public final class Tape implements Witness {
     /** Time of a step, in nanoseconds. */
     public long time(int step) {
         return times[step];
+    }
+
+    /** Time of the last step; 0 if there is none. */
+    public long lastTime() {
+        return count == 0 ? 0 : times[count - 1];
     }
 
     /** The node whose step it is, from 1. */
@@ -194,7 +208,7 @@ public final class Tape implements Witness {
     public void brokenBy(int reply, String law, String how) {
         wrongReply = reply;
         int step = messages.sentIn(reply);
-        violations.add(new Violation(step, times[step], law, how));
+        violations.add(new Violation(step, times[step], law, how, false));
         violations.sort(Comparator.comparingInt(Violation::step));
     }
 
@@ -321,7 +335,14 @@ public final class Tape implements Witness {
 
     @Override
     public void broken(long now, String law, String how) {
-        violations.add(new Violation(Math.max(0, count - 1), now, law, how));
+        violations.add(new Violation(Math.max(0, count - 1), now, law, how, false));
+    }
+
+    /** Adds an exception that was thrown in the last step. */
+    public void thrown(RuntimeException exception) {
+        String how = exception.getMessage() == null ? "it has no message" : exception.getMessage();
+        violations.add(new Violation(
+                Math.max(0, count - 1), lastTime(), exception.getClass().getSimpleName(), how, true));
     }
 
     @Override

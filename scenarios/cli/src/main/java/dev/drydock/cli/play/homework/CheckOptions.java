@@ -2,13 +2,18 @@ package dev.drydock.cli.play.homework;
 
 import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.play.homework.HomeworkReport.Graded;
+import dev.drydock.cli.play.homework.RegressionReport.Checked;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.player.homework.ChapterCheck;
 import dev.drydock.player.homework.Grade;
 import dev.drydock.player.homework.Homework;
+import dev.drydock.player.homework.RegressionCheck;
+import dev.drydock.player.story.Regression;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.TextFile;
 import dev.drydock.scenario.text.UnreadableFile;
 import java.io.PrintWriter;
@@ -16,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -25,8 +32,9 @@ public final class CheckOptions {
 
     @Option(
             names = "--check",
-            description = "Replay the students' scripts against the goals of the story. Without scripts, check that"
-                    + " every chapter plays and every 'expect' holds.")
+            description =
+                    "Replay the students' scripts against the goals of the story. Without scripts, check that"
+                            + " every chapter plays and every 'expect' holds. Of regression scripts, check that their bugs are gone.")
     private boolean check;
 
     @Option(names = "--json", description = "Print the results of --check as JSON instead of a table.")
@@ -60,11 +68,57 @@ public final class CheckOptions {
 
     /** Checks the students' files, or without any the lesson itself, and returns the exit status. */
     public int run(GivenLesson given, List<Path> files, PrintWriter out) {
+        if (given.lesson().isRegression()) {
+            return run(() -> regressions(given, files), out);
+        }
+        return run(
+                () -> files.isEmpty()
+                        ? new LessonReport(
+                                given.name(), ChapterCheck.of(given.protocols(), given.lesson(), given.scenarios()))
+                        : grade(given, files),
+                out);
+    }
+
+    /**
+     * Checks regression scripts, and returns the exit status.
+     *
+     * @param paths files, and folders that contain them
+     * @param plugins what a command that opens one needs at its end
+     * @param scenarios returns what finds the scenarios of the script in a file
+     */
+    public int runRegressions(
+            List<Path> paths,
+            Protocols protocols,
+            String plugins,
+            Function<String, Function<String, ScenarioText>> scenarios,
+            PrintWriter out) {
+        return run(
+                () -> {
+                    Submissions found = new Submissions(paths, Optional.empty());
+                    List<Checked> scripts = found.scripts().stream()
+                            .map(Submissions.Script::file)
+                            .map(file -> new Checked(
+                                    file.toString(),
+                                    RegressionCheck.of(protocols, file, scenarios.apply(file.toString()))))
+                            .toList();
+                    return new RegressionReport(scripts, found.leftOut(), plugins);
+                },
+                out);
+    }
+
+    /** A script from standard input has no file. */
+    private static Report regressions(GivenLesson given, List<Path> files) {
+        if (!files.isEmpty()) {
+            throw new InputException("several regression scripts must all be files or folders, not " + given.name());
+        }
+        Regression verdict = RegressionCheck.of(given.protocols(), given.lesson(), given.scenarios());
+        return new RegressionReport(List.of(new Checked(given.name(), verdict)), List.of(), given.plugins());
+    }
+
+    private int run(Supplier<Report> work, PrintWriter out) {
         junit.check();
         Optional<CsvFile> table = Optional.ofNullable(csv).map(CsvFile::new);
-        Report report = files.isEmpty()
-                ? new LessonReport(given.name(), ChapterCheck.of(given.protocols(), given.lesson(), given.scenarios()))
-                : grade(given, files);
+        Report report = work.get();
         out.print(json ? JsonTree.text(report.json()) + "\n" : report.text(Console.style()));
         out.flush();
         junit.write(report::tests);

@@ -1,0 +1,26 @@
+package dev.drydock.cli.play.homework;
+
+import dev.drydock.record.Json;
+import java.util.List;
+import java.util.Optional;
+
+/** JSON output of {@code drydock play --check} for regression scripts. */
+@Json(name = "regressions", value = "Whether the bugs of regression scripts are gone.")
+public record RegressionsJson(
+        @Json("Whether every script passed.") boolean passed, List<RegressionScript> regressions) {
+
+    record RegressionScript(
+            String file,
+
+            @Json("As the script names it; empty if it cannot be read.")
+            String law,
+
+            @Json("passed, failed or not checked.") String outcome,
+            String reason,
+            @Json("At which it fails.") Optional<Integer> line,
+
+            @Json("Number of those that make something happen.")
+            int commands,
+
+            @Json("Number of these that were not possible.") int skipped) {}
+}

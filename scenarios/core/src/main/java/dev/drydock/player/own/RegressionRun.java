@@ -1,0 +1,140 @@
+package dev.drydock.player.own;
+
+import dev.drydock.player.story.Passage;
+import dev.drydock.player.story.Regression;
+import dev.drydock.player.story.Regression.Outcome;
+import dev.drydock.player.tape.Tape;
+import dev.drydock.scenario.text.Nearest;
+import java.util.List;
+import java.util.Optional;
+
+/** Plays the commands of a regression script, skips those that are no longer possible, and gives the verdict. */
+final class RegressionRun {
+    /** The law of scripts that end with {@code expect progress}. */
+    private static final String PROGRESS = "Progress";
+
+    /** Unless one in this number of commands is possible, a script says nothing about its bug. */
+    private static final int LEAST_SHARE = 3;
+
+    /** Commands that are no evidence, because they are possible whatever the protocol does. */
+    private static final String FRAMING =
+            "(protocol|group|open|spare|slow-disks|log|term|expect|show)( .*)?|start|drop|mend";
+
+    private final String law;
+    private final Stage stage;
+    private int commands;
+    private int skipped;
+    private boolean madeProgress;
+
+    /** The first failure; its line is 0 while there is none. */
+    private String failure = "";
+
+    private int failedLine;
+
+    RegressionRun(String law, Stage stage) {
+        this.law = law;
+        this.stage = stage;
+    }
+
+    /** Performs a command of the script if it is possible, and returns the lines that it causes. */
+    List<String> perform(Passage passage) {
+        if (!stage.isOpen()) {
+            return stage.perform(passage.command());
+        }
+        if (stage.isSpoilt()) {
+            return List.of();
+        }
+        List<String> words = List.of(passage.command().split(" +"));
+        CommandUse.checkLength(words);
+        boolean possible = CommandUse.isPossible(stage.group(), words);
+        if (!passage.command().matches(FRAMING)) {
+            commands++;
+            skipped += possible ? 0 : 1;
+        }
+        List<String> lines = List.of();
+        if (passage.verb().equals("expect")) {
+            expect(passage, String.join(" ", words.subList(1, words.size())));
+        } else if (possible || CommandUse.hasNewClient(words)) {
+            // A request to a node that is down is lost, but later clients keep their numbers.
+            lines = stage.perform(passage.command());
+        }
+        if (!stage.tape().violations().isEmpty()) {
+            Tape.Violation first = stage.tape().violations().getFirst();
+            fail(passage, first.heading() + " at step " + (first.step() + 1) + ": " + first.how());
+        }
+        return lines;
+    }
+
+    private void expect(Passage passage, String text) {
+        Condition condition = stage.expectation(text);
+        boolean ofProgress = text.equals("progress");
+        if (condition.holds()) {
+            madeProgress |= ofProgress;
+        } else if (ofProgress) {
+            stage.tape()
+                    .broken(
+                            stage.tape().lastTime(),
+                            PROGRESS,
+                            condition.actual().get());
+        } else {
+            fail(
+                    passage,
+                    "the script expects that " + condition.claim() + ", but "
+                            + condition.actual().get());
+        }
+    }
+
+    private void fail(Passage passage, String how) {
+        if (failedLine == 0) {
+            failedLine = passage.line();
+            failure = how;
+        }
+    }
+
+    /** The verdict, once all commands have been played. */
+    Regression verdict() {
+        String played = skipped > 0
+                ? skipped + " of " + count(commands) + (skipped == 1 ? " was" : " were") + " not possible and skipped."
+                : count(commands) + " played, none skipped.";
+        if (failedLine > 0) {
+            String reason = "Line " + failedLine + ": " + failure + (failure.endsWith(".") ? "" : ".");
+            return verdict(Outcome.FAILED, skipped > 0 ? reason + " " + played : reason);
+        }
+        String held = madeProgress
+                ? "A new write is acknowledged, and no law is broken. "
+                : isException() ? "No exception is thrown, and no law is broken. " : "No law is broken. ";
+        return missingEvidence(played)
+                .map(reason -> verdict(Outcome.NOT_CHECKED, reason))
+                .orElseGet(() -> verdict(Outcome.PASSED, held + played));
+    }
+
+    private Optional<String> missingEvidence(String played) {
+        List<String> laws = stage.laws();
+        if (law.equalsIgnoreCase(PROGRESS) && !madeProgress) {
+            return Optional.of("A script about Progress must end with '$ expect progress'.");
+        }
+        if (!law.equalsIgnoreCase(PROGRESS) && !isException() && laws.stream().noneMatch(law::equalsIgnoreCase)) {
+            return Optional.of("The protocol has no law '" + law + "'" + Nearest.hint(law, laws));
+        }
+        if ((commands - skipped) * LEAST_SHARE < commands) {
+            return Optional.of(played + " Too little is left to show that the bug is gone; search again.");
+        }
+        // A start alone can throw an exception, and a group can be stuck from the beginning.
+        boolean startSuffices = madeProgress || (isException() && stage.position() > 0);
+        return commands == 0 && !startSuffices
+                ? Optional.of("The script has no command that could break a law.")
+                : Optional.empty();
+    }
+
+    private boolean isException() {
+        return law.matches("\\S*(Exception|Error)");
+    }
+
+    private static String count(int commands) {
+        return commands + (commands == 1 ? " command" : " commands");
+    }
+
+    private Regression verdict(Outcome outcome, String reason) {
+        return new Regression(law, outcome, reason, failedLine, commands, skipped);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.drydock.player.story;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The verdict of a regression script: one with a line {@code # regression: LAW}, whose commands once broke that law.
+ *
+ * @param law as the script names it; also {@code Progress}, or the simple name of an exception
+ * @param reason sentences with the evidence; those of a failure begin with its line
+ * @param line at which the script fails; 0 if it does not
+ * @param commands number of those that make something happen; commands that set up the group do not count
+ * @param skipped number of these that were not possible
+ */
+public record Regression(String law, Outcome outcome, String reason, int line, int commands, int skipped) {
+
+    /** Whether the bug is gone. */
+    public enum Outcome {
+        PASSED("passed"),
+        FAILED("failed"),
+        NOT_CHECKED("not checked");
+
+        private final String words;
+
+        Outcome(String words) {
+            this.words = words;
+        }
+
+        /** The outcome in small letters. */
+        public String words() {
+            return words;
+        }
+
+        /** The outcome as the first sentence of a verdict. */
+        public String sentence() {
+            return Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
+        }
+    }
+
+    /** Returns the verdict of a script that could not be played at all. */
+    public static Regression notChecked(String law, String reason) {
+        return new Regression(law, Outcome.NOT_CHECKED, reason, 0, 0, 0);
+    }
+
+    /** What a reader needs to know before the first step. */
+    public String introduction() {
+        return "This script is a regression test for " + law + ". "
+                + switch (outcome) {
+                    case PASSED -> "It passes: these steps no longer show the bug.";
+                    case FAILED -> "It fails, and the next steps show how.";
+                    case NOT_CHECKED -> "It cannot be checked; its last page says why.";
+                };
+    }
+
+    /** The outcome and its reason. */
+    public String text() {
+        return outcome.sentence() + " " + reason;
+    }
+
+    /** Returns a page of text with one paragraph, as the player adds them to such a script. */
+    public static Passage page(String paragraph) {
+        Page page = new Page(List.of(paragraph), Optional.empty(), "", false);
+        return new Passage(0, List.of(), List.of(page), Optional.empty(), "", List.of());
+    }
+}
