@@ -5,12 +5,14 @@ import dev.drydock.record.ExactNumbers;
 import dev.drydock.record.Json;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.answer.FailureAnswer;
 import dev.drydock.report.block.SectionJson;
 import dev.drydock.report.comparison.ComparisonJson;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.RunOutcome;
@@ -73,6 +75,9 @@ public record JsonReport(
                 value = "Checks that failed and expectations that were not met, the most important first.",
                 required = false)
         List<Failed> failures,
+
+        @Json("The first failed trial of a group of nodes, reduced to a few steps.")
+        Optional<StoryJson> story,
 
         @Json("Whether every expectation was met and no check failed: the exit status is 0.")
         boolean asExpected,
@@ -172,6 +177,7 @@ public record JsonReport(
                 record.warnings(),
                 busy.isPresent(),
                 Failure.of(record).stream().map(each -> Failed.of(record, each)).toList(),
+                ShortStory.of(record).map(story -> StoryJson.of(story, PlayerCommand.ofStory(record, folder))),
                 RunOutcome.isAsExpected(record),
                 record.variants().stream().allMatch(each -> each.expectations().isEmpty()),
                 Optional.ofNullable(folder).map(Path::toString),

@@ -3,6 +3,7 @@ package dev.drydock.report;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.SectionProvider;
+import dev.drydock.record.ShortStory;
 import dev.drydock.report.servers.ClientPlacesSection;
 import dev.drydock.report.servers.LoadSection;
 import dev.drydock.report.servers.MachinesSection;
@@ -27,13 +28,15 @@ final class Sections {
     private Sections() {}
 
     /**
-     * Returns Drydock's own and those that plug-ins have added to a run, by rank, without the empty ones.
+     * Returns Drydock's own and those that plug-ins have added to a run, by rank, without the empty ones and
+     * the short story, which is told with the failure.
      *
      * @param run with only the variants that have at least one trial
      */
     static List<Section> of(RunRecord run) {
         return Stream.concat(OWN.stream().map(provider -> Section.of(provider, run)), run.sections().stream())
-                .filter(section -> !section.blocks().isEmpty())
+                .filter(section ->
+                        !section.blocks().isEmpty() && ShortStory.of(section).isEmpty())
                 .sorted(Comparator.comparingInt(Section::rank))
                 .toList();
     }

@@ -68,7 +68,13 @@ public final class TextReport {
 
     /** Like the other method, for a live run with its comparison, which begins with how far the simulation was off. */
     public static String render(RunRecord run, Optional<LiveComparison> beside, TextStyle style) {
-        return new TextReport(run, beside, style).render();
+        return render(run, beside, Optional.empty(), style);
+    }
+
+    /** Like the other method, with the command that plays the short story of a run that was saved. */
+    public static String render(
+            RunRecord run, Optional<LiveComparison> beside, Optional<String> play, TextStyle style) {
+        return new TextReport(run, beside, style).render(play);
     }
 
     /** Returns the first lines of a run whose machine was too busy to measure; nothing for any other run. */
@@ -79,7 +85,7 @@ public final class TextReport {
                 .orElse("");
     }
 
-    private String render() {
+    private String render(Optional<String> play) {
         text.append(busyNote(run, beside, style));
         TextStyle.wrap(style.shown(run.title()), style.width(), "").lines().forEach(each -> line(style.bold(each)));
         Answer.of(whole, beside).ifPresent(answer -> line(TextStyle.wrap(style.shown(answer), style.width(), "")));
@@ -93,7 +99,7 @@ public final class TextReport {
                         !note.startsWith(BusyNote.BEGINNING) && !run.warnings().contains(note))
                 .forEach(note -> line(style.faint(style.shown(TextStyle.wrap(note, style.width(), "")))));
         line("");
-        text.append(failure.map(FailureText::render).orElse(""));
+        text.append(failure.map(first -> first.render(play)).orElse(""));
         if (run.search() == null && !Variants.measures(run).isEmpty()) {
             Optional<Matrix> matrix = Matrix.of(run);
             text.append(ComparisonText.render(run, style));

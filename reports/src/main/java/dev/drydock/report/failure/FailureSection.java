@@ -11,6 +11,7 @@ import static j2html.TagCreator.span;
 import static j2html.TagCreator.text;
 
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.answer.FailureAnswer;
@@ -97,7 +98,10 @@ public final class FailureSection {
                                 shown.stream()
                                         .filter(each -> !drawn.contains(each))
                                         .toList(),
-                                this::failure))
+                                this::failure),
+                        ShortStory.of(run)
+                                .map(story -> StorySection.of(run, story))
+                                .orElse(PageFrame.nothing()))
                 .withClass("failure")
                 .withId(ID);
     }
@@ -156,7 +160,7 @@ public final class FailureSection {
     }
 
     /** Keeps words whole, because a browser would break {@code --trial} after its first dash. */
-    private static DomContent command(String words) {
+    static DomContent command(String words) {
         return code(each(List.of(words.split("(?<= )")), word -> span(word)));
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.report.failure;
 
 import dev.drydock.record.Conflict;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.report.history.OperationDiagram;
 import dev.drydock.report.player.PlayerCommand;
@@ -40,8 +41,12 @@ public final class FailureText {
                 : Optional.empty();
     }
 
-    /** Returns the lines, of which the last is empty. */
-    public String render() {
+    /**
+     * Returns the lines, of which the last is empty.
+     *
+     * @param play the command that plays the run's short story; empty if the run was not saved
+     */
+    public String render(Optional<String> play) {
         StringBuilder text = new StringBuilder();
         Conflict conflict = failure.first().map(TrialRecord::conflict).orElse(null);
         List<FailureEvents.Event> events = failure.isOfInvariant() ? FailureEvents.of(run, failure) : List.of();
@@ -57,16 +62,19 @@ public final class FailureText {
         }
         if (!failure.command().isEmpty()) {
             TrialRecord trial = failure.first().orElseThrow();
-            text.append(line("Repeat trial " + trial.number() + ":", failure.command()));
+            text.append(line("Repeat trial " + trial.number() + ":", failure.command(), style));
             PlayerCommand.of(run)
-                    .ifPresent(play -> text.append(
-                            line("See it happen:", play.of(run, failure.variant(), trial.number(), failure.moment()))));
+                    .ifPresent(player -> text.append(line(
+                            "See it happen:",
+                            player.of(run, failure.variant(), trial.number(), failure.moment()),
+                            style)));
         }
+        ShortStory.of(run).ifPresent(story -> text.append('\n').append(StoryText.of(story, play, style)));
         return text.append('\n').toString();
     }
 
     /** A command that needs several lines can be pasted into a shell as it is. */
-    private String line(String opening, String command) {
+    static String line(String opening, String command, TextStyle style) {
         String shown = style.shown(command);
         return opening.length() + 1 + shown.length() <= style.width()
                 ? opening + " " + shown + "\n"

@@ -3,7 +3,9 @@ package dev.drydock.report.player;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.files.RunFolder;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,10 +55,7 @@ public record PlayerCommand(String start, List<Option> options) {
         if (!command.matches() || !(hasGroup || SERVICES.matcher(run.scenario()).find())) {
             return Optional.empty();
         }
-        List<String> words = WORD.matcher(command.group(2))
-                .results()
-                .map(word -> word.group())
-                .toList();
+        List<String> words = words(command.group(2));
         List<Option> options = new ArrayList<>();
         for (int i = 1; i + 1 < words.size(); i++) {
             if (KEPT.contains(words.get(i))) {
@@ -66,6 +65,31 @@ public record PlayerCommand(String start, List<Option> options) {
         }
         return Optional.of(
                 new PlayerCommand(command.group(1) + (hasGroup ? " play " : " view ") + words.getFirst(), options));
+    }
+
+    /** Returns the command that plays a script with the plug-ins of a run's command. */
+    public static String ofScript(String runCommand, String file) {
+        Matcher command = SIMULATES.matcher(runCommand);
+        StringBuilder text = new StringBuilder(command.matches() ? command.group(1) : "drydock");
+        text.append(" play ").append(CommandLineText.quoted(file));
+        List<String> words = words(runCommand);
+        for (int i = 0; i + 1 < words.size(); i++) {
+            if (words.get(i).equals("--plugin")) {
+                text.append(" --plugin ").append(words.get(i + 1));
+            }
+        }
+        return text.toString();
+    }
+
+    /** Returns the command that plays the short story in the folder of a run; empty if the folder is null. */
+    public static Optional<String> ofStory(RunRecord run, Path folder) {
+        return Optional.ofNullable(folder)
+                .map(saved ->
+                        ofScript(run.command(), saved.resolve(RunFolder.FAILURE).toString()));
+    }
+
+    private static List<String> words(String command) {
+        return WORD.matcher(command).results().map(word -> word.group()).toList();
     }
 
     /** Returns true if the run needs protocols or policies of the user's own, which a web page cannot load. */

@@ -43,11 +43,11 @@ public record Counterexample(String law, String violation, List<Action> actions)
             try {
                 schedule.run(events);
             } catch (RuntimeException thrown) {
-                return Optional.of(shrink(groups, schedule.actions(), Shrinking.lawOf(thrown)));
+                return Optional.of(shrink(groups, schedule.actions(), Reducer.lawOf(thrown)));
             }
             return group.violations().stream()
                     .findFirst()
-                    .map(violation -> shrink(groups, schedule.actions(), Shrinking.lawOf(violation)));
+                    .map(violation -> shrink(groups, schedule.actions(), Reducer.lawOf(violation)));
         }
     }
 
@@ -65,11 +65,14 @@ public record Counterexample(String law, String violation, List<Action> actions)
      * @throws IllegalArgumentException if the actions do not break that law
      */
     public static Counterexample shrink(Supplier<? extends Group<?, ?>> groups, List<Action> actions, String law) {
-        Shrinking.Played shortest = new Shrinking(groups, law).shrink(actions);
+        int size = groups.get().size();
+        Failure failure = new Reducer((members, spares) -> groups.get(), law)
+                .reduce(size, 0, actions)
+                .failure();
         return new Counterexample(
                 law,
-                shortest.violation(),
-                shortest.actions().stream().map(Action.class::cast).toList());
+                failure.violation(),
+                failure.events().stream().map(Action.class::cast).toList());
     }
 
     /**

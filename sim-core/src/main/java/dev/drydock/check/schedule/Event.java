@@ -41,6 +41,20 @@ public interface Event {
         }
     }
 
+    /** Makes writes durable only by {@link Action.Sync}; clocks are read and snapshots taken at once. */
+    record SlowWrites() implements Event {
+        @Override
+        public boolean perform(Group<?, ?> group) {
+            group.slowWrites();
+            return true;
+        }
+
+        @Override
+        public String toString() {
+            return "slow-writes";
+        }
+    }
+
     /** Cuts the link from one node to another, in one direction. */
     record Cut(int from, int to) implements Event {
         @Override

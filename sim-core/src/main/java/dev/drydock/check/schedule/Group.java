@@ -105,6 +105,11 @@ public final class Group<S, M extends Message> {
         steps.slowDisks(true, true);
     }
 
+    /** From now on, writes finish only by {@link #sync}; snapshots and clocks do not wait, as in a simulated trial. */
+    public void slowWrites() {
+        steps.slowDisks(true, false);
+    }
+
     /** Number of nodes, including spares. */
     public int size() {
         return nodes.size();

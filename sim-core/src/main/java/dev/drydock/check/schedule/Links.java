@@ -4,6 +4,7 @@ import dev.drydock.protocol.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** The messages in flight in a group, oldest first, and the links that are cut. */
@@ -16,6 +17,9 @@ final class Links<M extends Message> {
     private final TreeSet<Long> cuts = new TreeSet<>();
     private final Reports reports;
     private final Origins causes;
+
+    /** Number of the oldest messages that {@link #keepOnly} has already looked at. */
+    private int kept;
 
     Links(Reports reports, Origins causes) {
         this.reports = reports;
@@ -50,6 +54,7 @@ final class Links<M extends Message> {
     }
 
     Envelope<M> remove(int place) {
+        kept -= place < kept ? 1 : 0;
         origins.remove(place);
         return messages.remove(place);
     }
@@ -68,6 +73,17 @@ final class Links<M extends Message> {
         messages.forEach(reports::lost);
         messages.clear();
         origins.clear();
+        kept = 0;
+    }
+
+    /** Loses all messages that have none of these origins. */
+    void keepOnly(Set<Origin> wanted) {
+        for (int place = messages.size() - 1; place >= kept; place--) {
+            if (!wanted.contains(origins.get(place))) {
+                lose(place);
+            }
+        }
+        kept = messages.size();
     }
 
     /** Sends a message once more, after all others. */

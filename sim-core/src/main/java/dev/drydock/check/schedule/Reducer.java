@@ -2,8 +2,13 @@ package dev.drydock.check.schedule;
 
 import java.util.List;
 
-/** Reduces a schedule that breaks a law to few events that break the same law. */
+/**
+ * Reduces a schedule that breaks a law to few nodes and events that break the same law, until no single command can be
+ * left out of its script. Equal schedules give equal results.
+ */
 public final class Reducer {
+    /** The usual number of steps that may be tried, in all attempts together. */
+    public static final long BUDGET = 10_000_000;
 
     /** Opens groups of any size. */
     @FunctionalInterface
@@ -18,11 +23,18 @@ public final class Reducer {
 
     private final Groups groups;
     private final String law;
+    private final long budget;
 
     /** @param law the name of the law, as at the beginning of violations, or the simple name of the exception */
     public Reducer(Groups groups, String law) {
+        this(groups, law, BUDGET);
+    }
+
+    /** @param budget number of steps after which no further attempt begins */
+    public Reducer(Groups groups, String law, long budget) {
         this.groups = groups;
         this.law = law;
+        this.budget = budget;
     }
 
     /** Returns the name of the law in one of {@link Group#violations}. */
@@ -41,9 +53,36 @@ public final class Reducer {
      * @throws IllegalArgumentException if the events do not break the law
      */
     public Reduction reduce(int members, int spares, List<? extends Event> events) {
-        Shrinking shrinking = new Shrinking(() -> groups.open(members, spares), law);
-        Shrinking.Played shortest = shrinking.shrink(events);
-        return new Reduction(
-                new Failure(law, shortest.violation(), members, spares, shortest.actions()), true, shrinking.work());
+        return reduced(members, spares, Step.of(events));
+    }
+
+    /**
+     * Reduces what has happened in another run.
+     *
+     * @throws IllegalArgumentException if it does not break the law in a group
+     */
+    public Reduction reduce(int members, int spares, Recording recording) {
+        return reduced(members, spares, recording.schedule());
+    }
+
+    /** Returns the laws that a recording breaks first, all in one step, in a group whose nodes are down. */
+    public static List<String> lawsBrokenBy(Recording recording, Group<?, ?> group) {
+        List<Step> steps = recording.schedule();
+        return new Replay(group, steps, Shortest.wantedBy(steps))
+                .violations().stream().map(Reducer::lawOf).toList();
+    }
+
+    private Reduction reduced(int members, int spares, List<Step> steps) {
+        Shortest shortest = new Shortest(groups, law, budget, members, spares, steps);
+        Shrinking shrinking = new Shrinking(shortest);
+        Simplifying simplifying = new Simplifying(shortest);
+        boolean shorter = true;
+        while (shorter && !shortest.isSpent()) {
+            shrinking.shrink();
+            shorter = simplifying.simplify();
+            shortest.watchOtherLaws();
+            shorter |= shrinking.leaveOutCommands();
+        }
+        return shortest.reduction();
     }
 }

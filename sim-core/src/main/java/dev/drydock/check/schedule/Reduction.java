@@ -1,9 +1,29 @@
 package dev.drydock.check.schedule;
 
+import java.util.Locale;
+
 /**
  * What a {@link Reducer} has left of a schedule.
  *
  * @param minimal true if no single event can be left out; false if the budget ran out before that was shown
- * @param work number of events that were performed to find it
+ * @param nearOtherLaws true if leaving out some event breaks another law first
+ * @param timed true if some events only give clocks the readings of a recorded run. They are never left out, because any
+ *     lease breaks if clocks stand still
+ * @param work number of steps that were tried
  */
-public record Reduction(Failure failure, boolean minimal, long work) {}
+public record Reduction(Failure failure, boolean minimal, boolean nearOtherLaws, boolean timed, long work) {
+
+    /** Says how short the failure is known to be. */
+    public String claim() {
+        if (!minimal) {
+            return String.format(
+                    Locale.ROOT,
+                    "The story is shortened but not minimal: reducing stopped after trying %,d steps.",
+                    work);
+        }
+        return (timed
+                        ? "The clocks keep the readings that they had. Leave out any other step"
+                        : "Leave out any one step")
+                + (nearOtherLaws ? ", and it passes or breaks another law first." : ", and it passes.");
+    }
+}

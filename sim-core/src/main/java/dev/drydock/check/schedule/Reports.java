@@ -78,7 +78,7 @@ final class Reports {
         List<String> all = witness == null ? List.of() : violations.get();
         for (; seen < all.size(); seen++) {
             String violation = all.get(seen);
-            String law = Shrinking.lawOf(violation);
+            String law = Reducer.lawOf(violation);
             if (broken.add(law)) {
                 tell((who, now) -> who.broken(
                         now, law, violation.substring(law.length() + 1).strip()));

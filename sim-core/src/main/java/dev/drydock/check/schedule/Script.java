@@ -37,6 +37,7 @@ import java.util.Optional;
  * $ lose-one n1 n2 [2] / $ duplicate-one n1 n2 [2]
  * $ cut n1 n2 / $ isolate n1 / $ mend         cuts one direction, or all links of a node; restores all
  * $ slow-disks / $ sync n1                    makes writes durable only by sync
+ * $ slow-writes                               the same, but clocks and snapshots do not wait for sync
  * $ jump-clock n1 1000000 / $ pass 1000000    one clock jumps, all clocks advance; in nanoseconds
  * $ show                                      shows every node's state
  * </pre>
@@ -148,6 +149,7 @@ public final class Script<S, M extends Message> {
             case "timeout" -> group().timeout(node(command, 1), timer(word(command, 2)));
             case "next-timer" -> group().fireNext();
             case "slow-disks" -> group().slowDisks();
+            case "slow-writes" -> group().slowWrites();
             case "sync" -> group().sync(node(command, 1));
             case "jump-clock" -> group().jumpClock(node(command, 1), number(command, 2));
             case "pass" -> group().pass(number(command, 1));

@@ -1,187 +1,145 @@
 package dev.drydock.check.schedule;
 
+import dev.drydock.protocol.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /**
- * Shortens a schedule that breaks a law. Removing an action also removes the messages and writes that it caused, and
- * all later actions on those. For this, an action on a message refers to the {@link Origin} of the message, not to its
- * position in the queue, where another message may take its place.
+ * Removes steps from a schedule for as long as it breaks its law: first in large pieces, then in smaller ones (after
+ * Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002).
  */
 final class Shrinking {
 
     /** Maximum number of steps for which removing any two steps is tried as well. */
     private static final int SMALL = 80;
 
-    /** An action, its number in the schedule, and the message or write that it acted on. */
-    private record Step(int number, Event action, Optional<Origin> about) {}
+    /** Requests and timers cause nearly all other steps, so a long schedule shrinks fastest without some of them. */
+    private static final List<Predicate<Event>> KINDS = List.of(
+            event -> event instanceof Action.Ask,
+            event -> event instanceof Action.Timeout,
+            event -> !(event instanceof Action.Start || event instanceof Action.StartAll || isOfDisks(event)));
 
-    /** The steps performed until the law was broken, and equivalent actions. */
-    record Played(List<Step> steps, List<Event> actions, String violation) {}
+    private final Shortest shortest;
 
-    private final Supplier<? extends Group<?, ?>> groups;
-    private final String law;
-    private long work;
-
-    Shrinking(Supplier<? extends Group<?, ?>> groups, String law) {
-        this.groups = groups;
-        this.law = law;
+    Shrinking(Shortest shortest) {
+        this.shortest = shortest;
     }
 
-    long work() {
-        return work;
+    /** Whether an event makes disks slow. */
+    static boolean isOfDisks(Event event) {
+        return event instanceof Action.SlowDisks || event instanceof Event.SlowWrites;
     }
 
-    static String lawOf(String violation) {
-        return violation.substring(0, violation.indexOf(':'));
-    }
-
-    static String lawOf(RuntimeException thrown) {
-        return thrown.getClass().getSimpleName();
-    }
-
-    Played shrink(List<? extends Event> schedule) {
-        Played shortest = play(untraced(schedule))
-                .orElseThrow(() -> new IllegalArgumentException("these actions do not break " + law));
+    /** Removes steps until none can be left out. */
+    void shrink() {
         int size;
         do {
-            size = shortest.actions().size();
-            shortest = leaveOutPieces(shortest);
-            // With the removed steps gone, another message may be next in line and have the same effect.
-            shortest = leaveOutEach(new Played(untraced(shortest.actions()), shortest.actions(), shortest.violation()));
-            if (shortest.steps().size() <= SMALL) {
-                shortest = leaveOutPairs(shortest);
+            size = size();
+            leaveOutPieces();
+            leaveOutEach();
+            leaveOutCommands();
+            if (size() <= SMALL) {
+                leaveOutPairs();
             }
-        } while (shortest.actions().size() < size);
-        return shortest;
+        } while (size() < size && !shortest.isSpent());
     }
 
-    private Played leaveOutPieces(Played played) {
-        Played shortest = played;
-        for (int piece = played.steps().size() / 2; piece > 1; piece /= 2) {
-            shortest = leaveOut(shortest, piece);
-        }
-        return leaveOutEach(shortest);
+    private int size() {
+        return shortest.steps().size();
     }
 
-    private Played leaveOutEach(Played played) {
-        Played shortest = played;
-        int size;
-        do {
-            size = shortest.steps().size();
-            shortest = leaveOut(shortest, 1);
-        } while (shortest.steps().size() < size);
-        return shortest;
-    }
-
-    private Played leaveOutPairs(Played played) {
-        Played shortest = played;
-        for (int second = shortest.steps().size() - 1; second > 0; second--) {
-            for (int first = second - 1; first >= 0 && second < shortest.steps().size(); first--) {
-                List<Step> rest = new ArrayList<>(shortest.steps());
-                rest.remove(second);
-                rest.remove(first);
-                shortest = play(rest).orElse(shortest);
+    private void leaveOutPieces() {
+        for (int pieces = 1; pieces < size() && !shortest.isSpent(); ) {
+            int before = size();
+            for (Predicate<Event> kind : KINDS) {
+                leaveOut(kind, pieces);
             }
+            // Large pieces are cheaper, and worth another try once much is gone.
+            pieces = size() < before / 2 ? 1 : 2 * pieces;
         }
-        return shortest;
     }
 
-    /** Tries to remove each piece of this number of steps, starting at the end. */
-    private Played leaveOut(Played played, int piece) {
-        Played shortest = played;
-        int end = played.steps().size();
-        while (end > 0) {
-            int start = Math.max(0, end - piece);
+    /** Divides the steps of one kind into pieces, and tries to remove each, starting at the end. */
+    private void leaveOut(Predicate<Event> kind, int pieces) {
+        List<Integer> numbers = shortest.steps().stream()
+                .filter(step -> kind.test(step.event()))
+                .map(Step::number)
+                .toList();
+        if (numbers.size() <= pieces / 2) {
+            return;
+        }
+        int length = (numbers.size() + pieces - 1) / pieces;
+        for (int end = numbers.size(); end > 0 && !shortest.isSpent(); end -= length) {
+            int first = numbers.get(Math.max(0, end - length));
+            int last = numbers.get(end - 1);
             List<Step> rest = new ArrayList<>(shortest.steps());
-            rest.subList(start, end).clear();
-            shortest = play(rest).orElse(shortest);
-            end = Math.min(start, shortest.steps().size());
-        }
-        return shortest;
-    }
-
-    private static List<Step> untraced(List<? extends Event> schedule) {
-        List<Step> steps = new ArrayList<>();
-        for (Event action : schedule) {
-            steps.add(new Step(steps.size() + 1, action, Optional.empty()));
-        }
-        return steps;
-    }
-
-    /** Performs the steps that are possible, until a law is broken; returns nothing unless it is this law. */
-    private Optional<Played> play(List<Step> steps) {
-        Group<?, ?> group = groups.get();
-        Played played = new Played(new ArrayList<>(), new ArrayList<>(), "");
-        for (Step step : steps) {
-            work++;
-            Optional<String> violation = perform(group, step, played);
-            if (violation.isPresent()) {
-                return lawOf(violation.get()).equals(law)
-                        ? Optional.of(new Played(played.steps(), played.actions(), violation.get()))
-                        : Optional.empty();
+            if (rest.removeIf(step -> step.number() >= first && step.number() <= last && kind.test(step.event()))) {
+                shortest.accepts(rest);
             }
         }
-        return Optional.empty();
     }
 
-    /** Performs a step if it is possible, and adds it to the performed ones. Returns the violation, if there is one. */
-    private static Optional<String> perform(Group<?, ?> group, Step step, Played played) {
-        group.origins().begin(step.number());
-        Optional<Origin> about = step.about().or(() -> about(group, step.action()));
-        boolean performed = false;
-        try {
-            Optional<Event> next = next(group, step.action(), about);
-            while (next.isPresent()) {
-                played.actions().add(next.get());
-                if (!next.get().perform(group)) {
-                    played.actions().remove(played.actions().size() - 1);
-                    break;
+    private void leaveOutEach() {
+        for (int place = size() - 1; place >= 0 && !shortest.isSpent(); place = Math.min(place, size()) - 1) {
+            shortest.accepts(without(shortest.steps(), place));
+        }
+    }
+
+    private void leaveOutPairs() {
+        for (int second = size() - 1; second > 0 && !shortest.isSpent(); second--) {
+            for (int first = second - 1; first >= 0 && second < size(); first--) {
+                shortest.accepts(without(without(shortest.steps(), second), first));
+            }
+        }
+    }
+
+    /**
+     * Tries to leave out each command as a reader of the script would: another message may then be next in line, and
+     * have the same effect. Returns whether one could be left out.
+     */
+    boolean leaveOutCommands() {
+        boolean shorter = false;
+        for (int place = Integer.MAX_VALUE; place > 0 && !shortest.isSpent(); ) {
+            List<Step> commands = shortest.byPosition();
+            place = Math.min(place, commands.size()) - 1;
+            shorter |= shortest.acceptsChanged(without(commands, place))
+                    || (commands.get(place).event() instanceof Action.Ask
+                            && shortest.acceptsChanged(withoutClient(commands, place)));
+        }
+        return shorter;
+    }
+
+    /** Removes a request from a script, in which {@code again} names a client by its place among all clients. */
+    private static List<Step> withoutClient(List<Step> commands, int removed) {
+        List<ClientRequest> before = new ArrayList<>();
+        List<ClientRequest> after = new ArrayList<>();
+        List<Step> rest = new ArrayList<>();
+        for (int place = 0; place < commands.size(); place++) {
+            Optional<Step> step = Optional.of(commands.get(place));
+            if (commands.get(place).event() instanceof Action.Ask ask) {
+                int client = before.indexOf(ask.request());
+                if (client < 0) {
+                    before.add(ask.request());
+                    if (place != removed) {
+                        after.add(ask.request());
+                    }
+                } else {
+                    step = step.filter(any -> client < after.size())
+                            .map(again -> again.with(new Action.Ask(ask.node(), after.get(client))));
                 }
-                performed = true;
-                next = again(group, next.get(), about);
             }
-        } catch (RuntimeException thrown) {
-            played.steps().add(new Step(step.number(), step.action(), about));
-            return Optional.of(lawOf(thrown) + ": " + thrown.getMessage());
+            if (place != removed) {
+                step.ifPresent(rest::add);
+            }
         }
-        if (performed) {
-            played.steps().add(new Step(step.number(), step.action(), about));
-        }
-        return group.violations().stream().findFirst();
+        return rest;
     }
 
-    /** Returns the origin of the message or write that an action would act on now. */
-    private static Optional<Origin> about(Group<?, ?> group, Event action) {
-        return switch (action) {
-            case Action.OneMessage one ->
-                group.place(one.from(), one.to(), one.which())
-                        .map(place -> group.links().origin(place));
-            case Action.Sync sync -> group.node(sync.node()).journal.oldest();
-            default -> Optional.empty();
-        };
-    }
-
-    /** Returns the action that has a step's meaning now; empty if its message or write does not exist. */
-    private static Optional<Event> next(Group<?, ?> group, Event action, Optional<Origin> about) {
-        return switch (action) {
-            case Action.OneMessage one ->
-                about.flatMap(origin -> group.links().place(origin))
-                        .map(place -> new Action.OneMessage(
-                                one.fate(), one.from(), one.to(), group.links().which(place)));
-            case Action.Sync sync
-            when about.isPresent() ->
-                group.node(sync.node()).journal.isUnderWay(about.get()) ? Optional.of(sync) : Optional.empty();
-            default -> Optional.of(action);
-        };
-    }
-
-    /** Repeats a sync until the intended write is durable, since earlier writes finish first. */
-    private static Optional<Event> again(Group<?, ?> group, Event action, Optional<Origin> about) {
-        return action instanceof Action.Sync && about.isPresent() && group.isSound()
-                ? next(group, action, about)
-                : Optional.empty();
+    static List<Step> without(List<Step> steps, int place) {
+        List<Step> rest = new ArrayList<>(steps);
+        rest.remove(place);
+        return rest;
     }
 }

@@ -31,6 +31,8 @@ final class DrydockFiles {
             RunFolder.TRIALS,
             RunFolder.STORED_TRIALS,
             RunFolder.SAMPLES,
+            RunFolder.FAILURE,
+            RunFolder.EXCEPTION,
             LiveFiles.LIVE,
             LiveFiles.BLOCKS,
             LiveFiles.COMPARISON);
@@ -73,6 +75,9 @@ final class DrydockFiles {
     boolean isOwn(String name) {
         if (name.startsWith(MonitorFiles.MONITOR + "/")) {
             return isName(name) && isOwnForMonitoring(name.substring(name.indexOf('/') + 1));
+        }
+        if (name.equals(RunFolder.FAILURE) || name.equals(RunFolder.EXCEPTION)) {
+            return begins(folder.resolve(name)).matches("(?s)# title: How [^\n]*\n# regression: .*");
         }
         if (name.equals(RunFolder.TRIALS)) {
             // Earlier versions did not write it, so people have made their own.

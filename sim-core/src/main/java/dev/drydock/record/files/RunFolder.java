@@ -2,6 +2,7 @@ package dev.drydock.record.files;
 
 import dev.drydock.record.RunRecord;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -41,6 +42,12 @@ public record RunFolder(Path path) {
     public static final String STORED_TRIALS = "trials.bin";
     public static final String SAMPLES = "samples.bin";
     public static final String FIGURES = "figures";
+
+    /** The script of a failed trial's short story. */
+    public static final String FAILURE = "failure.txt";
+
+    /** The same for a run that a protocol ended with an exception, and that has no record. */
+    public static final String EXCEPTION = "exception.txt";
 
     /** The version of the record format that is written and read. */
     public static final int FORMAT = 1;
@@ -140,6 +147,19 @@ public record RunFolder(Path path) {
      */
     public void write(String name, PendingFile.Content content) {
         PendingFile.write(file(name), content);
+    }
+
+    /**
+     * Writes the script of a short story and returns its file; empty if a file that Drydock did not write has the name.
+     *
+     * @throws RecordFileException if it cannot be written
+     */
+    public Optional<Path> writeScript(String name, String script) {
+        if (DrydockFiles.in(path).inTheWay(name).isPresent()) {
+            return Optional.empty();
+        }
+        write(name, out -> out.write(script.getBytes(StandardCharsets.UTF_8)));
+        return Optional.of(file(name));
     }
 
     /**

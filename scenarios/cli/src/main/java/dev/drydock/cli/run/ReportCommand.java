@@ -6,6 +6,7 @@ import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShortStory;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.Reports;
@@ -96,6 +97,9 @@ public final class ReportCommand implements Callable<Integer> {
         try (PendingRun page = PendingRun.in(to)) {
             Reports.write(run, live, page.files())
                     .ifPresent(warning -> spec.commandLine().getErr().println("drydock: " + warning));
+            ShortStory.of(run)
+                    .filter(ShortStory::isTold)
+                    .ifPresent(story -> page.files().writeScript(RunFolder.FAILURE, story.script()));
             if (lab != null) {
                 Reports.linkTo(lab, page.files());
             }

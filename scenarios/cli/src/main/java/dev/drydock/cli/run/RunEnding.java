@@ -6,6 +6,7 @@ import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShortStory;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
@@ -69,6 +70,9 @@ record RunEnding(
                     files.files(),
                     options.results.withReport(),
                     results::warn));
+            ShortStory.of(record)
+                    .filter(ShortStory::isTold)
+                    .ifPresent(story -> files.files().writeScript(RunFolder.FAILURE, story.script()));
             missing.addAll(Records.tables(record, runner, files.files()));
             if (!record.interrupted()) {
                 store.write(files.files());

@@ -7,6 +7,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.TextReport;
+import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.scenario.run.Runner;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -37,7 +38,8 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
         if (json) {
             out.println(JsonReport.of(record, beside, folder == null ? null : folder.path()));
         } else if (!quiet) {
-            out.print(TextReport.render(record, beside, Console.style()));
+            Optional<String> play = PlayerCommand.ofStory(record, folder == null ? null : folder.path());
+            out.print(TextReport.render(record, beside, play, Console.style()));
             if (folder != null) {
                 where(out, folder);
             }

@@ -20,6 +20,7 @@ import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.Shard;
 import dev.drydock.scenario.run.TrialEngine;
+import dev.drydock.scenario.run.TrialException;
 import dev.drydock.scenario.search.BoundarySearch;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,12 +117,21 @@ final class SimulatedRun {
                         .map(done -> ending.keep(done.record(), done.runner(), done.reused()))
                         .orElse(Exit.FAILED);
             }
-            Runner runner = closing(engine, () -> store.run(run));
+            RunStories stories = new RunStories(run, results);
+            Runner runner;
+            try {
+                runner = closing(engine, () -> store.run(run));
+            } catch (TrialException failed) {
+                stories.tell(failed, place.home());
+                throw failed;
+            }
             Optional<Shard> shard = options.store.shard();
             if (shard.isPresent()) {
                 return ending.keep(shard.get(), runner, run.command());
             }
-            return runner.done() == 0 ? ending.nothing() : ending.keep(run.record(runner), runner, store.reused());
+            return runner.done() == 0
+                    ? ending.nothing()
+                    : ending.keep(stories.added(run.record(runner)), runner, store.reused());
         }
     }
 

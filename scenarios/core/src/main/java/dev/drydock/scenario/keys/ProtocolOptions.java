@@ -46,6 +46,16 @@ public final class ProtocolOptions {
         }
     }
 
+    /** Returns the options that differ from the defaults, as {@link #read} takes them. */
+    public static <O extends Record> List<String> changed(ProtocolProvider<?, ?, O> provider, O options) {
+        List<OptionText> usual = OptionKeys.texts(provider.defaults());
+        return OptionKeys.texts(options).stream()
+                .filter(option -> !usual.contains(option))
+                .map(option ->
+                        option.name() + "=" + option.value().replace(", ", ",").replace(" ", ""))
+                .toList();
+    }
+
     /** Writes {@code pre-vote}, as in scripts of tests, as {@code preVote}. */
     private static String joined(String name) {
         StringBuilder joined = new StringBuilder();

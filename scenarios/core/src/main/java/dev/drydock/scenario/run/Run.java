@@ -248,7 +248,7 @@ public abstract class Run {
         if (problem instanceof OutOfMemoryError full) {
             return TooLittleMemory.of(named(variant, number), variants, measure.trials(), full);
         }
-        return new IllegalStateException(named(variant, number) + " failed: " + problem, problem);
+        return new TrialException(named(variant, number) + " failed: " + problem, problem, variant, number);
     }
 
     private synchronized String named(int variant, int number) {

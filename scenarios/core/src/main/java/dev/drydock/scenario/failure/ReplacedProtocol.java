@@ -1,0 +1,53 @@
+package dev.drydock.scenario.failure;
+
+import dev.drydock.protocol.Invariant;
+import dev.drydock.protocol.JournalRecord;
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.Protocol;
+import dev.drydock.protocol.ProtocolProvider;
+import java.util.List;
+
+/** A provider that gives the simulator another instance of its protocol. */
+record ReplacedProtocol<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O> own, Protocol<S, M> protocol)
+        implements ProtocolProvider<S, M, O> {
+
+    @Override
+    public Protocol<S, M> create(O options) {
+        return protocol;
+    }
+
+    @Override
+    public String name() {
+        return own.name();
+    }
+
+    @Override
+    public String summary() {
+        return own.summary();
+    }
+
+    @Override
+    public O defaults() {
+        return own.defaults();
+    }
+
+    @Override
+    public List<Invariant<S>> invariants() {
+        return own.invariants();
+    }
+
+    @Override
+    public boolean administrable() {
+        return own.administrable();
+    }
+
+    @Override
+    public boolean servesAnywhere() {
+        return own.servesAnywhere();
+    }
+
+    @Override
+    public List<JournalRecord> journalHolding(int entries) {
+        return own.journalHolding(entries);
+    }
+}

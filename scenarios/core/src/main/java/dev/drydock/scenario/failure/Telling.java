@@ -1,0 +1,158 @@
+package dev.drydock.scenario.failure;
+
+import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Event;
+import dev.drydock.check.schedule.Failure;
+import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.Word;
+import dev.drydock.protocol.Administration;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.CommandText;
+import dev.drydock.protocol.Message;
+import dev.drydock.record.ShortStory;
+import dev.drydock.report.wording.Quantities;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Says in plain words what each event of a failure does. */
+public final class Telling<M extends Message> {
+    private static final int LONGEST_MESSAGE = 70;
+    private static final Pattern NODE_DOES = Pattern.compile("  (n\\d+) (.*)", Pattern.DOTALL);
+    private static final Pattern ANSWERS =
+            Pattern.compile("answers (?:read|write) (\\d+)\\.\\d+: (.*)", Pattern.DOTALL);
+
+    private final Group<?, M> group;
+    private final List<ClientRequest> requests = new ArrayList<>();
+    private final List<String> transcript = new ArrayList<>();
+
+    private Telling(Group<?, M> group) {
+        this.group = group;
+        group.transcribe(transcript::add);
+    }
+
+    /**
+     * Returns the steps of a failure.
+     *
+     * @param group a new one of the failure's size, in which they are performed
+     */
+    public static List<ShortStory.Step> of(Failure failure, Group<?, ?> group) {
+        Telling<?> telling = new Telling<>(group);
+        List<String> commands = failure.commands();
+        List<ShortStory.Step> steps = new ArrayList<>();
+        for (Event event : failure.events()) {
+            String command = commands.get(steps.size());
+            steps.add(new ShortStory.Step(command, telling.perform(event, command)));
+        }
+        return steps;
+    }
+
+    private String perform(Event event, String command) {
+        StringBuilder text = new StringBuilder(cause(event, command)).append('.');
+        transcript.clear();
+        try {
+            event.perform(group);
+        } catch (RuntimeException thrown) {
+            transcript.add("  n0 throws an exception");
+        }
+        List<String> effects = new ArrayList<>();
+        boolean starts = event instanceof Action.StartAll || event instanceof Action.Start;
+        for (String line : transcript) {
+            Matcher does = NODE_DOES.matcher(line);
+            if (does.matches() && matters(does.group(2), starts)) {
+                String effect = effect(does.group(2));
+                if (event instanceof Action.StartAll) {
+                    text.append(' ').append(does.group(1).replace("n0", "One") + " " + effect + ".");
+                } else {
+                    effects.add(effect);
+                }
+            }
+        }
+        if (!effects.isEmpty()) {
+            String subject = event instanceof Action.Ask ask
+                    ? "n" + ask.node()
+                    : command.startsWith("timeout ") || command.startsWith("sync ") ? command.split(" ", -1)[1] : "It";
+            String last = effects.removeLast();
+            text.append(' ')
+                    .append(subject + " " + String.join(", ", effects) + (effects.isEmpty() ? "" : " and ") + last
+                            + ".");
+        }
+        return text.toString();
+    }
+
+    private static boolean matters(String effect, boolean starts) {
+        return !effect.matches("(?s)(persists|replaces its journal|follows) .*")
+                && !(starts && effect.matches("(is follower|knows the members) .*"));
+    }
+
+    private static String effect(String line) {
+        Matcher answers = ANSWERS.matcher(line);
+        if (answers.matches()) {
+            return "answers client " + answers.group(1) + " \"" + answers.group(2) + "\"";
+        }
+        return line.replaceFirst("^applies (\\d+) (?:.*:)?\\?$", "applies a read as entry $1")
+                .replaceFirst("^applies (\\d+) (.*)", "applies $2 as entry $1");
+    }
+
+    private String cause(Event event, String command) {
+        return switch (event) {
+            case Action.StartAll it -> "All nodes start";
+            case Action.Start it -> "n" + it.node() + " starts";
+            case Action.Crash it ->
+                "n" + it.node() + " crashes" + (group.node(it.node()).awaitsSync() ? " before its disk is done" : "");
+            case Action.OneMessage it -> message(it);
+            case Action.Ask it -> request(it);
+            case Action.Sync it -> "The disk of n" + it.node() + " finishes a write";
+            case Action.SlowDisks it -> "Disks are slow";
+            case Event.SlowWrites it -> "Disks are slow";
+            case Action.Isolate it -> "n" + it.node() + " is cut off from all others";
+            case Action.Mend it -> "All links work again";
+            case Action.Pass it -> "Time passes: " + time(it.nanos());
+            case Action.JumpClock it ->
+                "The clock of n" + it.node() + (it.nanos() < 0 ? " loses " : " gains ") + time(Math.abs(it.nanos()));
+            case Event.Corrupt it -> "The journal of n" + it.node() + " is damaged after record " + it.keptRecords();
+            case Event.Cut it -> "The link from n" + it.from() + " to n" + it.to() + " is cut";
+            case Event.DropAll it -> "All messages in flight are lost";
+            default -> command.replaceFirst("^timeout (\\S+) (\\S+)$", "The $2 timer of $1 fires");
+        };
+    }
+
+    private static String time(long nanos) {
+        return Quantities.time((double) nanos);
+    }
+
+    private String message(Action.OneMessage one) {
+        int place = group.place(one.from(), one.to(), one.which()).orElseThrow();
+        String text =
+                shortened(group.words().message(group.messages().get(place).message()));
+        String way = " from n" + one.from() + " to n" + one.to();
+        return switch (one.fate()) {
+            case DELIVER -> "n" + one.to() + " receives " + text + " from n" + one.from();
+            case LOSE -> "The network loses " + text + way;
+            case DUPLICATE -> "The network duplicates " + text + way;
+        };
+    }
+
+    /** Without a display, a message is a record's text, in which each request takes a line. */
+    private static String shortened(String message) {
+        String text = message.replaceAll("ClientRequest\\[id=.*?, command=([^\\]]*)]", "$1");
+        return text.length() <= LONGEST_MESSAGE
+                ? text
+                : text.substring(0, LONGEST_MESSAGE - 3).strip() + "...";
+    }
+
+    private String request(Action.Ask ask) {
+        ClientRequest request = ask.request();
+        boolean again = requests.contains(request);
+        if (!again) {
+            requests.add(request);
+        }
+        String what = request.command() instanceof Word word && word.readOnly()
+                ? "read" + (word.equals(Word.read()) ? "" : " " + word.part())
+                : CommandText.request(request.command());
+        return (request.command() instanceof Administration ? "An operator, client " : "Client ")
+                + (requests.indexOf(request) + 1) + (request.command() instanceof Administration ? "," : "")
+                + " asks n" + ask.node() + (again ? " again" : "") + " to " + what;
+    }
+}
