@@ -2,17 +2,16 @@ package dev.drydock.player.balancing;
 
 import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Goal;
+import dev.drydock.player.story.Stages;
 import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Follows a student on the way to a goal, on which only the offered controls can be set. */
 final class Pursuit {
     private final Goal goal;
-    private final int from;
-    private final List<Condition> stages = new ArrayList<>();
-    private final List<Integer> reachedAt = new ArrayList<>();
+    private final Stages<Condition> stages;
 
     /**
      * Begins at a frame.
@@ -21,20 +20,8 @@ final class Pursuit {
      */
     Pursuit(Goal goal, int from, Frame frame, Simulator simulator) {
         this.goal = goal;
-        this.from = from;
-        for (Goal.Stage stage : goal.stages()) {
-            try {
-                stages.add(Condition.read(stage.condition(), frame, simulator));
-            } catch (InputException wrong) {
-                throw new WrongLine(stage.line(), "! goal: " + stage.condition() + ": " + wrong.getMessage(), wrong);
-            }
-        }
-        if (stages.getFirst().objection().apply(frame).isEmpty()) {
-            throw new WrongLine(
-                    goal.stages().getFirst().line(),
-                    "a goal must not hold before the student does anything, but "
-                            + stages.getFirst().claim());
-        }
+        stages = new Stages<>(
+                goal, from, text -> Condition.read(text, frame, simulator), Condition::claim, holdsAt(frame));
         if (!goal.allowed().isEmpty()) {
             throw new WrongLine(goal.line(), "a goal about services is reached by its controls alone; remove allow:");
         }
@@ -53,7 +40,7 @@ final class Pursuit {
 
     /** The frame at which the student takes over. */
     int from() {
-        return from;
+        return stages.from();
     }
 
     /** True if this control, or this side, must stay as it is. */
@@ -78,22 +65,19 @@ final class Pursuit {
 
     /** Looks whether the next conditions hold at a frame. */
     void look(int number, Frame frame) {
-        while (reachedAt.size() < stages.size()
-                && stages.get(reachedAt.size()).objection().apply(frame).isEmpty()) {
-            reachedAt.add(number);
-        }
+        stages.look(number, holdsAt(frame));
+    }
+
+    private static Predicate<Condition> holdsAt(Frame frame) {
+        return condition -> condition.objection().apply(frame).isEmpty();
     }
 
     /** Forgets what was reached after a frame. */
     void backTo(int number) {
-        reachedAt.removeIf(frame -> frame > number);
+        stages.backTo(number);
     }
 
     Attempt attempt(int number, Frame frame) {
-        String missing = reachedAt.size() < stages.size()
-                ? stages.get(reachedAt.size()).objection().apply(frame).orElse("")
-                : "";
-        return new Attempt(
-                goal, from, stages.stream().map(Condition::claim).toList(), reachedAt, missing, number - from);
+        return stages.attempt(condition -> condition.objection().apply(frame).orElse(""), number - from());
     }
 }

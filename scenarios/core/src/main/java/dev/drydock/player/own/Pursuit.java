@@ -3,10 +3,10 @@ package dev.drydock.player.own;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Goal;
+import dev.drydock.player.story.Stages;
 import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Nearest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,9 +16,7 @@ final class Pursuit {
     private static final List<String> UNUSUAL = List.of("corrupt", "jump-clock", "spare", "log", "term", "expect");
 
     private final Goal goal;
-    private final int from;
-    private final List<Condition> stages = new ArrayList<>();
-    private final List<Integer> reachedAt = new ArrayList<>();
+    private final Stages<Condition> stages;
     private int commands;
 
     /**
@@ -28,20 +26,8 @@ final class Pursuit {
      */
     Pursuit(Goal goal, Conditions conditions, int from) {
         this.goal = goal;
-        this.from = from;
-        for (Goal.Stage stage : goal.stages()) {
-            try {
-                stages.add(conditions.ofGoal(stage.condition(), () -> reachedAt.isEmpty() ? -1 : reachedAt.getLast()));
-            } catch (InputException wrong) {
-                throw new WrongLine(stage.line(), "! goal: " + stage.condition() + ": " + wrong.getMessage(), wrong);
-            }
-        }
-        if (stages.getFirst().holds()) {
-            throw new WrongLine(
-                    goal.stages().getFirst().line(),
-                    "a goal must not hold before the student does anything, but "
-                            + stages.getFirst().claim());
-        }
+        stages = new Stages<>(
+                goal, from, text -> conditions.ofGoal(text, this::lastReached), Condition::claim, Condition::holds);
         List<String> names = CommandUse.all();
         Stream.concat(goal.allowed().stream(), goal.forbidden().stream())
                 .filter(name -> !names.contains(name))
@@ -51,9 +37,14 @@ final class Pursuit {
                 });
     }
 
+    /** The first condition is tested once before the stages exist. */
+    private int lastReached() {
+        return stages == null ? -1 : stages.lastReached();
+    }
+
     /** The frame at which the student takes over. */
     int from() {
-        return from;
+        return stages.from();
     }
 
     boolean allows(String verb) {
@@ -94,15 +85,10 @@ final class Pursuit {
 
     /** Looks whether the next conditions hold at this frame. */
     void look(int frame) {
-        while (reachedAt.size() < stages.size() && stages.get(reachedAt.size()).holds()) {
-            reachedAt.add(frame);
-        }
+        stages.look(frame, Condition::holds);
     }
 
     Attempt attempt() {
-        String missing = reachedAt.size() < stages.size()
-                ? stages.get(reachedAt.size()).actual().get()
-                : "";
-        return new Attempt(goal, from, stages.stream().map(Condition::claim).toList(), reachedAt, missing, commands);
+        return stages.attempt(condition -> condition.actual().get(), commands);
     }
 }
