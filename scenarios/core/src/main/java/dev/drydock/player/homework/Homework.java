@@ -92,7 +92,8 @@ public final class Homework {
         Map<Integer, Chapter> copies = copies(script);
         List<String> texts = new ArrayList<>();
         lesson.chapters()
-                .forEach(chapter -> texts.add(Passage.script(unanswered(chapter).passages())));
+                .forEach(
+                        chapter -> texts.add(Passage.script(chapter.unanswered().passages())));
         for (Grade grade : grades) {
             int number = grade.chapter();
             if (grade.commands() > 0) {
@@ -157,9 +158,9 @@ public final class Homework {
                 + (done == 0 ? "" : " (" + done + " of " + attempt.stages().size() + " conditions met)");
     }
 
-    /** Returns a chapter at its goal. */
+    /** Returns a chapter at its goal. A solution in the teacher's file must not count for the student. */
     private Playable setUp(int number) {
-        Chapter chapter = unanswered(lesson.chapter(number));
+        Chapter chapter = lesson.chapter(number).unanswered();
         if (!chapter.isOfServices()) {
             return Chapters.play(protocols, lesson, chapter, scenarios);
         }
@@ -169,16 +170,6 @@ public final class Homework {
             play.undo();
         }
         return play;
-    }
-
-    /** The teacher's file may contain a solution, which must not count for the student. */
-    private static Chapter unanswered(Chapter chapter) {
-        if (chapter.answer().isEmpty()) {
-            return chapter;
-        }
-        List<Passage> passages = new ArrayList<>(chapter.told());
-        passages.add(chapter.answer().getFirst().before(""));
-        return new Chapter(chapter.title(), passages);
     }
 
     /** Shortens a student's words for a message. */

@@ -11,8 +11,6 @@ import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -61,12 +59,10 @@ public final class LectureDesk {
     }
 
     private static Map<String, Object> chapter(Chapter chapter) {
-        List<Passage> bare = new ArrayList<>(chapter.told());
-        bare.add(chapter.passages().get(bare.size()).before(""));
         return JsonMap.of(
                 "title", chapter.title(),
                 "script", Passage.script(chapter.passages()),
-                "unanswered", Passage.script(bare),
+                "unanswered", Passage.script(chapter.unanswered().passages()),
                 "hasGoal", chapter.goal().isPresent());
     }
 

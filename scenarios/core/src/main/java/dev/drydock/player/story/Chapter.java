@@ -1,5 +1,6 @@
 package dev.drydock.player.story;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +37,16 @@ public record Chapter(String title, List<Passage> passages) {
     /** The student's commands, which follow the goal. */
     public List<Passage> answer() {
         return commands().subList(told().size(), commands().size());
+    }
+
+    /** Returns the chapter without the commands after its goal. */
+    public Chapter unanswered() {
+        if (answer().isEmpty()) {
+            return this;
+        }
+        List<Passage> kept = new ArrayList<>(told());
+        kept.add(answer().getFirst().before(""));
+        return new Chapter(title, kept);
     }
 
     /** True if it opens a scenario of services instead of a group of nodes. */
