@@ -95,17 +95,19 @@ record ViewedRun(
     void check(Protocols protocols) {
         if (live.isPresent()) {
             recorded();
-        } else if (situation.get("script") instanceof String script
-                && Lesson.read(script).chapter(1).isOfServices()) {
+        } else if (situation.get("script") instanceof String script) {
             Lesson lesson = Lesson.read(script);
-            Chapters.play(
-                    protocols,
-                    lesson,
-                    lesson.chapter(1),
-                    name -> GivenScenario.named(name).text());
+            Chapters.play(protocols, lesson, lesson.chapter(1), this::scenario);
         } else {
             new PlayerDesk(protocols, name -> file, files).open(situation);
         }
+    }
+
+    /** Returns a scenario that the script names; the one whose trial it continues has been read already. */
+    private ScenarioText scenario(String name) {
+        return situation.get("scenario") instanceof String text
+                ? new ScenarioText(file, text, files.apply(file))
+                : GivenScenario.named(name).text();
     }
 
     /** Returns the record of the live run. */
