@@ -200,6 +200,17 @@ final class CommandUse {
         return true;
     }
 
+    /** Throws an {@link InputException} if a command fires an unknown timer of a node that is up. */
+    static void checkTimer(Group<?, ?> group, List<String> command) {
+        int node = command.size() < 2 ? 0 : node(command.get(1));
+        if (command.getFirst().equals("timeout") && (node == 0 || (node <= group.size() && group.isUp(node)))) {
+            String unknown = timer(group, command);
+            if (!unknown.isEmpty()) {
+                throw new InputException(unknown);
+            }
+        }
+    }
+
     private static String timer(Group<?, ?> group, List<String> command) {
         List<String> names = timers(group);
         return command.size() < 3 || names.contains(command.get(2))

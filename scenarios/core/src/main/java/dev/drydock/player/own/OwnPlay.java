@@ -112,11 +112,12 @@ public final class OwnPlay {
         if (passage.line() == 0 || !stage.isOpen() || regression != null) {
             return;
         }
+        List<String> words = List.of(passage.command().split(" +"));
+        CommandUse.checkTimer(group(), words);
         try {
-            CommandUse.checkEffect(group(), List.of(passage.command().split(" +")));
+            CommandUse.checkEffect(group(), words);
         } catch (InputException wrong) {
-            boolean unknownTimer = wrong.getMessage().startsWith("there is no timer");
-            if (strict || unknownTimer) {
+            if (strict) {
                 throw wrong;
             }
             warnings.add(passage.located(wrong).getMessage());
