@@ -232,8 +232,7 @@ public final class OwnPlay {
     /** Makes the last command longer, so that a script has one line for all the time between two other commands. */
     private List<String> runOn(String line, long nanos) {
         Played last = played.getLast();
-        String longer = Times.run(Times.ofRun(last.passage().command().split(" +", -1)[1]) + nanos);
-        Times.ofRun(longer.split(" ", -1)[1]);
+        String longer = Times.longerRun(Times.ofRun(last.passage().command().split(" +", -1)[1]), nanos);
         stage.frames().resume();
         List<String> lines = stage.perform(line);
         played.set(

@@ -20,7 +20,15 @@ final class Times {
 
     /** Reads how long time runs. */
     static long ofRun(String word) {
-        long nanos = Quantity.DURATION.parse(word);
+        return checked(Quantity.DURATION.parse(word), word);
+    }
+
+    /** Returns the command that lets the sum of two times run; throws an {@link InputException} if that is too long. */
+    static String longerRun(long nanos, long more) {
+        return run(checked(nanos + more, text(nanos + more)));
+    }
+
+    private static long checked(long nanos, String word) {
         if (nanos <= 0 || nanos > LONGEST) {
             throw new InputException("time must run for more than 0 and at most 1d, not " + word);
         }
@@ -29,9 +37,12 @@ final class Times {
 
     /** Returns the command that lets exactly this time run. */
     static String run(long nanos) {
-        return "run "
-                + (nanos % 1_000_000 == 0
-                        ? nanos / 1_000_000 + "ms"
-                        : nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns");
+        return "run " + text(nanos);
+    }
+
+    private static String text(long nanos) {
+        return nanos % 1_000_000 == 0
+                ? nanos / 1_000_000 + "ms"
+                : nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns";
     }
 }
