@@ -37,7 +37,7 @@ public final class Course {
 
     /** The answers about a trial without a group of nodes, in which nothing is recorded. */
     public static Course withoutNodes() {
-        return new <Object, Message>Course(new Tape(0), null, null);
+        return new Course(new Tape(0), null, new Display<Object, Message>() {});
     }
 
     /** The tape. */

@@ -93,7 +93,7 @@ public final class Scenes<S, M extends Message> {
                 "nodes",
                 nodes,
                 "epochName",
-                display == null ? "term" : display.epochName(),
+                display.epochName(),
                 "next",
                 coming(position));
     }
