@@ -56,7 +56,7 @@ final class GroupPicture<S, M extends Message, O extends Record> {
                 "event", frame.event(),
                 "steps",
                         IntStream.range(frame.firstStep(), frame.position())
-                                .mapToObj(this::step)
+                                .mapToObj(scenes::step)
                                 .toList(),
                 "nodes", nodes,
                 "messages", frame.messages().stream().map(this::message).toList(),
@@ -71,10 +71,6 @@ final class GroupPicture<S, M extends Message, O extends Record> {
                                 .toList(),
                 "broken", broken(),
                 "choices", choices());
-    }
-
-    private Object step(int step) {
-        return scenes.at(step + 1, 1, 0).get("last");
     }
 
     private Map<String, Object> node(int node, Map<?, ?> scene) {

@@ -57,6 +57,11 @@ public final class Scenes<S, M extends Message> {
         return text.title(step);
     }
 
+    /** Describes a step as {@code last} of a position does. */
+    public Map<String, Object> step(int step) {
+        return text.describe(step);
+    }
+
     /** Returns why the node acted as it did in a step, in sentences. */
     public List<String> why(int step) {
         return text.why(step);
