@@ -1,10 +1,10 @@
 package dev.drydock.player.own;
 
+import dev.drydock.player.tape.Restart;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.RecordedEffects;
 import dev.drydock.protocol.Role;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateView;
@@ -45,7 +45,8 @@ public final class StateGoal<S> {
         List<NodeId> members =
                 IntStream.rangeClosed(1, nodes).mapToObj(NodeId::new).toList();
         List<Optional<S>> fresh = members.stream()
-                .map(id -> Optional.of(spec.create().start(Start.fresh(id, members), new RecordedEffects<>())))
+                .map(id -> Optional.of(
+                        Restart.of(spec.create(), Start.fresh(id, members)).state()))
                 .toList();
         return new StateGoal<>(() -> new Reading<>(spec.provider().display(), fresh, text));
     }

@@ -3,12 +3,12 @@ package dev.drydock.player.own;
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Word;
+import dev.drydock.player.tape.Restart;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.RecordedEffects;
 import dev.drydock.protocol.Role;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateView;
@@ -77,7 +77,8 @@ final class Views<S, M extends Message, O extends Record> implements NodeSource 
                 .toList();
         Start start = new Start(new NodeId(node), members, group.node(node).journal(), Start.Condition.INTACT);
         try {
-            return Optional.of(whole(display, protocol.create().start(start, new RecordedEffects<>())));
+            return Optional.of(
+                    whole(display, Restart.of(protocol.create(), start).state()));
         } catch (RuntimeException unreadable) {
             // Starting the node reports it.
             return Optional.empty();

@@ -1,12 +1,12 @@
 package dev.drydock.player.scene;
 
+import dev.drydock.player.tape.Restart;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Effect;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Protocol;
-import dev.drydock.protocol.RecordedEffects;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateView;
 import dev.drydock.protocol.StateView.Entry;
@@ -44,12 +44,13 @@ final class Disks<S, M extends Message> {
         }
 
         private void read() {
-            RecordedEffects<M> effects = new RecordedEffects<>();
-            state = protocol.start(start, effects);
+            Restart<S, M> restart = Restart.of(protocol, start);
+            state = restart.state();
             blank = display.view(
-                    protocol.start(Start.fresh(start.self(), start.members()), new RecordedEffects<>()),
+                    Restart.of(protocol, Start.fresh(start.self(), start.members()))
+                            .state(),
                     new StateView.Window(1, 0));
-            for (Effect<M> effect : effects.take()) {
+            for (Effect<M> effect : restart.effects()) {
                 if (effect instanceof Effect.Remember<M>(Note.RoleChanged role)) {
                     term = role.term();
                 } else if (effect instanceof Effect.Halt<M> halt) {
