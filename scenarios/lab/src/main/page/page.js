@@ -56,15 +56,16 @@ async function startPage() {
   });
   const scenario = new Scenario(engine, { onRun: () => run.start(), onChange: () => { save(); list.mark(scenario.name); } });
 
-  /** Opens a text in the editor; typed text that it replaces can be brought back. */
-  function open(next) {
+  /** Opens a text in the editor; typed text that it replaces can be brought back. To uncover is to leave any view that hides the editor. */
+  function open(next, { uncover = false } = {}) {
     const before = scenario.edited
       ? { name: scenario.name, text: scenario.text, opened: scenario.opened, choices: scenario.choices } : null;
     sources.put(next);
     scenario.open(next);
     list.mark(next.name ?? '');
     element('share-panel').hidden = true;
-    if (['home', 'lecture'].includes(document.body.dataset.side)) {
+    const covered = uncover && !narrow.matches && element('edit').offsetParent === null;
+    if (covered || ['home', 'lecture'].includes(document.body.dataset.side)) {
       show('scenarios');
     }
     show(narrow.matches ? 'edit' : document.body.dataset.side, { focus: narrow.matches });
@@ -104,10 +105,7 @@ async function startPage() {
 
   /** Opens the scenario of a link, and clears the address, so that a reload brings back what was typed since. */
   function openShared(next) {
-    if (!narrow.matches && element('edit').offsetParent === null) {
-      show('scenarios');
-    }
-    open(next);
+    open(next, { uncover: true });
     followView('');
   }
 
