@@ -47,7 +47,7 @@ record Answer(List<Passage> commands, List<String> differences) {
 
     /** Expectations change nothing, so a teacher may add some after the lesson is handed out. */
     private static List<Passage> setUp(Chapter chapter) {
-        return chapter.told().stream()
+        return chapter.setUp().stream()
                 .filter(passage -> !passage.verb().equals("expect"))
                 .toList();
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the clients of a play have asked and were told. Those of a trial that it continues are left out. */
+/** The requests of the clients of a play, with their answers. Those of a trial that it continues are left out. */
 public final class ClientCalls {
     private final Messages messages;
     private final List<Call> calls = new ArrayList<>();

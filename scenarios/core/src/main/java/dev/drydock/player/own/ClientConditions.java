@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
-/** Reads the conditions about what clients were told. */
+/** Reads the conditions about the answers that clients got. */
 final class ClientConditions {
     private static final String NOTHING = "nothing";
 
@@ -26,8 +26,8 @@ final class ClientConditions {
         String text = vocabulary.write("acknowledged", words);
         Command write = group.words().write(text);
         return any(
-                "a client was told that " + text + " is written",
-                "no client was told that " + text + " is written",
+                "the write of " + text + " is acknowledged",
+                "the write of " + text + " is not acknowledged",
                 call -> call.request().command().equals(write),
                 result -> true,
                 "the write of " + text);

@@ -91,7 +91,7 @@ public final class OwnPlay {
         played.clear();
         warnings.clear();
         stage = new Stage(
-                protocols, scenarios, spares(passages), new Vocabulary(chapter.told()), lesson.isRegression());
+                protocols, scenarios, spares(passages), new Vocabulary(chapter.setUp()), lesson.isRegression());
         regression = lesson.isRegression() ? new RegressionRun(lesson.regression(), stage) : null;
         boolean strict = lesson.isStrict();
         for (Passage passage : passages) {
@@ -323,7 +323,7 @@ public final class OwnPlay {
     }
 
     /**
-     * Returns the frame that a position stands for: the last one at the end of the play; otherwise that of the last text
+     * Returns the frame of a position: the last one at the end of the play; otherwise that of the last text
      * there, or else the one right after the step.
      */
     public int frameAt(int position) {
@@ -348,7 +348,7 @@ public final class OwnPlay {
         return stage.frames().get(number);
     }
 
-    /** What clients have asked and were told. */
+    /** The requests of clients, with their answers. */
     public ClientCalls calls() {
         return stage.calls();
     }
@@ -413,7 +413,7 @@ public final class OwnPlay {
         return Passage.script(Stream.concat(passages().stream(), Stream.of(end)).toList());
     }
 
-    /** Returns what the script tells; without parts if it has only commands. */
+    /** Returns the text of the script; without parts if it has only commands. */
     public Story story() {
         Narration narration = new Narration();
         Optional<Regression> verdict = regression();

@@ -83,7 +83,7 @@ public record TrialMoment(String scenario, List<String> settings, int variant, i
         return Integer.parseInt(value);
     }
 
-    /** Divides a line at its spaces, except those between double quotes, where two double quotes stand for one. */
+    /** Divides a line at its spaces, except those between double quotes, where two double quotes mean one. */
     private static List<String> words(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

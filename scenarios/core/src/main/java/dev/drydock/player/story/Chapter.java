@@ -26,7 +26,7 @@ public record Chapter(String title, List<Passage> passages) {
     }
 
     /** The commands before the goal; all if there is none. */
-    public List<Passage> told() {
+    public List<Passage> setUp() {
         int count = 0;
         while (count < commands().size() && passages.get(count).goal().isEmpty()) {
             count++;
@@ -36,7 +36,7 @@ public record Chapter(String title, List<Passage> passages) {
 
     /** The student's commands, which follow the goal. */
     public List<Passage> answer() {
-        return commands().subList(told().size(), commands().size());
+        return commands().subList(setUp().size(), commands().size());
     }
 
     /** Returns the chapter without the commands after its goal. */
@@ -44,7 +44,7 @@ public record Chapter(String title, List<Passage> passages) {
         if (answer().isEmpty()) {
             return this;
         }
-        List<Passage> kept = new ArrayList<>(told());
+        List<Passage> kept = new ArrayList<>(setUp());
         kept.add(answer().getFirst().before(""));
         return new Chapter(title, kept);
     }

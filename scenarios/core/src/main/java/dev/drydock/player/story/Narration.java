@@ -13,7 +13,7 @@ public final class Narration {
     public void add(Passage passage, int position, int frame) {
         for (Page page : passage.pages()) {
             picture = page.picture().isEmpty() ? picture : page.picture();
-            if (!page.tells()) {
+            if (!page.hasText()) {
                 continue;
             }
             List<String> say = new ArrayList<>();

@@ -19,7 +19,7 @@ public record Page(List<String> say, Optional<Story.Question> question, String p
     }
 
     /** True unless it only chooses a picture. */
-    public boolean tells() {
+    public boolean hasText() {
         return !say.isEmpty() || question.isPresent();
     }
 }

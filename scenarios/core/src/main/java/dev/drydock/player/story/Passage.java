@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param line number of the command's line, or of the last line if there is no command; 0 if it was not in the script
  * @param text the lines before the command, as they were written
- * @param pages what they tell
+ * @param pages these lines as pages of text
  * @param goal set by them; this command and all later ones are the student's
  * @param command without {@code $}; empty after the last command
  * @param body the lines after the command that begin with {@code |}, without that sign and the space after it

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public interface Playable {
 
-    /** What the chapter tells. */
+    /** The text of the chapter. */
     Story story();
 
     /** The number of the last frame. */

@@ -224,7 +224,7 @@ final class ScriptText {
         goal.add(number, words);
     }
 
-    /** What stands before the first chapter belongs to it, as long as it has no command. */
+    /** What comes before the first chapter belongs to it, as long as it has no command. */
     private void beginChapter(String words) {
         require(!words.isEmpty(), "a title must follow *, such as * With the rule");
         if (!passages.isEmpty()) {
@@ -260,7 +260,7 @@ final class ScriptText {
                 !passages.isEmpty() || chapterTitle.isEmpty(),
                 "the chapter '" + chapterTitle + "' must have commands, such as $ group 3");
         endPassage("");
-        // A student may comment on their commands. Without any, it is a teacher's text that nobody would see.
+        // A student may comment on their commands. Without any, it is a teacher's text that would never be shown.
         if (strayLine > 0 && passages.getLast().goal().isPresent()) {
             throw strayText(strayLine);
         }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one chapter of a script tells its reader.
+ * The text of one chapter of a script, page by page.
  *
  * @param title of the whole script; may be empty
  * @param about what it shows, in a sentence or two; may be empty
@@ -29,7 +29,7 @@ public record Story(String title, String about, List<Part> parts) {
     /**
      * A question that the next steps answer.
      *
-     * @param then what is told after an answer without an explanation of its own, or after none; may be empty
+     * @param then what is shown after an answer without an explanation of its own, or after none; may be empty
      */
     public record Question(String text, List<Answer> answers, String then) {
         public Question {

@@ -17,10 +17,10 @@ public final class StoryJson {
     }
 
     private static Map<String, Object> of(Story.Part part) {
-        Map<String, Object> told = JsonMap.of(
+        Map<String, Object> json = JsonMap.of(
                 "position", part.position(), "frame", part.frame(), "say", part.say(), "picture", part.picture());
         part.question().ifPresent(question -> {
-            told.put(
+            json.put(
                     "question",
                     JsonMap.of(
                             "text", question.text(),
@@ -28,9 +28,9 @@ public final class StoryJson {
                                     question.answers().stream()
                                             .map(StoryJson::of)
                                             .toList()));
-            told.put("then", question.then());
+            json.put("then", question.then());
         });
-        return told;
+        return json;
     }
 
     private static Map<String, Object> of(Story.Answer answer) {

@@ -60,7 +60,7 @@ class LessonTest {
         Lesson lesson = Lesson.read(TEXT);
         assertThat(lesson.chapters()).extracting(Chapter::title).containsExactly("First", "Second");
         Chapter first = lesson.chapter(1);
-        assertThat(first.told()).extracting(Passage::command).containsExactly("group 3", "start");
+        assertThat(first.setUp()).extracting(Passage::command).containsExactly("group 3", "start");
         assertThat(first.answer()).extracting(Passage::command).containsExactly("timeout n2 election");
         assertThat(first.goal().orElseThrow().task()).isEqualTo("Elect n2.");
         assertThat(first.goal().orElseThrow().hints()).containsExactly("Let it wait.", "Deliver.");
