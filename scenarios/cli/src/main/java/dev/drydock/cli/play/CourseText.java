@@ -75,6 +75,27 @@ final class CourseText {
         return told.toString();
     }
 
+    /** Returns what a person should know after taking a trial over. */
+    String takenOver() {
+        StringBuilder notes =
+                new StringBuilder(note("From here on, nothing happens by itself. 'undo' takes commands back."));
+        ((List<?>) player.overview().get("remarks"))
+                .forEach(each -> notes.append(note("  " + screen.style().shown(each.toString()))));
+        return notes.toString();
+    }
+
+    /** Returns that a command has replaced this number of later steps; empty if there were none. */
+    String dropped(int steps) {
+        return steps == 0
+                ? ""
+                : note("The play goes on from here, without the " + (steps == 1 ? "step" : steps + " steps")
+                        + " that followed.");
+    }
+
+    private String note(String line) {
+        return screen.style().faint(line) + "\n";
+    }
+
     /** Returns a line with the links that are cut; empty if all work. */
     String cuts(Outlook outlook) {
         List<String> links = outlook.cuts().stream()

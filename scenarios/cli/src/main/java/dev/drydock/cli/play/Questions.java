@@ -1,8 +1,10 @@
 package dev.drydock.cli.play;
 
 import dev.drydock.player.Player;
+import dev.drydock.player.scene.Landmarks;
 import dev.drydock.protocol.InputException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +18,23 @@ final class Questions {
         this.player = player;
         this.text = text;
         this.out = out;
+    }
+
+    /** Returns what can be written for a word of a usage, such as NODE. */
+    List<String> values(String word) {
+        List<String> nodes = new ArrayList<>();
+        for (Object node : (List<?>) player.overview().get("nodes")) {
+            nodes.add((String) ((Map<?, ?>) node).get("name"));
+        }
+        return switch (word) {
+            case "NODE" -> nodes;
+            case "EVENT" -> {
+                nodes.addAll(0, Landmarks.NAMES);
+                yield nodes;
+            }
+            case "TIMER" -> player.timers();
+            default -> List.of();
+        };
     }
 
     /** Lists what happened to an entry of the log. */

@@ -1,5 +1,6 @@
 package dev.drydock.cli.play;
 
+import dev.drydock.player.Player;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.files.NewFiles;
@@ -15,6 +16,17 @@ import java.util.stream.Stream;
 /** Saves what a session plays, so that it opens again. */
 final class SavedPlay {
     private SavedPlay() {}
+
+    /** Carries out {@code save} at a position, and returns a sentence that ends with the command that opens it again. */
+    static String of(Player player, int position, TypedLine line) {
+        if (line.size() < 2) {
+            return "This opens it again: " + player.command(position);
+        }
+        if (!player.isByHand()) {
+            throw new InputException("a simulated trial needs no file: 'save' alone shows the command that repeats it");
+        }
+        return "Saved. This opens it again: " + in(line.word(1), player.script());
+    }
 
     /** Writes a script into a new file, and returns the command that opens it. */
     static String in(String name, String script) {

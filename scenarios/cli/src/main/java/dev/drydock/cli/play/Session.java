@@ -1,14 +1,11 @@
 package dev.drydock.cli.play;
 
 import dev.drydock.player.Player;
-import dev.drydock.player.own.Outlook;
 import dev.drydock.player.own.OwnPlay;
-import dev.drydock.player.scene.Landmarks;
 import dev.drydock.player.story.Attempt;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.text.TextStyle;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +15,9 @@ final class Session implements ChapterDialogue {
     static final String STORY_HINT = "A number answers; Enter goes on; 'help' lists more, 'quit' ends.";
 
     private static final int MOST_CHOICES = 5;
-    private static final int ENTRIES = 40;
 
     private final Player player;
+    private final Cursor cursor;
     private final Screen screen;
     private final SceneText text;
     private final PrintWriter out;
@@ -30,11 +27,6 @@ final class Session implements ChapterDialogue {
     private final GoalText goal;
 
     private StoryText story;
-    private int position;
-
-    /** In a play by hand, one position can have several frames, such as before and after a link is cut; otherwise -1. */
-    private int frame = -1;
-
     /** True if the nodes have been shown as they are now. */
     private boolean shown;
 
@@ -43,6 +35,7 @@ final class Session implements ChapterDialogue {
 
     Session(Player player, Screen screen) {
         this.player = player;
+        this.cursor = new Cursor(player);
         this.screen = screen;
         this.style = screen.style();
         this.out = screen.out();
@@ -70,13 +63,13 @@ final class Session implements ChapterDialogue {
         if (step >= 0 || !player.isByHand()) {
             move(Math.max(0, step));
             if (player.isByHand()) {
-                out.print(text.happened(scene(), false));
+                out.print(text.happened(cursor.scene(), false));
             }
         } else if (story.isEmpty()) {
             move(player.steps());
             out.print(course.played(screen.converses()));
         } else {
-            moveToFrame(story.turn(frame));
+            moveToFrame(story.turn(cursor.frame()));
         }
         if (screen.converses() || !story.isEmpty()) {
             show();
@@ -96,16 +89,8 @@ final class Session implements ChapterDialogue {
                         : STORY_HINT;
     }
 
-    private int lastFrame() {
-        return player.own().map(OwnPlay::lastFrame).orElse(-1);
-    }
-
-    private boolean isAtEnd() {
-        return position == player.steps() && frame == lastFrame();
-    }
-
     private boolean storyGoesOn() {
-        return !story.isEmpty() && (story.asks() || story.hasNext(frame) || !isAtEnd());
+        return !story.isEmpty() && (story.asks() || story.hasNext(cursor.frame()) || !cursor.isAtEnd());
     }
 
     /** True if the reader is on a page, and is not asked to choose what happens. */
@@ -115,7 +100,9 @@ final class Session implements ChapterDialogue {
 
     @Override
     public boolean isOver() {
-        return isAtEnd() && !storyGoesOn() && attempt().map(Attempt::isReached).orElse(!improvised);
+        return cursor.isAtEnd()
+                && !storyGoesOn()
+                && attempt().map(Attempt::isReached).orElse(!improvised);
     }
 
     @Override
@@ -135,19 +122,7 @@ final class Session implements ChapterDialogue {
 
     @Override
     public List<String> values(String word) {
-        List<String> nodes = new ArrayList<>();
-        for (Object node : (List<?>) player.overview().get("nodes")) {
-            nodes.add((String) ((Map<?, ?>) node).get("name"));
-        }
-        return switch (word) {
-            case "NODE" -> nodes;
-            case "EVENT" -> {
-                nodes.addAll(0, Landmarks.NAMES);
-                yield nodes;
-            }
-            case "TIMER" -> player.timers();
-            default -> List.of();
-        };
+        return questions.values(word);
     }
 
     @Override
@@ -169,20 +144,20 @@ final class Session implements ChapterDialogue {
             case "quit", "exit" -> {
                 return false;
             }
-            case "step" -> step();
-            case "back" -> back(line.size() > 1 ? line.number(1) : 1);
+            case "step" -> go(cursor.next());
+            case "back" -> go(cursor.back(line.size() > 1 ? line.number(1) : 1));
             case "goto" -> go(line.isNumber(1) ? line.number(1) : at(line.time(1)));
             case "next", "previous" -> find(line);
             case "entry" -> questions.entry(line);
             case "tell" -> questions.tell(line);
-            case "why" -> out.print(text.happened(scene(), true));
-            case "show" -> questions.show(line, scene());
+            case "why" -> out.print(text.happened(cursor.scene(), true));
+            case "show" -> questions.show(line, cursor.scene());
             case "choices" -> choices();
             case "goal" -> out.print(goal.whole(attempt()));
             case "hint" -> out.print(goal.hint(attempt()));
             case "chapter" -> throw new InputException("a simulated trial has no chapters");
             case "undo" -> undo();
-            case "save" -> save(line);
+            case "save" -> out.println(SavedPlay.of(player, cursor.position(), line) + screen.plugins());
             case "help" -> out.print(PlayUse.help(style.width()));
             default -> decide(line);
         }
@@ -190,101 +165,64 @@ final class Session implements ChapterDialogue {
         return true;
     }
 
-    private Map<String, Object> scene() {
-        Map<String, Object> scene = player.scene(position, 0, ENTRIES);
-        if (outlook().isPresent()) {
-            scene.put("next", player.choicesAtFrame(frame));
-        }
-        return scene;
-    }
-
-    /** Returns the frame, unless the position is before or within it. */
-    private Optional<Outlook> outlook() {
-        return player.own().map(own -> own.frame(frame)).filter(outlook -> outlook.position() == position);
-    }
-
     /** The next page of the story, or the likeliest next event: the next step, or in a play by hand the first choice. */
     private void goOn() {
         if (storyGoesOn()) {
             turn();
-        } else if (position == player.steps() && player.isByHand()) {
+        } else if (cursor.isAtLastStep() && player.isByHand()) {
             choose(1);
         } else {
-            step();
+            go(cursor.next());
         }
     }
 
     private void turn() {
         out.print(screen.converses() ? story.solution() : story.wholeSolution());
-        if (!story.hasNext(frame) && isAtEnd()) {
+        if (!story.hasNext(cursor.frame()) && cursor.isAtEnd()) {
             offer();
             return;
         }
-        int before = position;
-        int frameBefore = frame;
-        if (story.hasNext(frame)) {
-            moveToFrame(story.turn(frame));
+        int before = cursor.position();
+        int frameBefore = cursor.frame();
+        if (story.hasNext(cursor.frame())) {
+            moveToFrame(story.turn(cursor.frame()));
         } else {
-            moveToFrame(lastFrame());
-            story.find(frame == frameBefore ? -1 : frame);
+            moveToFrame(cursor.lastFrame());
+            story.find(cursor.frame() == frameBefore ? -1 : cursor.frame());
         }
-        if (frame == frameBefore && position == before) {
+        if (cursor.frame() == frameBefore && cursor.position() == before) {
             shown = true;
             tell();
         } else {
-            out.print("\n" + course.between(before, frameBefore, position, frame));
+            out.print("\n" + course.between(before, frameBefore, cursor.position(), cursor.frame()));
             show();
         }
     }
 
     private void move(int wanted) {
-        position = Math.clamp(wanted, 0, player.steps());
-        frame = player.own().map(own -> own.frameAt(position)).orElse(-1);
-        story.find(outlook().isPresent() ? frame : -1);
+        cursor.move(wanted);
+        story.find(cursor.outlook().isPresent() ? cursor.frame() : -1);
         shown = false;
     }
 
     private void moveToFrame(int wanted) {
-        frame = wanted;
-        position = player.own().orElseThrow().frame(frame).position();
+        cursor.moveToFrame(wanted);
         shown = false;
-    }
-
-    private void step() {
-        if (position == player.steps()) {
-            throw new InputException(
-                    player.isByHand()
-                            ? "this is the last step; a number or a command decides what happens next"
-                            : "this is the end of the run; 'back' goes back");
-        }
-        go(position + 1);
-    }
-
-    private void back(int steps) {
-        if (position == 0) {
-            throw new InputException("this is the beginning");
-        }
-        go(position - steps);
     }
 
     /** Returns the position at a time. */
     int at(long nanos) {
-        long end = ((Number) player.overview().get("duration")).longValue();
-        if (nanos > end) {
-            throw new InputException("the time must be within the run, which ends at " + SceneText.seconds(end)
-                    + ", not " + SceneText.seconds(nanos));
-        }
-        return player.at(nanos);
+        return cursor.at(nanos);
     }
 
     private void go(int wanted) {
-        int before = position;
-        int frameBefore = frame;
+        int before = cursor.position();
+        int frameBefore = cursor.frame();
         move(wanted);
-        if (position > before && position - before <= CourseText.MOST_STEPS) {
-            out.print(course.between(before, frameBefore, position, frame));
+        if (cursor.position() > before && cursor.position() - before <= CourseText.MOST_STEPS) {
+            out.print(course.between(before, frameBefore, cursor.position(), cursor.frame()));
         } else {
-            out.print(text.happened(scene(), false));
+            out.print(text.happened(cursor.scene(), false));
         }
         arrive();
     }
@@ -302,17 +240,17 @@ final class Session implements ChapterDialogue {
 
     private void state() {
         shown = true;
-        Map<String, Object> scene = scene();
+        Map<String, Object> scene = cursor.scene();
         out.println();
         out.println(text.place(scene, player.isByHand()));
         out.print(text.nodes(scene));
-        outlook().ifPresent(outlook -> out.print(course.cuts(outlook)));
+        cursor.outlook().ifPresent(outlook -> out.print(course.cuts(outlook)));
     }
 
     private void tell() {
         out.print(story.text());
-        if (!story.hasNext(frame) && outlook().isPresent()) {
-            out.print(goal.at(attempt(), frame, lastFrame()));
+        if (!story.hasNext(cursor.frame()) && cursor.outlook().isPresent()) {
+            out.print(goal.at(attempt(), cursor.frame(), cursor.lastFrame()));
         }
         offer();
     }
@@ -320,16 +258,16 @@ final class Session implements ChapterDialogue {
     private void offer() {
         if (screen.converses() && !isReading()) {
             out.println();
-            out.print(text.next(scene(), MOST_CHOICES));
+            out.print(text.next(cursor.scene(), MOST_CHOICES));
         }
     }
 
     private void choices() {
-        out.print(text.next(scene(), Integer.MAX_VALUE));
+        out.print(text.next(cursor.scene(), Integer.MAX_VALUE));
     }
 
     private void choose(int number) {
-        List<?> choices = (List<?>) scene().get("next");
+        List<?> choices = (List<?>) cursor.scene().get("next");
         if (number < 1 || number > choices.size()) {
             throw new InputException(
                     choices.isEmpty()
@@ -368,27 +306,20 @@ final class Session implements ChapterDialogue {
     private void perform(String command) {
         PlayUse.requireKnown(command);
         boolean takesOver = !player.isByHand();
-        int dropped = takesOver ? 0 : player.steps() - position;
-        String meaning = text.meaning(scene(), command);
+        int dropped = takesOver ? 0 : player.steps() - cursor.position();
+        String meaning = text.meaning(cursor.scene(), command);
         boolean wasReached = attempt().filter(Attempt::isReached).isPresent();
         List<String> lines = takesOver
-                ? player.performAt(position, command)
-                : player.own().orElseThrow().performAtFrame(frame, command);
-        if (takesOver) {
-            out.println(style.faint("From here on, nothing happens by itself. 'undo' takes commands back."));
-            ((List<?>) player.overview().get("remarks"))
-                    .forEach(each -> out.println(style.faint("  " + style.shown(each.toString()))));
-        } else if (dropped > 0) {
-            out.println(style.faint("The play goes on from here, without the "
-                    + (dropped == 1 ? "step" : dropped + " steps") + " that followed."));
-        }
-        int before = position;
-        int frameBefore = frame;
+                ? player.performAt(cursor.position(), command)
+                : player.own().orElseThrow().performAtFrame(cursor.frame(), command);
+        out.print(takesOver ? course.takenOver() : course.dropped(dropped));
+        int before = cursor.position();
+        int frameBefore = cursor.frame();
         improvised = true;
         story = new StoryText(screen);
         move(player.steps());
-        String happened = course.between(before, frameBefore, position, frame);
-        if (position > before || lines.isEmpty()) {
+        String happened = course.between(before, frameBefore, cursor.position(), cursor.frame());
+        if (cursor.position() > before || lines.isEmpty()) {
             out.print(happened.isEmpty() ? "  " + style.shown(meaning) + "\n" : happened);
         } else {
             lines.forEach(each -> out.println(style.shown(each.replaceFirst("^x ", "  lost: "))));
@@ -420,28 +351,10 @@ final class Session implements ChapterDialogue {
     }
 
     private void find(TypedLine line) {
-        if (line.size() < 2) {
-            throw new InputException("'" + line.name() + "' needs an event, such as: next leader");
-        }
-        boolean forward = line.name().equals("next");
-        int found = player.find(line.word(1), position, forward);
-        if (found < 0) {
-            throw new InputException(
-                    "no event of the kind '" + line.word(1) + "' happens " + (forward ? "after" : "before") + " this");
-        }
+        int found = cursor.find(line);
         if (line.word(1).equals("lost")) {
             player.lostAt(found).forEach(each -> out.println("  lost: " + each));
         }
         go(found);
-    }
-
-    private void save(TypedLine line) {
-        if (line.size() < 2) {
-            out.println("This opens it again: " + player.command(position) + screen.plugins());
-        } else if (!player.isByHand()) {
-            throw new InputException("a simulated trial needs no file: 'save' alone shows the command that repeats it");
-        } else {
-            out.println("Saved. This opens it again: " + SavedPlay.in(line.word(1), script()) + screen.plugins());
-        }
     }
 }
