@@ -1,5 +1,7 @@
 package dev.drydock.check.schedule;
 
+import java.util.stream.IntStream;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -7,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A schedule that breaks a law, and from which no single action can be removed. Its text can be pasted into a {@link
- * Script}.
+ * A schedule that breaks a law, and from which no single action can be removed. Its text is a script for
+ * {@code drydock play} and for {@link ScriptFile}.
  *
  * @param law the name of the law, or of the exception that the protocol threw
  * @param violation the law and how it was broken
@@ -51,8 +53,33 @@ public record Counterexample(String law, String violation, List<Action> actions)
         }
     }
 
+    /** The actions of a failure, which also knows its group; the released components have no place for that. */
+    private static final class Shrunk extends AbstractList<Action> {
+        private final Failure failure;
+        private final List<String> protocol;
+
+        Shrunk(Failure failure, List<String> protocolAndOptions) {
+            this.failure = failure;
+            this.protocol = List.copyOf(protocolAndOptions);
+        }
+
+        @Override
+        public Action get(int index) {
+            return (Action) failure.events().get(index);
+        }
+
+        @Override
+        public int size() {
+            return failure.events().size();
+        }
+
+        List<String> script() {
+            return protocol.isEmpty() ? failure.script("", List.of()) : failure.script(protocol.getFirst(), protocol.subList(1, protocol.size()));
+        }
+    }
+
     public Counterexample {
-        actions = List.copyOf(actions);
+        actions = actions instanceof Shrunk ? actions : List.copyOf(actions);
     }
 
     /**
@@ -65,14 +92,10 @@ public record Counterexample(String law, String violation, List<Action> actions)
      * @throws IllegalArgumentException if the actions do not break that law
      */
     public static Counterexample shrink(Supplier<? extends Group<?, ?>> groups, List<Action> actions, String law) {
-        int size = groups.get().size();
-        Failure failure = new Reducer((members, spares) -> groups.get(), law)
-                .reduce(size, 0, actions)
-                .failure();
-        return new Counterexample(
-                law,
-                failure.violation(),
-                failure.events().stream().map(Action.class::cast).toList());
+        Group<?, ?> group = groups.get();
+int members = (int) IntStream.rangeClosed(1, group.size()).filter(number -> !group.node(number).spare()).count();
+Failure failure = new Reducer((ofMembers, ofSpares) -> groups.get(), law).reduce(members, group.size() - members, actions).failure();
+return new Counterexample(law, failure.violation(), new Shrunk(failure, group.words().protocolAndOptions()));
     }
 
     /**
@@ -87,9 +110,12 @@ public record Counterexample(String law, String violation, List<Action> actions)
         return lines.stream().map(line -> "$ " + line).toList();
     }
 
-    /** Returns the script without its opening, followed by the violation. */
+    /**
+     * Returns a {@linkplain Failure#script complete script}. If the counterexample was not made by {@link #shrink} or a
+     * search, its group is unknown: then only the commands, followed by the violation.
+     */
     @Override
     public String toString() {
-        return String.join("\n", script()) + "\n" + violation;
+        return actions instanceof Shrunk shrunk ? String.join("\n", shrunk.script()) : String.join("\n", script()) + "\n" + violation;
     }
 }

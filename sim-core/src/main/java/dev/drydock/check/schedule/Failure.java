@@ -32,14 +32,14 @@ public record Failure(String law, String violation, int members, int spares, Lis
      * Returns a script that {@code drydock play} opens as it is. It is a regression test, too: {@code drydock play FILE
      * --check} fails for as long as its commands break a law, and skips those that are no longer possible.
      *
-     * @param protocol the name of the protocol's provider
+     * @param protocol the name of the protocol's provider; empty if it is not known
      * @param options of the group, such as {@code preVote=false}
      */
     public List<String> script(String protocol, List<String> options) {
         List<String> lines = new ArrayList<>();
-        lines.add("# title: How " + protocol + (isException() ? " throws " : " breaks ") + law);
+        lines.add("# title: How " + (protocol.isEmpty() ? "the protocol" : protocol) + (isException() ? " throws " : " breaks ") + law);
         lines.add(REGRESSION + law);
-        lines.add("$ protocol " + protocol);
+        if (!protocol.isEmpty()) { lines.add("$ protocol " + protocol); }
         lines.add(("$ group " + members + " " + String.join(" ", options)).strip());
         for (int spare = 0; spare < spares; spare++) {
             lines.add("$ spare");

@@ -72,12 +72,16 @@ public final class Script<S, M extends Message> {
     }
 
     /**
-     * Runs the commands. Returns the script with everything that they cause now, and the violations at the end.
+     * Runs the commands. Returns the script with everything that they cause now, and the violations at the end. In
+     * a {@linkplain Failure#script regression test}, commands that are not possible are skipped.
      *
      * @throws IllegalArgumentException if a line is invalid; the message says which
      */
     public static <S, M extends Message> String run(Words<S, M> words, List<String> lines) {
         Script<S, M> script = new Script<>(words);
+        if (RegressionScript.marks(lines)) {
+            return new RegressionScript(script, lines).transcript();
+        }
         for (String line : lines) {
             if (line.startsWith("$ ")) {
                 script.transcript.add(line);
@@ -116,6 +120,17 @@ public final class Script<S, M extends Message> {
      */
     public Group<S, M> group() {
         return opened.orElseThrow(() -> new IllegalArgumentException("a script must begin with $ group"));
+    }
+
+    /** Whether the message, timer or client that a command acts on exists; true for all other commands. */
+    boolean isPossible(String line) {
+        List<String> command = Arrays.asList(line.trim().split(" +"));
+        return switch (command.get(0)) {
+            case "deliver-one", "lose-one", "duplicate-one" -> message(command).isPresent();
+            case "timeout" -> group().node(node(command, 1)).timers().contains(timer(word(command, 2)));
+            case "again" -> requests.containsKey(number(command, 2));
+            default -> true;
+        };
     }
 
     private void interpret(String line) {
@@ -193,9 +208,12 @@ public final class Script<S, M extends Message> {
     }
 
     private int place(List<String> command) {
+        return message(command).orElseThrow(() -> new IllegalArgumentException("there is no such message in flight"));
+    }
+
+    private Optional<Integer> message(List<String> command) {
         int which = command.size() == 3 ? 1 : count(command, 3);
-        return group().place(node(command, 1), node(command, 2), which)
-                .orElseThrow(() -> new IllegalArgumentException("there is no such message in flight"));
+        return group().place(node(command, 1), node(command, 2), which);
     }
 
     private void ask(List<String> command) {

@@ -1,5 +1,6 @@
 package dev.drydock.check.schedule;
 
+import java.util.List;
 import dev.drydock.protocol.Message;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,12 +13,18 @@ public final class ScriptFile {
 
     /**
      * Runs a script in a file and compares the result with the file. With {@code -Drewrite} it writes the result to the
-     * file instead, so that a reviewer sees how behaviour changed.
+     * file instead, so that a reviewer sees how behaviour changed. A {@linkplain Failure#script saved failure} has no
+     * results to compare: it must break no law.
      *
      * @throws AssertionError if they differ; the message shows the first line that does
      */
     public static <S, M extends Message> void verify(Words<S, M> words, Path file) throws IOException {
-        String result = Script.run(words, Files.readAllLines(file));
+        List<String> lines = Files.readAllLines(file);
+        if (RegressionScript.marks(lines)) {
+            new RegressionScript(new Script<>(words), lines).verify(file.toString());
+            return;
+        }
+        String result = Script.run(words, lines);
         if (System.getProperty("rewrite") != null) {
             Files.writeString(file, result);
         }

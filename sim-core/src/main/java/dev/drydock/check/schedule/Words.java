@@ -28,6 +28,14 @@ public interface Words<S, M extends Message> {
     /** All timers of the protocol. Scripts write {@code CHECK_QUORUM} as {@code check-quorum}. */
     List<? extends TimerName> timers();
 
+    /**
+     * Returns the name of the protocol's provider, followed by its options, so that {@code drydock play} can open a printed
+     * {@link Counterexample}. Without them, it takes Raft.
+     */
+    default List<String> protocolAndOptions() {
+        return List.of();
+    }
+
     /** Returns the kind of a message and its important fields, on one line. */
     default String message(M message) {
         return message.toString();
