@@ -18,7 +18,7 @@ final class RegressionRun {
 
     /** Commands that are no evidence, because they are possible whatever the protocol does. */
     private static final String FRAMING =
-            "(protocol|group|open|spare|slow-disks|log|term|expect|show)( .*)?|start|drop|mend";
+            "(protocol|group|open|spare|slow-disks|slow-writes|log|term|expect|show)( .*)?|start|drop|mend";
 
     private final String law;
     private final Stage stage;

@@ -1,5 +1,14 @@
 package dev.drydock.scenario.failure;
 
+import dev.drydock.check.schedule.guided.Limits;
+import dev.drydock.check.schedule.guided.GuidedSearch;
+import dev.drydock.check.schedule.Failure;
+import dev.drydock.scenario.keys.ProtocolOptions;
+import dev.drydock.protocol.InputException;
+import java.lang.reflect.RecordComponent;
+import java.util.function.Predicate;
+import java.util.ArrayList;
+import java.util.Optional;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Words;
@@ -11,6 +20,46 @@ import java.util.List;
 /** Opens groups of a trial's protocol, whose transcripts show messages as the player does. */
 record StoryGroups<S, M extends Message, O extends Record>(ProtocolSpec<S, M, O> protocol)
         implements Reducer.Groups, Words<S, M> {
+
+    /** Returns the options that differ from the defaults, as a script has them. */
+    List<String> options() {
+        return ProtocolOptions.changed(protocol.provider(), protocol.options());
+    }
+
+    /**
+     * Returns groups whose nodes take snapshots after two commands, where a trial may need thousands; empty if the protocol
+     * has no such option, or refuses the value.
+     */
+    Optional<StoryGroups<S, M, O>> withEarlySnapshots() {
+        List<String> options = new ArrayList<>(options());
+        for (RecordComponent component : protocol.options().getClass().getRecordComponents()) {
+            String name = component.getName();
+            if (name.matches("(snapshot|checkpoint)(Every|Trailing)")) {
+                options.removeIf(option -> option.startsWith(name + "="));
+                options.add(name + (name.endsWith("Every") ? "=2" : "=0"));
+            }
+        }
+        try {
+            return Optional.of(ProtocolOptions.read(protocol.provider(), options))
+                    .filter(early -> !early.equals(protocol.options()))
+                    .map(early -> new StoryGroups<>(new ProtocolSpec<>(protocol.provider(), early)));
+        } catch (InputException refused) {
+            return Optional.empty();
+        }
+    }
+
+    /** Searches random schedules, at most this number, for one that breaks a wanted law. */
+    Optional<Failure> search(int members, int spares, int schedules, Predicate<String> wanted) {
+        GuidedSearch<S, M, O> search =
+                new GuidedSearch<>(protocol.provider(), protocol.options(), Limits.of(members).withSpares(spares), 1);
+        while (search.coverage().schedules() < schedules) {
+            Optional<Failure> found = search.run(schedules - search.coverage().schedules());
+            if (found.isEmpty() || wanted.test(found.get().law())) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
 
     @Override
     public Group<S, M> open(int members, int spares) {

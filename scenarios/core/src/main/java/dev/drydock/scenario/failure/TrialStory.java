@@ -1,0 +1,149 @@
+package dev.drydock.scenario.failure;
+
+import dev.drydock.check.schedule.Failure;
+import dev.drydock.check.schedule.Reducer;
+import dev.drydock.check.schedule.Reduction;
+import dev.drydock.record.Checks;
+import dev.drydock.record.ShortStory;
+import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.Words;
+import dev.drydock.sim.cluster.GroupSpec;
+import dev.drydock.trial.TrialSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the story of one failed trial. It repeats the trial's steps in a group and reduces them. While the result is long, it
+ * tries the same with early snapshots, and then random schedules.
+ */
+final class TrialStory {
+    /** A story of at most this number of steps ends the search for a shorter one. */
+    private static final int SHORT = 50;
+
+    /** More steps than these are no story. */
+    private static final int LONGEST = 300;
+
+    private static final int SCHEDULES = 3_000;
+
+    /** A reduced failure, the groups that it needs, and a sentence about it in which {@code %s} stands for its size. */
+    private record Found(Reduction reduction, StoryGroups<?, ?, ?> groups, String summary) {
+        int steps() {
+            return reduction.failure().events().size();
+        }
+    }
+
+    private final GroupSpec group;
+    private final int members;
+    private final int spares;
+    private final RecordedTrial trial;
+    private final String name;
+    private final List<Found> found = new ArrayList<>();
+
+    /** The law to break; until the trial's steps have shown one, the check that failed. */
+    private String law;
+
+    /** @param name such as {@code trial 3} */
+    TrialStory(TrialSpec spec, long seed, String name) {
+        this.group = spec.cluster().orElseThrow().group();
+        this.members = group.members().size();
+        this.spares = group.spares().size();
+        this.trial = new RecordedTrial(spec, seed);
+        this.name = name;
+    }
+
+    /** The law that broke first, or the name of the protocol's exception; empty if neither happened. */
+    Optional<String> check() {
+        return trial.check();
+    }
+
+    /**
+     * Returns the story, or why there is none. Can be called once.
+     *
+     * @param check the law that the trial broke, {@code linearizable}, or the name of an exception
+     */
+    ShortStory about(String check) {
+        law = check;
+        StoryGroups<?, ?, ?> own = new StoryGroups<>(group.protocol());
+        Optional<? extends StoryGroups<?, ?, ?>> early = own.withEarlySnapshots();
+        List<String> laws = lawsBrokenIn(own);
+        if (!laws.isEmpty()) {
+            law = laws.contains(check) ? check : laws.getFirst();
+            String subject = RunOutcome.capital(name) + (law.equals(check) ? "" : " first breaks " + law + ". That");
+            reduce(own, subject + " comes down to %s.");
+            early.filter(groups -> !isShort() && lawsBrokenIn(groups).contains(law))
+                    .ifPresent(groups -> reduce(groups, subject + " comes down to %s, if they take snapshots early."));
+        }
+        String reason = laws.isEmpty() ? whyNotRepeated() : "reducing " + name + " left " + steps(found.getFirst().steps());
+        // Clocks must keep the readings of the trial, or a correct lease fails too.
+        boolean searches = !isShort() && !trial.recording().readsClocks();
+        if (searches) {
+            search(early.isPresent() ? early.get() : own, reason);
+        }
+        return shortest()
+                .filter(best -> best.steps() <= LONGEST)
+                .map(TrialStory::told)
+                .orElseGet(() -> ShortStory.none(reason
+                        + (searches ? "; " + Words.counted(SCHEDULES, "random schedule") + " gave none either" : "")));
+    }
+
+    private List<String> lawsBrokenIn(StoryGroups<?, ?, ?> groups) {
+        return obstacle().isPresent() ? List.of() : Reducer.lawsBrokenBy(trial.recording(), groups.open(members, spares));
+    }
+
+    private void reduce(StoryGroups<?, ?, ?> groups, String summary) {
+        found.add(new Found(new Reducer(groups, law).reduce(members, spares, trial.recording()), groups, summary));
+    }
+
+    /** Any broken law will do for a history that is not linearizable. */
+    private void search(StoryGroups<?, ?, ?> groups, String reason) {
+        groups.search(members, spares, SCHEDULES, other -> other.equals(law) || law.equals(Checks.LINEARIZABLE))
+                .ifPresent(failure -> found.add(new Found(
+                        new Reducer(groups, failure.law()).reduce(failure.members(), failure.spares(), failure.events()),
+                        groups,
+                        RunOutcome.capital(reason) + ". A random search found this story of %s, which may have another cause.")));
+    }
+
+    private Optional<Found> shortest() {
+        return found.stream().min(Comparator.comparingInt(Found::steps));
+    }
+
+    private boolean isShort() {
+        return shortest().filter(best -> best.steps() <= SHORT).isPresent();
+    }
+
+    private Optional<String> obstacle() {
+        if (group.initialLog().stream().anyMatch(entries -> entries > 0)) {
+            return Optional.of("the nodes of " + name + " begin with entries in their logs, unlike those of a script");
+        }
+        return group.spares().stream().anyMatch(spare -> spare.number() <= members)
+                ? Optional.of("the spares of " + name + " are not the last nodes, as in a script")
+                : Optional.empty();
+    }
+
+    private String whyNotRepeated() {
+        return obstacle()
+                .orElseGet(() -> trial.isCutOff()
+                        ? "the first " + steps(RecordedTrial.MOST_EVENTS) + " of " + name + " break no law"
+                        : "the steps of " + name + " break no law in a script, where each request is a short word from a"
+                                + " client of its own");
+    }
+
+    private static String steps(int count) {
+        return Words.counted(count, "step");
+    }
+
+    private static ShortStory told(Found best) {
+        Failure failure = best.reduction().failure();
+        StoryGroups<?, ?, ?> groups = best.groups();
+        String size = steps(best.steps()) + " with " + Words.counted(failure.members() + failure.spares(), "node");
+        return new ShortStory(
+                best.summary().replace("%s", size),
+                Telling.of(failure, groups.open(failure.members(), failure.spares())),
+                failure.violation(),
+                best.reduction().minimal(),
+                best.reduction().claim(),
+                String.join("\n", failure.script(groups.protocol().provider().name(), groups.options())) + "\n");
+    }
+}

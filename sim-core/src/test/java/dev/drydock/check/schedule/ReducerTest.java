@@ -1,0 +1,165 @@
+package dev.drydock.check.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drydock.check.schedule.Copies.Mistake;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.RequestId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Goal: a reduced failure is a script from which no command can be left out. Method: random schedules of the toy protocol
+ * with each of its mistakes; the printed script is run with each command missing in turn.
+ */
+class ReducerTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void noCommandOfThePrintedScriptCanBeLeftOut() {
+        for (Mistake mistake : Mistake.values()) {
+            if (mistake != Mistake.NONE) {
+                assertThat(failures(mistake, 3).limit(4)).hasSize(4).allSatisfy(found -> assertMinimal(found, mistake));
+            }
+        }
+    }
+
+    private static void assertMinimal(Failure found, Mistake mistake) {
+        Reduction reduction = reduce(found, mistake, Reducer.BUDGET);
+        List<String> script = script(reduction.failure(), mistake);
+        assertThat(reduction.minimal()).isTrue();
+        assertThat(firstViolation(script)).contains(reduction.failure().violation());
+        int first = script.indexOf("$ protocol copies") + 2;
+        for (int place = first; place < first + reduction.failure().events().size(); place++) {
+            List<String> fewer = new ArrayList<>(script);
+            fewer.remove(place);
+            assertThat(firstViolation(fewer).map(Reducer::lawOf)
+                            .filter(law -> law.equals(found.law()) || !reduction.nearOtherLaws()))
+                    .as("without line %d of %s", place + 1, script)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void dropsNodesSlowDisksAndLongValues() {
+        Failure found = failures(Mistake.READS_ANYWHERE, 5).findFirst().orElseThrow();
+
+        Reduction reduction = reduce(found, Mistake.READS_ANYWHERE, Reducer.BUDGET);
+
+        assertThat(reduction.failure().members()).isLessThanOrEqualTo(3);
+        assertThat(reduction.failure().commands())
+                .contains("write n1 a")
+                .noneMatch(command -> command.matches("slow-disks|sync .*|.*#.*"))
+                .hasSizeLessThanOrEqualTo(6);
+        assertThat(reduction.claim()).isEqualTo("Leave out any one step, and it passes.");
+        assertThat(reduce(found, Mistake.READS_ANYWHERE, Reducer.BUDGET)).isEqualTo(reduction);
+    }
+
+    @Test
+    void keepsTheSizeIfTheProtocolRefusesOthers() {
+        Failure found = failures(Mistake.READS_ANYWHERE, 5).findFirst().orElseThrow();
+        Reducer.Groups onlyFive = (members, spares) -> {
+            if (members != 5) {
+                throw new IllegalArgumentException("a group must have 5 members");
+            }
+            return CopiesWords.group(members, Mistake.READS_ANYWHERE);
+        };
+
+        assertThat(new Reducer(onlyFive, found.law()).reduce(5, 0, found.events()).failure().members()).isEqualTo(5);
+    }
+
+    @Test
+    void claimsNothingIfTheBudgetRunsOut() {
+        Failure found = failures(Mistake.TRUSTING, 3).findFirst().orElseThrow();
+
+        Reduction reduction = reduce(found, Mistake.TRUSTING, 3L * found.events().size());
+
+        assertThat(reduction.minimal()).isFalse();
+        assertThat(reduction.claim()).startsWith("The story is shortened but not minimal");
+        assertThat(reduction.work()).isLessThanOrEqualTo(5L * found.events().size());
+        assertThat(firstViolation(script(reduction.failure(), Mistake.TRUSTING))).contains(reduction.failure().violation());
+    }
+
+    @Test
+    void numbersClientsAndNamesRepetitions() {
+        ClientRequest write = new ClientRequest(new RequestId(20, 1), Word.write("a"));
+        ClientRequest read = new ClientRequest(new RequestId(7, -1), Word.read());
+        List<Event> events = List.of(new Action.Ask(1, write), new Action.Ask(2, read), new Action.Ask(3, read));
+
+        assertThat(new Failure("One Order", "One Order: how", 3, 1, events).script("raft", List.of("preVote=false")))
+                .containsExactly(
+                        "# title: How raft breaks One Order",
+                        "# regression: One Order",
+                        "$ protocol raft",
+                        "$ group 3 preVote=false",
+                        "$ spare",
+                        "$ write n1 a",
+                        "$ read n2",
+                        "$ again n3 2",
+                        "# One Order: how",
+                        "$ expect not broken");
+    }
+
+    @Test
+    void aSavedScriptFailsUntilTheProtocolIsMended() throws IOException {
+        Mistake mistake = Mistake.EARLY_COPIES;
+        Failure failure = reduce(failures(mistake, 3).findFirst().orElseThrow(), mistake, Reducer.BUDGET).failure();
+        Path broken = Files.write(folder.resolve("broken.txt"), script(failure, mistake));
+        Path mended = Files.write(folder.resolve("mended.txt"), script(failure, Mistake.NONE));
+
+        assertThatThrownBy(() -> ScriptFile.verify(new CopiesWords(), broken)).hasMessageContaining("breaks " + failure.violation());
+        ScriptFile.verify(new CopiesWords(), mended);
+        assertThat(Script.run(new CopiesWords(), Files.readAllLines(mended))).contains("skipped");
+    }
+
+    @Test
+    void aSavedScriptOfWhichNothingIsPossibleDoesNotPass() throws IOException {
+        Path file = Files.write(
+                folder.resolve("empty.txt"), List.of("# regression: One Order", "$ group 3", "$ deliver-one n1 n2"));
+
+        assertThatThrownBy(() -> ScriptFile.verify(new CopiesWords(), file))
+                .hasMessageContaining("was not checked: only 0 of its 1 commands are possible");
+    }
+
+    private static Stream<Failure> failures(Mistake mistake, int members) {
+        return LongStream.rangeClosed(1, 5_000).boxed().flatMap(seed -> {
+            Group<?, ?> group = CopiesWords.group(members, mistake);
+            RandomSchedule schedule = new RandomSchedule(group, CopiesWords.ODDS, seed);
+            Optional<String> law;
+            try {
+                schedule.run(1_000);
+                law = group.violations().stream().findFirst().map(Reducer::lawOf);
+            } catch (RuntimeException thrown) {
+                law = Optional.of(Reducer.lawOf(thrown));
+            }
+            return law.map(name -> new Failure(name, "", members, 0, List.<Event>copyOf(schedule.actions()))).stream();
+        });
+    }
+
+    private static Reduction reduce(Failure found, Mistake mistake, long budget) {
+        return new Reducer((members, spares) -> CopiesWords.group(members, mistake), found.law(), budget)
+                .reduce(found.members(), 0, found.events());
+    }
+
+    private static List<String> script(Failure failure, Mistake mistake) {
+        return failure.script("copies", List.of(Transcript.word(mistake.name())));
+    }
+
+    private static Optional<String> firstViolation(List<String> script) {
+        try {
+            return Script.run(new CopiesWords(), script).lines().dropWhile(line -> !line.equals("$ " + Failure.EXPECTATION)).skip(1).findFirst();
+        } catch (IllegalStateException thrown) {
+            return Optional.of(Reducer.lawOf(thrown) + ": " + thrown.getMessage());
+        }
+    }
+}
