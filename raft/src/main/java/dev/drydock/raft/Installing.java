@@ -92,7 +92,7 @@ final class Installing {
                         request.header().lastIncludedIndex(),
                         held,
                         installed,
-                        request.sequence(),
+                        request.term() < state.currentTerm() ? 0 : request.sequence(),
                         state.membership().doubt()));
     }
 }

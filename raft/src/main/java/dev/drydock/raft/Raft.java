@@ -173,6 +173,11 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
         if (!(state.role() instanceof Leader leader) || reply.term() < state.currentTerm()) {
             return ignore(state, reply, effects);
         }
+        if (reply.sequence() == 0) {
+            effects.explain(
+                    () -> "has nothing to do: this answers a message from one of its earlier terms (Raft §5.1)");
+            return state;
+        }
         RaftState informed =
                 transfer.transferToPreferred(replication.onReply(state, leader, from, reply, effects), from, effects);
         return isRoutine(state, informed, from) ? informed : advance(informed, effects);

@@ -99,7 +99,10 @@ public sealed interface RaftMessage extends Message {
     /** A follower's reply to a message from the leader. */
     sealed interface FollowerReply extends RaftMessage {
 
-        /** The sequence number of the message that this replies to. */
+        /**
+         * The sequence number of the message that this replies to; 0 if that was of an earlier term. Its sender may lead
+         * again by now, and must not take the reply for that to the message with the same number in its new term.
+         */
         long sequence();
 
         /** Present if the follower may have forgotten its promises, so that it must not be counted. */
@@ -167,8 +170,9 @@ public sealed interface RaftMessage extends Message {
         /** Creates the reply of a follower whose log does not match at {@code prevLogIndex}. */
         public static AppendEntriesReply rejection(
                 long term, AppendEntries request, long conflictTerm, long conflictIndex) {
+            long sequence = request.term() < term ? 0 : request.sequence();
             return new AppendEntriesReply(
-                    term, false, 0, request.prevLogIndex(), conflictTerm, conflictIndex, request.sequence());
+                    term, false, 0, request.prevLogIndex(), conflictTerm, conflictIndex, sequence);
         }
 
         @Override

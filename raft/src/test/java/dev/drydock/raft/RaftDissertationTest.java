@@ -146,10 +146,11 @@ class RaftDissertationTest {
     /** "If the leader has not yet marked an entry from its current term committed, it waits until it has done so" (§6.4). */
     @Test
     void aReadWaitsForTheNoOp() {
-        RaftState leader = leader(3, 1, 3);
+        RaftState leader = step(PLAIN, leader(3, 1, 3), new Input.Timeout<>(RaftTimer.HEARTBEAT))
+                .state();
         Outcome asked = step(PLAIN, leader, new Input.Request<>(read(1)));
         assertThat(asked.effects()).isEmpty();
-        Outcome committed = receive(asked.state(), N2, success(3, 2, 0));
+        Outcome committed = receive(asked.state(), N2, success(3, 2, 1));
         assertThat(committed.applied()).containsExactly(1L, 2L);
         assertThat(committed.sent()).hasSize(2);
         assertThat(receive(committed.state(), N2, success(3, 2, 2)).effects()).contains(new Effect.Read<>(read(1)));

@@ -78,7 +78,7 @@ class RaftPaperTest {
         assertThat(vote).isEqualTo(new Outcome(state, List.of(send(N2, new RequestVoteReply(3, false)))));
         Outcome append = receive(state, N2, append(2, 0, 0, 0));
         assertThat(append.state()).isEqualTo(state);
-        assertThat(append.effects()).containsExactly(send(N2, new AppendEntriesReply(3, false, 0, 0, 0, 0, 1)));
+        assertThat(append.effects()).containsExactly(send(N2, new AppendEntriesReply(3, false, 0, 0, 0, 0, 0)));
     }
 
     /**

@@ -95,7 +95,7 @@ class RaftSnapshotTest {
     void anOldLeadersSnapshotIsRefused() {
         RaftState state = follower(3, 1);
         assertThat(receive(state, N2, chunk(2, snapshot(5, 2, 4), 0, 4)))
-                .isEqualTo(new Outcome(state, List.of(send(new InstallSnapshotReply(3, 5, 0, false, 1)))));
+                .isEqualTo(new Outcome(state, List.of(send(new InstallSnapshotReply(3, 5, 0, false, 0)))));
     }
 
     /** Create new snapshot file, write data into it, reply and wait for more data chunks (Figure 13, rules 2 to 4). */
