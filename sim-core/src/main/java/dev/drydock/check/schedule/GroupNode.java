@@ -208,6 +208,11 @@ public final class GroupNode<S, M extends Message> {
         state = Optional.of(changed);
     }
 
+    /** Whether the protocol has halted the node in the current step. */
+    boolean halts() {
+        return gate.halts();
+    }
+
     /** Ends a step, and stops the node if its protocol has halted. */
     void endStep() {
         halted = Optional.ofNullable(gate.endStep());

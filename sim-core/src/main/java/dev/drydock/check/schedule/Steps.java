@@ -51,7 +51,10 @@ final class Steps<S, M extends Message> {
         Start start = new Start(node.id(), members, node.journal.durable(), node.journal.condition());
         S state = protocol.start(start, node.effects());
         node.become(state);
-        violations.started(node.id(), state);
+        // A node that refuses a corrupt journal never acts on what is left of it, so it has forgotten nothing.
+        if (start.condition() != Start.Condition.CORRUPT || !node.halts()) {
+            violations.started(node.id(), state);
+        }
         settle(node, (witness, now) -> witness.started(now, start, state));
     }
 

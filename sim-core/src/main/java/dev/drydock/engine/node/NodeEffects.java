@@ -77,6 +77,11 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
         written = other.written;
     }
 
+    /** Whether the protocol has halted the node in the current step. */
+    public boolean halts() {
+        return haltReason != null;
+    }
+
     /** Ends a step. Returns the reason if the node must halt, otherwise null. */
     public String endStep() {
         String reason = haltReason;
