@@ -16,6 +16,7 @@ import dev.drydock.raft.invariant.SnapshotAgreement;
 import dev.drydock.raft.invariant.StateLaws;
 import dev.drydock.raft.invariant.StateMachineSafety;
 import dev.drydock.raft.log.LogEntry;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,11 @@ public final class RaftProvider implements ProtocolProvider<RaftState, RaftMessa
     public String summary() {
         return "Raft: pre-vote, check-quorum, pipelining, snapshots, members changed one by one or jointly, leadership"
                 + " transfer, reads by ReadIndex, by lease and by followers";
+    }
+
+    @Override
+    public Duration clockErrorBound(RaftOptions options) {
+        return options.clockErrorBound();
     }
 
     @Override

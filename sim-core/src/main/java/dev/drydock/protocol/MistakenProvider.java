@@ -1,5 +1,6 @@
 package dev.drydock.protocol;
 
+import java.time.Duration;
 import java.util.List;
 
 /** A provider whose protocol makes a mistake, and that is otherwise the correct one. */
@@ -60,6 +61,11 @@ final class MistakenProvider<S, M extends Message, O extends Record> implements 
     @Override
     public boolean administrable() {
         return correct.administrable();
+    }
+
+    @Override
+    public Duration clockErrorBound(O options) {
+        return correct.clockErrorBound(options);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.drydock.protocol;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -62,6 +63,14 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
     /** Returns true if its nodes support {@link Administration}: membership changes and leadership transfers. */
     default boolean administrable() {
         return false;
+    }
+
+    /**
+     * Returns how far a node's clock may fall behind the others without harm, for a protocol whose safety rests on clocks.
+     * Searches let clocks err by this much.
+     */
+    default Duration clockErrorBound(O options) {
+        return Duration.ZERO;
     }
 
     /** Returns true if any node can serve any request, so that clients should contact the nearest one. */

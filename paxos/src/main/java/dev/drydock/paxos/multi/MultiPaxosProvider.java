@@ -18,6 +18,7 @@ import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SeededMistake;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
@@ -74,6 +75,11 @@ public final class MultiPaxosProvider
                 new ChosenStaysChosen(changes),
                 new OneLeaderPerBallot(),
                 new StateLaws());
+    }
+
+    @Override
+    public Duration clockErrorBound(MultiPaxosOptions options) {
+        return options.clockErrorBound();
     }
 
     @Override

@@ -1,0 +1,69 @@
+package dev.drydock.check.schedule.guided;
+
+import dev.drydock.check.schedule.Dice;
+import dev.drydock.check.schedule.Event;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A number of schedules that continue each other, with some of the faults. Rare states are soon too many to follow up, and
+ * most are rare only for faults that the mistake does not need, so a search often starts afresh. Most eras are short and a
+ * few are long (Luby, Sinclair and Zuckerman, "Optimal Speedup of Las Vegas Algorithms", 1993).
+ */
+final class Era {
+    private static final int SHORTEST = 256;
+
+    /** Bounds the memory of the archives. */
+    private static final int MOST_DOUBLINGS = 5;
+
+    private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
+    private final List<Archive> archives = List.of(new Archive(), new Archive(), new Archive());
+    private int left;
+
+    /** @param number counts the eras of a search from 1; the first has all faults */
+    Era(long number, Set<Fault> allowed, Dice dice) {
+        left = SHORTEST << Math.min(MOST_DOUBLINGS, Long.numberOfTrailingZeros(number));
+        for (Fault fault : allowed) {
+            int percent = switch (fault) {
+                case LOSS, PARTITION -> 85;
+                case CRASH, CLOCK_JUMP -> 70;
+                case OPERATOR, SLOW_DISK, DUPLICATE, RETRY -> 45;
+                case CORRUPTION -> 25;
+            };
+            if (number == 1 || dice.below(100) < percent) {
+                faults.add(fault);
+            }
+        }
+    }
+
+    /** The faults that its schedules choose from. */
+    Set<Fault> faults() {
+        return faults;
+    }
+
+    boolean isOver() {
+        return left <= 0;
+    }
+
+    /** Returns the events with which the next schedule begins; none for a fresh one. */
+    List<Event> begin(Dice dice) {
+        left--;
+        int choice = dice.below(8);
+        if (choice == 0) {
+            return List.of();
+        }
+        Walk.Level level = choice < 3 ? Walk.Level.STEP : choice < 6 ? Walk.Level.COARSE : Walk.Level.FINE;
+        return archives.get(level.ordinal()).choose(dice);
+    }
+
+    /** Keeps the ways to the signatures of a schedule, up to this number of events. */
+    void learn(Walk<?, ?> walk, int longest) {
+        List<Event> schedule = List.copyOf(walk.events.subList(0, Math.min(longest, walk.events.size())));
+        for (Walk.Sighting sighting : walk.sightings) {
+            if (sighting.length() <= longest) {
+                archives.get(sighting.level().ordinal()).visit(sighting, schedule);
+            }
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package dev.drydock.check.schedule.guided;
+
+import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Dice;
+import dev.drydock.check.schedule.Event;
+import dev.drydock.check.schedule.Group;
+import java.util.function.IntConsumer;
+
+/**
+ * Continues a schedule at random. It takes the steps that a person writes in a script, such as a timeout and then the
+ * messages among a majority, so that few events go a long way.
+ */
+final class Moves {
+    private static final long DAY = 86_400_000_000_000L;
+
+    /**
+     * What a protocol assumes of time.
+     *
+     * @param matters whether it reads clocks; timers then fire on time or late, never early
+     * @param errorNanos how far a clock may fall behind unnoticed
+     */
+    record Time(boolean matters, long errorNanos) {}
+
+    private final Walk<?, ?> walk;
+    private final Group<?, ?> group;
+    private final Mix mix;
+    private final Dice dice;
+    private final Time time;
+    private final Traffic traffic;
+    private final Requests requests;
+    private final Timers timers;
+
+    Moves(Walk<?, ?> walk, Mix mix, Time time, Dice dice) {
+        this.walk = walk;
+        this.group = walk.group;
+        this.mix = mix;
+        this.dice = dice;
+        this.time = time;
+        traffic = new Traffic(walk, mix, dice);
+        requests = new Requests(walk, mix, dice);
+        timers = new Timers(walk, mix, time.matters(), dice);
+    }
+
+    /** Adds about this number of events; fewer if a law breaks or little can happen. */
+    void run(int events) {
+        int end = walk.events.size() + events;
+        if (mix.has(Fault.PARTITION) && dice.below(2) == 0) {
+            traffic.partition(dice.below(2) == 0 ? server() : someNode());
+        }
+        if (mix.has(Fault.SLOW_DISK) && dice.below(2) == 0) {
+            traffic.stall(dice.below(2) == 0 ? server() : someNode());
+        }
+        if (dice.below(3) == 0) {
+            ambush(walk.observer.actor());
+        }
+        for (int moves = 0; moves < events && walk.events.size() < end && !walk.hasFailed(); moves++) {
+            make(mix.move(dice));
+            walk.look();
+        }
+    }
+
+    private void make(Mix.Move move) {
+        switch (move) {
+            case TRAFFIC -> flow(someNode());
+            case TIMEOUT -> timeout(anyNode());
+            case CAMPAIGN -> campaign(anyNode());
+            case WRITE -> follow(server(), requests::write);
+            case READ -> follow(server(), requests::read);
+            case READ_ELSEWHERE -> readElsewhere(server());
+            case RETRY -> follow(server(), requests::retry);
+            case ADMINISTER -> follow(server(), requests::administer);
+            case START -> start();
+            case PARTITION -> traffic.partition(someNode());
+            case LOSE -> traffic.lose();
+            case DUPLICATE -> traffic.duplicate();
+            case CRASH -> crash(victim(someNode()));
+            case SLOW_DISK -> traffic.stall(someNode());
+            case CORRUPT -> corrupt(someNode());
+            case JUMP_CLOCK -> jumpClock(server());
+        }
+    }
+
+    private void follow(int node, IntConsumer cause) {
+        int before = walk.events.size();
+        cause.accept(node);
+        if (walk.events.size() > before && dice.below(100) < mix.followed) {
+            flow(node);
+        }
+    }
+
+    private void flow(int node) {
+        if (traffic.flow(node)) {
+            walk.look();
+            ambush(walk.observer.actor());
+        }
+    }
+
+    /** Lets the others acknowledge a write without this node, and then asks it to read. */
+    private void readElsewhere(int node) {
+        traffic.bypass(node);
+        requests.write(group.leader().orElseGet(this::anyNode));
+        traffic.bypass(node);
+        if (mix.has(Fault.CLOCK_JUMP)) {
+            jumpClock(node);
+        }
+        follow(node, requests::read);
+    }
+
+    /** Troubles a node that has just changed its role, written or applied something. */
+    private void ambush(int node) {
+        if (group.node(node).leads().isPresent()) {
+            switch (dice.below(6)) {
+                case 0, 1 -> requests.write(node);
+                case 2 -> requests.read(node);
+                case 3, 4 -> {
+                    if (mix.has(Fault.OPERATOR)) {
+                        requests.administer(node);
+                    }
+                }
+                default -> {}
+            }
+        }
+        if (mix.has(Fault.LOSS) && dice.below(2) == 0) {
+            traffic.loseAll();
+        }
+        int victim = victim(node);
+        if (mix.has(Fault.CRASH) && dice.below(3) < (group.node(victim).awaitsSync() ? 2 : 1)) {
+            crash(victim);
+        }
+        if (mix.has(Fault.PARTITION) && dice.below(3) == 0) {
+            traffic.partition(node);
+        }
+    }
+
+    private void timeout(int node) {
+        int fired = timers.fire(node);
+        if (fired > 0 && dice.below(100) < mix.followed) {
+            flow(fired);
+        }
+    }
+
+    /** Lets a node time out a few times and talk to one majority, until there is a new leader. */
+    private void campaign(int node) {
+        boolean[] majority = traffic.majority(node);
+        if (mix.has(Fault.LOSS) && dice.below(2) == 0) {
+            traffic.loseAll();
+        }
+        if (group.node(node).leads().isPresent() && mix.has(Fault.CRASH)) {
+            crash(node);
+        }
+        for (int tries = 0; tries < 3 && timers.fire(node) > 0; tries++) {
+            if (traffic.elect(majority)) {
+                walk.look();
+                int leader = walk.observer.actor();
+                switch (dice.below(4)) {
+                    case 0 -> ambush(leader);
+                    case 1 -> flow(leader);
+                    case 2 -> {
+                        if (mix.has(Fault.LOSS)) {
+                            traffic.loseAll();
+                        }
+                    }
+                    default -> {
+                        if (mix.has(Fault.CLOCK_JUMP)) {
+                            readElsewhere(server());
+                        }
+                    }
+                }
+                return;
+            }
+        }
+    }
+
+    private void start() {
+        for (int node = 1; node <= group.size(); node++) {
+            if (!group.isUp(node) && dice.below(4) > 0) {
+                walk.perform(new Action.Start(node));
+            }
+        }
+    }
+
+    private void crash(int node) {
+        walk.inflict(Fault.CRASH, new Action.Crash(node));
+        if (dice.below(5) > 0) {
+            walk.perform(new Action.Start(node));
+        }
+    }
+
+    /** No protocol survives the loss of many journals, so a schedule corrupts one. */
+    private void corrupt(int node) {
+        int records = group.node(node).journal().size();
+        if (!walk.hasCorrupted() && records > 0) {
+            walk.inflict(Fault.CRASH, new Action.Crash(node));
+            int kept = dice.below(2) == 0 ? records - 1 : dice.below(records);
+            walk.inflict(Fault.CORRUPTION, new Event.Corrupt(node, kept));
+            walk.perform(new Action.Start(node));
+        }
+    }
+
+    /** Lets a clock fall behind by the whole error once, or sets it back further than a schedule lasts. */
+    private void jumpClock(int node) {
+        boolean exact = group.node(node).clockNanos() == group.nowNanos();
+        if (exact && time.errorNanos() > 0 && dice.below(3) > 0) {
+            walk.inflict(Fault.CLOCK_JUMP, new Action.JumpClock(node, -time.errorNanos()));
+        } else {
+            walk.inflict(Fault.CLOCK_JUMP, new Action.JumpClock(node, -DAY));
+        }
+    }
+
+    /** Returns a node for a request: usually one that takes itself for the leader, rightly or not. */
+    private int server() {
+        int first = anyNode();
+        if (dice.below(5) > 0) {
+            for (int step = 0; step < group.size(); step++) {
+                int node = 1 + (first + step) % group.size();
+                if (group.node(node).leads().isPresent()) {
+                    return node;
+                }
+            }
+        }
+        return first;
+    }
+
+    /** Returns a node to crash: this one, unless a look at a few finds one that has unfinished writes to lose. */
+    private int victim(int node) {
+        for (int tries = 0; tries < group.size() && walk.hasSlowDisks(); tries++) {
+            int other = tries == 0 ? node : anyNode();
+            if (group.node(other).awaitsSync()) {
+                return other;
+            }
+        }
+        return node;
+    }
+
+    /** Returns the node that acted last, or any. */
+    private int someNode() {
+        return dice.below(3) == 0 ? walk.observer.actor() : anyNode();
+    }
+
+    private int anyNode() {
+        return 1 + dice.below(group.size());
+    }
+}

@@ -1,0 +1,235 @@
+package dev.drydock.check.schedule.guided;
+
+import dev.drydock.protocol.Bytes;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.Effects;
+import dev.drydock.protocol.ForwardingEffects;
+import dev.drydock.protocol.Input;
+import dev.drydock.protocol.JournalRecord;
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Note;
+import dev.drydock.protocol.Protocol;
+import dev.drydock.protocol.Role;
+import dev.drydock.protocol.Start;
+import java.util.List;
+
+/** Runs a protocol unchanged, and notes what its nodes do in terms that every protocol has. */
+final class Observer<S, M extends Message> implements Protocol<S, M> {
+
+    /** What a node has done so far. */
+    static final class Node {
+        Role role = Role.FOLLOWER;
+        long term;
+        long applied;
+
+        /** The latest term in which it wrote twice in a row the same kind of record, as it does for a log. */
+        long logTerm;
+
+        /** The kinds of its last three records, ten bits each; a run of one kind counts once. */
+        int records;
+
+        /** Whether it has restarted in its current term. */
+        boolean restarted;
+
+        boolean corrupt;
+        private boolean started;
+    }
+
+    /** The latest event made a node leader. */
+    static final int ELECTED = 1;
+
+    /** The latest event changed a node's role or term. */
+    static final int CHANGED_ROLE = 2;
+
+    /** The latest event made a node write to its journal. */
+    static final int WROTE = 4;
+
+    /** The latest event made a node apply a command. */
+    static final int APPLIED = 8;
+
+    private final Protocol<S, M> protocol;
+    private final Node[] nodes;
+    private Node acting;
+    private int actor = 1;
+    private int news;
+    private long trace;
+    private long previous;
+    private boolean readsClocks;
+    private int halts;
+    private long highestApplied;
+
+    Observer(Protocol<S, M> protocol, int size) {
+        this.protocol = protocol;
+        nodes = new Node[size];
+        for (int place = 0; place < size; place++) {
+            nodes[place] = new Node();
+        }
+        acting = nodes[0];
+    }
+
+    Node node(int number) {
+        return nodes[number - 1];
+    }
+
+    /** Begins an event, in which only this node takes steps, if any does. */
+    void begin(int number) {
+        actor = number;
+        acting = node(number);
+        news = 0;
+        trace = 0;
+    }
+
+    /** The node of the latest event. */
+    int actor() {
+        return actor;
+    }
+
+    /** What the latest event caused, as bits such as {@link #ELECTED}. */
+    int news() {
+        return news;
+    }
+
+    /** A hash of the kinds of inputs and effects in the latest event; 0 if no node took a step. */
+    long trace() {
+        return trace;
+    }
+
+    boolean readsClocks() {
+        return readsClocks;
+    }
+
+    /** The highest index that any node has ever applied. */
+    long highestApplied() {
+        return highestApplied;
+    }
+
+    int halts() {
+        return halts;
+    }
+
+    @Override
+    public S start(Start start, Effects<M> effects) {
+        begin(start.self().number());
+        acting.applied = 0;
+        acting.role = Role.FOLLOWER;
+        acting.corrupt |= start.condition() == Start.Condition.CORRUPT;
+        add(Hashes.with(acting.records, acting.corrupt));
+        S state = protocol.start(start, new Noting(effects));
+        acting.restarted = acting.started;
+        acting.started = true;
+        return state;
+    }
+
+    @Override
+    public S step(S state, Input<M> input, Effects<M> effects) {
+        add(Hashes.with(Hashes.with(acting.role.ordinal(), acting.restarted), acting.corrupt));
+        add(
+                switch (input) {
+                    case Input.Receive<M> receive -> Hashes.kind(receive.message());
+                    case Input.Timeout<M> timeout -> timeout.timer().ordinal();
+                    case Input.Request<M> asked ->
+                        Hashes.with(
+                                Hashes.kind(asked.request().command()),
+                                asked.request().command().readOnly());
+                    default -> Hashes.kind(input);
+                });
+        return protocol.step(state, input, new Noting(effects));
+    }
+
+    private void add(long kind) {
+        if (trace == 0 || kind != previous) {
+            trace = Hashes.with(trace, kind);
+        }
+        previous = kind;
+    }
+
+    private final class Noting extends ForwardingEffects<M> {
+        Noting(Effects<M> effects) {
+            super(effects);
+        }
+
+        @Override
+        public void send(NodeId to, M message) {
+            add(Hashes.kind(message));
+            super.send(to, message);
+        }
+
+        @Override
+        public void persist(JournalRecord record) {
+            wrote(Hashes.kind(record));
+            super.persist(record);
+        }
+
+        @Override
+        public void checkpoint(List<JournalRecord> records) {
+            wrote(1);
+            super.checkpoint(records);
+        }
+
+        private void wrote(int kind) {
+            add(kind);
+            news |= WROTE;
+            if ((acting.records & 1023) == (kind & 1023)) {
+                acting.logTerm = acting.term;
+            } else {
+                acting.records = (acting.records << 10 | (kind & 1023)) & ((1 << 30) - 1);
+            }
+        }
+
+        @Override
+        public void apply(long index, ClientRequest request) {
+            applied(index);
+            super.apply(index, request);
+        }
+
+        @Override
+        public void applyAndReply(long index, ClientRequest request) {
+            applied(index);
+            super.applyAndReply(index, request);
+        }
+
+        private void applied(long index) {
+            add(2);
+            news |= APPLIED;
+            acting.applied = index;
+            highestApplied = Math.max(highestApplied, index);
+        }
+
+        @Override
+        public void restore(Bytes snapshot) {
+            add(3);
+            super.restore(snapshot);
+        }
+
+        @Override
+        public void read(ClientRequest request) {
+            add(4);
+            super.read(request);
+        }
+
+        @Override
+        public void readClock() {
+            readsClocks = true;
+            super.readClock();
+        }
+
+        @Override
+        public void halt(String reason) {
+            halts += acting.corrupt ? 0 : 1;
+            super.halt(reason);
+        }
+
+        @Override
+        public void note(Note note) {
+            if (note instanceof Note.RoleChanged changed) {
+                add(5L + changed.role().ordinal());
+                news |= changed.role() == Role.LEADER ? ELECTED | CHANGED_ROLE : CHANGED_ROLE;
+                acting.restarted &= changed.term() == acting.term;
+                acting.role = changed.role();
+                acting.term = changed.term();
+            }
+            super.note(note);
+        }
+    }
+}

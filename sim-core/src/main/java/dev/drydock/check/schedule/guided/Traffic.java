@@ -1,0 +1,202 @@
+package dev.drydock.check.schedule.guided;
+
+import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Dice;
+import dev.drydock.check.schedule.Envelope;
+import dev.drydock.check.schedule.Event;
+import dev.drydock.check.schedule.Group;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Moves the messages and writes of a schedule, in bursts. A partition only holds messages back, and whether they are lost
+ * is decided later, so a story needs no commands for links.
+ */
+final class Traffic {
+    private static final int LONGEST_BURST = 60;
+
+    /** With more messages in flight than this, they are lost, so that the old ones do not crowd out all else. */
+    private static final int CROWD = 60;
+
+    private final Walk<?, ?> walk;
+    private final Group<?, ?> group;
+    private final Mix mix;
+    private final Dice dice;
+    private final int[] places = new int[2 * CROWD];
+
+    /** By the number of a node, its side of the partition. */
+    private boolean[] side;
+
+    /** Whether messages still pass from the side {@code true} to the other. */
+    private boolean oneWay;
+
+    /** The node whose disk finishes no write; 0 for none. */
+    private int stalled;
+
+    Traffic(Walk<?, ?> walk, Mix mix, Dice dice) {
+        this.walk = walk;
+        this.group = walk.group;
+        this.mix = mix;
+        this.dice = dice;
+        side = new boolean[group.size() + 1];
+    }
+
+    /** Ends the partition, or replaces it with one in which a node is alone or has a few others on its side. */
+    void partition(int node) {
+        boolean mends = dice.below(4) == 0;
+        side = mends ? new boolean[side.length] : around(node, 1 + dice.below(group.size() / 2 + 1));
+        oneWay = dice.below(5) == 0;
+        if (!mends) {
+            walk.count(Fault.PARTITION);
+        }
+    }
+
+    /** Makes all disks slow, and stalls that of this node or ends the stall. */
+    void stall(int node) {
+        if (!walk.hasSlowDisks()) {
+            walk.perform(new Action.SlowDisks());
+        }
+        stalled = stalled == node ? 0 : node;
+        walk.count(Fault.SLOW_DISK);
+    }
+
+    /** Returns a set of this size, of a node and random others. */
+    private boolean[] around(int node, int size) {
+        boolean[] chosen = new boolean[side.length];
+        chosen[node] = true;
+        for (int left = Math.min(size, group.size()) - 1; left > 0; ) {
+            int other = 1 + dice.below(group.size());
+            left -= chosen[other] ? 0 : 1;
+            chosen[other] = true;
+        }
+        return chosen;
+    }
+
+    /**
+     * Delivers messages and finishes writes, among all nodes or a few around this one. Returns true if it stopped at one of
+     * the {@linkplain Mix#triggers triggers}.
+     */
+    boolean flow(int node) {
+        if (group.waiting() > CROWD && mix.has(Fault.LOSS)) {
+            loseAll();
+        }
+        boolean[] among = new boolean[side.length];
+        if (dice.below(100) < mix.narrowed) {
+            among = around(node, dice.below(3) == 0 ? 2 : group.size() / 2 + 1);
+        } else {
+            Arrays.fill(among, true);
+        }
+        int burst = dice.below(2) == 0 ? LONGEST_BURST : 1 + dice.below(3 * group.size());
+        for (; burst > 0 && advance(among); burst--) {
+            if ((walk.observer.news() & mix.triggers) != 0 && dice.below(100) < mix.triggered) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Delivers messages and finishes writes among all nodes but one. */
+    void bypass(int node) {
+        boolean[] among = new boolean[side.length];
+        Arrays.fill(among, true);
+        among[node] = false;
+        int left = LONGEST_BURST;
+        while (left > 0 && advance(among)) {
+            left--;
+        }
+    }
+
+    /** Returns a random majority with this node in it. */
+    boolean[] majority(int node) {
+        return around(node, group.size() / 2 + 1);
+    }
+
+    /** Delivers messages and finishes writes among these nodes, until one is elected; returns whether one was. */
+    boolean elect(boolean[] among) {
+        for (int left = LONGEST_BURST; left > 0 && advance(among); left--) {
+            if ((walk.observer.news() & Observer.ELECTED) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean advance(boolean[] among) {
+        List<? extends Envelope<?>> messages = group.messages();
+        int count = 0;
+        for (int place = 0; place < messages.size() && count < places.length; place++) {
+            int from = messages.get(place).from().number();
+            int to = messages.get(place).to().number();
+            if (to <= group.size()
+                    && among[from]
+                    && among[to]
+                    && (side[from] == side[to] || (oneWay && side[from]))
+                    && group.isUp(to)) {
+                places[count++] = place;
+            }
+        }
+        int writer = walk.hasSlowDisks() ? writer(among) : 0;
+        if (writer > 0 && (count == 0 || dice.below(3) > 0)) {
+            return walk.perform(new Action.Sync(writer));
+        }
+        if (count == 0) {
+            return false;
+        }
+        int place = places[dice.below(100) < mix.reordered ? dice.below(count) : 0];
+        if (dice.below(100) < mix.duplicated) {
+            walk.inflict(Fault.DUPLICATE, meeting(Action.Fate.DUPLICATE, messages, place));
+            if (dice.below(2) == 0) {
+                walk.perform(meeting(Action.Fate.DELIVER, group.messages(), messages.size()));
+            }
+        }
+        return walk.perform(meeting(Action.Fate.DELIVER, messages, place));
+    }
+
+    /** Returns a random node whose disk has work to finish; 0 if there is none. */
+    private int writer(boolean[] among) {
+        int first = dice.below(group.size());
+        for (int step = 0; step < group.size(); step++) {
+            int node = 1 + (first + step) % group.size();
+            if (among[node] && node != stalled && group.node(node).awaitsSync()) {
+                return node;
+            }
+        }
+        return 0;
+    }
+
+    /** Loses one message or all. */
+    void lose() {
+        if (dice.below(3) == 0) {
+            strike(Fault.LOSS, Action.Fate.LOSE);
+        } else {
+            loseAll();
+        }
+    }
+
+    void loseAll() {
+        int lost = group.waiting();
+        if (lost > 0 && walk.perform(new Event.DropAll())) {
+            walk.faults[Fault.LOSS.ordinal()] += lost;
+        }
+    }
+
+    void duplicate() {
+        strike(Fault.DUPLICATE, Action.Fate.DUPLICATE);
+    }
+
+    private void strike(Fault fault, Action.Fate fate) {
+        if (group.waiting() > 0) {
+            walk.inflict(fault, meeting(fate, group.messages(), dice.below(group.waiting())));
+        }
+    }
+
+    private static Event meeting(Action.Fate fate, List<? extends Envelope<?>> messages, int place) {
+        Envelope<?> one = messages.get(place);
+        int which = 1;
+        for (int before = 0; before < place; before++) {
+            Envelope<?> other = messages.get(before);
+            which += other.from().equals(one.from()) && other.to().equals(one.to()) ? 1 : 0;
+        }
+        return new Action.OneMessage(fate, one.from().number(), one.to().number(), which);
+    }
+}

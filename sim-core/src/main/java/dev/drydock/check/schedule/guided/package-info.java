@@ -1,0 +1,5 @@
+/**
+ * Searches for a schedule that breaks a law of any protocol, with random schedules that differ in their faults and
+ * continue from rare states. Start with {@link dev.drydock.check.schedule.guided.GuidedSearch}.
+ */
+package dev.drydock.check.schedule.guided;
