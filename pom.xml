@@ -507,7 +507,7 @@
               </group>
               <group>
                 <title>Public API: test and check</title>
-                <packages>dev.drydock.check:dev.drydock.check.model:dev.drydock.check.schedule:dev.drydock.check.schedule.contract:dev.drydock.engine.node:dev.drydock.junit</packages>
+                <packages>dev.drydock.check:dev.drydock.check.explore:dev.drydock.check.model:dev.drydock.check.schedule:dev.drydock.check.schedule.contract:dev.drydock.engine.node:dev.drydock.junit</packages>
               </group>
               <group>
                 <title>Public API: run a scenario</title>

@@ -69,6 +69,8 @@
             <!-- Searches independent keys in several threads; the answer does not depend on their number. -->
             <exclude>dev/drydock/check/KeySearches.class</exclude>
             <exclude>dev/drydock/check/KeySearches$*.class</exclude>
+            <!-- Searches states in several threads, and reads the fields of laws; the answer does not depend on the threads. -->
+            <exclude>dev/drydock/check/explore/**</exclude>
             <!-- For tests of protocols: compares scripts with files. -->
             <exclude>dev/drydock/check/schedule/ScriptFile.class</exclude>
             <!-- For tests of protocols and policies: prints what a check has tried. -->

@@ -47,7 +47,7 @@ interface NodeStep { node: string, kind: string, from: string | null, title: str
 interface PlayChoice { text: string, command: string, node: string, others: string[] }
 interface GroupPicture extends AnyPicture {
   protocol: string, nanos: number, event: string, steps: NodeStep[], nodes: NodePicture[], messages: Flight[], cuts: number[][],
-  calls: ClientCall[], broken: { law: string, text: string, step: number }[], choices: PlayChoice[],
+  calls: ClientCall[], broken: { law: string, heading: string, text: string, step: number }[], choices: PlayChoice[],
   mistake: { name: string, description: string, rule: string } | null,
 }
 

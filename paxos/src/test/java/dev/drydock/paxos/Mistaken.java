@@ -3,12 +3,18 @@ package dev.drydock.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.RandomSchedule;
+import dev.drydock.check.schedule.guided.Fault;
+import dev.drydock.check.schedule.guided.GuidedSearch;
+import dev.drydock.check.schedule.guided.Limits;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.SeededMistake;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Searches for the law that a mistake breaks. */
@@ -23,6 +29,16 @@ public final class Mistaken {
                 .findFirst()
                 .orElseThrow()
                 .create(options);
+    }
+
+    /** Returns the law that guided schedules find broken by a protocol that takes the place of the provider's. */
+    public static <S, M extends Message, O extends Record> Optional<String> searched(
+            ProtocolProvider<S, M, O> provider, Protocol<S, M> protocol, int members, int schedules) {
+        var mistake = new SeededMistake<S, M, O>("unnamed", "a law", "A mistake.", "A rule.", any -> protocol);
+        Limits limits = Limits.of(members).without(Fault.CORRUPTION);
+        return new GuidedSearch<>(mistake.in(provider), provider.defaults(), limits, 1)
+                .run(schedules)
+                .map(Failure::law);
     }
 
     /** Runs random schedules until a law is broken, which must be this one. The size of the group varies. */

@@ -5,6 +5,7 @@ import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
 import dev.drydock.raft.invariant.ElectionSafety;
 import dev.drydock.raft.invariant.LeaderAppendOnly;
@@ -77,6 +78,11 @@ public final class RaftProvider implements ProtocolProvider<RaftState, RaftMessa
                 new QuorumOverlap(),
                 new SnapshotAgreement(),
                 new StateLaws());
+    }
+
+    @Override
+    public SearchBounds searchBounds() {
+        return SearchBounds.DEFAULTS.with(SearchBounds.Bound.WRITES, 1);
     }
 
     @Override

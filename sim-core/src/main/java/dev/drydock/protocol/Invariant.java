@@ -24,6 +24,15 @@ public interface Invariant<S> {
     }
 
     /**
+     * Returns all that it remembers, for an exhaustive search, which must know when two runs have left it with the same
+     * memory. The search reads the fields of the returned object, and of what they refer to, except {@code transient}
+     * ones. Override this if a field cannot be read, or holds something that makes no difference to later checks.
+     */
+    default Object memory() {
+        return this;
+    }
+
+    /**
      * Checks the state of a node that booted or recovered. Returns a sentence that describes the violation; empty if
      * the invariant holds.
      */

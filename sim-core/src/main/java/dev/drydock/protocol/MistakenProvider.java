@@ -59,6 +59,21 @@ final class MistakenProvider<S, M extends Message, O extends Record> implements 
     }
 
     @Override
+    public SearchBounds searchBounds() {
+        return correct.searchBounds();
+    }
+
+    @Override
+    public List<SearchGoal<S>> searchGoals() {
+        return correct.searchGoals();
+    }
+
+    @Override
+    public long term(S state) {
+        return correct.term(state);
+    }
+
+    @Override
     public boolean administrable() {
         return correct.administrable();
     }

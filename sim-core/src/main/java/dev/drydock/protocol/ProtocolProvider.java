@@ -60,6 +60,24 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
         return List.of();
     }
 
+    /** Returns the bounds of an exhaustive search for which none are given. It should be complete within seconds. */
+    default SearchBounds searchBounds() {
+        return SearchBounds.DEFAULTS;
+    }
+
+    /** Returns the states that an exhaustive search must reach. */
+    default List<SearchGoal<S>> searchGoals() {
+        return List.of();
+    }
+
+    /**
+     * Returns the highest term, or round of a ballot, in a state, for the bound of an exhaustive search. By default it is
+     * 0, and only the terms in {@link Note.RoleChanged} count.
+     */
+    default long term(S state) {
+        return 0;
+    }
+
     /** Returns true if its nodes support {@link Administration}: membership changes and leadership transfers. */
     default boolean administrable() {
         return false;

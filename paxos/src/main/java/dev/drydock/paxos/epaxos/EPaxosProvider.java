@@ -6,6 +6,7 @@ import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
 import java.util.List;
 
@@ -50,6 +51,11 @@ public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxo
     @Override
     public boolean servesAnywhere() {
         return true;
+    }
+
+    @Override
+    public SearchBounds searchBounds() {
+        return SearchBounds.DEFAULTS.with(SearchBounds.Bound.WRITES, 1);
     }
 
     @Override

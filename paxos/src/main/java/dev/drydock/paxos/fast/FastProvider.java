@@ -14,6 +14,7 @@ import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
 import java.util.List;
 
@@ -70,6 +71,11 @@ public final class FastProvider implements ProtocolProvider<FastState, FastMessa
     @Override
     public boolean servesAnywhere() {
         return true;
+    }
+
+    @Override
+    public SearchBounds searchBounds() {
+        return SearchBounds.DEFAULTS.with(SearchBounds.Bound.WRITES, 1).with(SearchBounds.Bound.TIMEOUTS, 1);
     }
 
     @Override

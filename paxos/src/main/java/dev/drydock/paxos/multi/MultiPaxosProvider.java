@@ -17,6 +17,7 @@ import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
 import java.time.Duration;
 import java.util.Collections;
@@ -95,6 +96,11 @@ public final class MultiPaxosProvider
                 : List.of(
                         new Promised(new Ballot(1, 1)),
                         new ChosenValues(1, Collections.nCopies(entries, new Value.NoOp())));
+    }
+
+    @Override
+    public SearchBounds searchBounds() {
+        return SearchBounds.DEFAULTS.with(SearchBounds.Bound.WRITES, 1);
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
 import java.util.List;
 
@@ -63,8 +64,27 @@ public final class SynodProvider implements ProtocolProvider<SynodState, SynodMe
     }
 
     @Override
+    public long term(SynodState state) {
+        long[] highest = {0};
+        state.instances().forEach((slot, instance) -> {
+            long own = instance.proposer()
+                    .map(proposer -> proposer.ballot().round())
+                    .orElse(0L);
+            highest[0] = Math.max(
+                    highest[0],
+                    Math.max(own, instance.acceptor().promisedBallot().round()));
+        });
+        return highest[0];
+    }
+
+    @Override
     public boolean servesAnywhere() {
         return true;
+    }
+
+    @Override
+    public SearchBounds searchBounds() {
+        return SearchBounds.DEFAULTS.with(SearchBounds.Bound.TIMEOUTS, 0);
     }
 
     @Override

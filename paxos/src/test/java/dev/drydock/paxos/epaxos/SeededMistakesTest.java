@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.RandomSchedule;
+import dev.drydock.paxos.Mistaken;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Protocol;
 import java.util.List;
@@ -21,6 +22,37 @@ import org.junit.jupiter.api.Test;
 class SeededMistakesTest {
     private static final int SCHEDULES = 2_000;
     private static final int EVENTS = 800;
+
+    @Test
+    void guidedSchedulesFindAFastQuorumThatIsTooSmall() {
+        assertThat(Mistaken.searched(
+                        new EPaxosProvider(), new Mistakes(EPaxosWords.OPTIONS).fastQuorumTooSmall(), 5, 20_000))
+                .isPresent();
+    }
+
+    @Test
+    void guidedSchedulesFindARecoveryThatIgnoresPreAcceptedCommands() {
+        assertThat(Mistaken.searched(
+                        new EPaxosProvider(),
+                        new Mistakes(EPaxosWords.OPTIONS).recoveryIgnoresPreAccepted(),
+                        3,
+                        20_000))
+                .isPresent();
+    }
+
+    @Test
+    void guidedSchedulesFindARecoveryThatIgnoresConflicts() {
+        assertThat(Mistaken.searched(
+                        new EPaxosProvider(), new Mistakes(EPaxosWords.OPTIONS).recoveryIgnoresConflicts(), 5, 20_000))
+                .isPresent();
+    }
+
+    @Test
+    @Tag("long")
+    void guidedSchedulesFindOneBallotForTwoThings() {
+        assertThat(Mistaken.searched(new EPaxosProvider(), new Mistakes(EPaxosWords.OPTIONS).oneBallot(), 3, 20_000))
+                .isPresent();
+    }
 
     /** Step by step: n1 commits with n2 alone, both crash, and the others never learn of it. */
     @Test

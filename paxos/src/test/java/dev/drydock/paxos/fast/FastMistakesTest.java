@@ -58,6 +58,12 @@ class FastMistakesTest {
                 .anyMatch(violation -> violation.startsWith("Agreement"));
     }
 
+    @Test
+    void guidedSchedulesFindACoordinatorThatPicksAnyValue() {
+        assertThat(Mistaken.searched(new FastProvider(), picksAnotherValueInRecovery(), 5, 20_000))
+                .isPresent();
+    }
+
     /** n2 to n5 accept x, which is chosen; n1, the coordinator, accepts y, receives two votes for x, and recovers. */
     private static List<String> recoverWhileChosen(Protocol<FastState, FastMessage> protocol) {
         Group<FastState, FastMessage> group = FastWords.group(5, protocol);

@@ -9,6 +9,7 @@ import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureProvider;
 import dev.drydock.record.Measures;
 import dev.drydock.record.SectionProvider;
+import dev.drydock.scenario.example.TwoPhaseCommitProvider;
 import dev.drydock.sim.orchestration.OrchestratorProvider;
 import dev.drydock.sim.service.spec.Brokers;
 import dev.drydock.trial.PartProvider;
@@ -198,6 +199,14 @@ public record Protocols(
                 + parts.size()
                 + measureProviders.size()
                 + sections.size();
+    }
+
+    /** Returns all protocols that scripts and searches can use: those of scenarios, and the examples. */
+    public SortedMap<String, ProtocolProvider<?, ?, ?>> withExamples() {
+        SortedMap<String, ProtocolProvider<?, ?, ?>> all = new TreeMap<>(byName);
+        TwoPhaseCommitProvider example = new TwoPhaseCommitProvider();
+        all.putIfAbsent(example.name(), example);
+        return all;
     }
 
     public List<String> names() {

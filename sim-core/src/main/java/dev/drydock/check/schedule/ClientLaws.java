@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  *   <li>Linearizable Writes: a write takes effect after every write that was acknowledged before it was requested.
  * </ul>
  */
-final class ClientLaws {
+public final class ClientLaws {
     private final Map<String, List<String>> order = new TreeMap<>();
     private final Map<String, Integer> acknowledged = new TreeMap<>();
     private final Map<RequestId, Integer> owed =
@@ -39,9 +39,10 @@ final class ClientLaws {
     /** By the text of a write, the requests that asked for it. Several clients may write the same. */
     private final Map<String, List<ClientRequest>> writers = new TreeMap<>();
 
-    private final Consumer<String> violations;
+    private final transient Consumer<String> violations;
 
-    ClientLaws(Consumer<String> violations) {
+    /** Starts to watch a run, and reports each violation as a law and a sentence. */
+    public ClientLaws(Consumer<String> violations) {
         this.violations = violations;
     }
 
@@ -50,8 +51,13 @@ final class ClientLaws {
         return acknowledgedWrites.size();
     }
 
+    /** Whether a write of this client, or of one with a higher number, has been acknowledged. */
+    boolean hasAcknowledged(long firstClient) {
+        return !acknowledgedWrites.isEmpty() && acknowledgedWrites.last().session() >= firstClient;
+    }
+
     /** Records a client's request, which may be a repeated one. */
-    void asked(ClientRequest request) {
+    public void asked(ClientRequest request) {
         if (!(request.command() instanceof Administration)) {
             owed.putIfAbsent(
                     request.id(), acknowledged.getOrDefault(request.command().touches(), 0));
@@ -66,7 +72,7 @@ final class ClientLaws {
 
     /** Records a request that a node is about to apply. One from a prepared journal was never asked for, but counts. */
     @SuppressWarnings("ReferenceEquality") // A repetition has the very command of the first request, whatever its ID.
-    void applying(ClientRequest request) {
+    public void applying(ClientRequest request) {
         List<ClientRequest> same = writers(request);
         if (same.stream().noneMatch(known -> known.equals(request) || known.command() == request.command())) {
             same.add(request);
@@ -80,7 +86,7 @@ final class ClientLaws {
     }
 
     /** Checks the writes of a part in a node's state machine. Those before an index have been checked already. */
-    void applied(NodeId node, String part, List<String> held, int from) {
+    public void applied(NodeId node, String part, List<String> held, int from) {
         List<String> common = order.computeIfAbsent(part, any -> new ArrayList<>());
         for (int place = from; place < held.size(); place++) {
             if (place == common.size()) {
@@ -108,7 +114,7 @@ final class ClientLaws {
     }
 
     /** Checks an answer: the client's request took effect as this write of its part, counted from 1. */
-    void answered(ClientRequest request, int position) {
+    public void answered(ClientRequest request, int position) {
         int before = owed.getOrDefault(request.id(), 0);
         if (request.command().readOnly()) {
             if (position < before) {

@@ -1,12 +1,12 @@
 package dev.drydock.check.schedule;
 
-import java.util.stream.IntStream;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * A schedule that breaks a law, and from which no single action can be removed. Its text is a script for
@@ -74,7 +74,9 @@ public record Counterexample(String law, String violation, List<Action> actions)
         }
 
         List<String> script() {
-            return protocol.isEmpty() ? failure.script("", List.of()) : failure.script(protocol.getFirst(), protocol.subList(1, protocol.size()));
+            return protocol.isEmpty()
+                    ? failure.script("", List.of())
+                    : failure.script(protocol.getFirst(), protocol.subList(1, protocol.size()));
         }
     }
 
@@ -93,9 +95,14 @@ public record Counterexample(String law, String violation, List<Action> actions)
      */
     public static Counterexample shrink(Supplier<? extends Group<?, ?>> groups, List<Action> actions, String law) {
         Group<?, ?> group = groups.get();
-int members = (int) IntStream.rangeClosed(1, group.size()).filter(number -> !group.node(number).spare()).count();
-Failure failure = new Reducer((ofMembers, ofSpares) -> groups.get(), law).reduce(members, group.size() - members, actions).failure();
-return new Counterexample(law, failure.violation(), new Shrunk(failure, group.words().protocolAndOptions()));
+        int members = (int) IntStream.rangeClosed(1, group.size())
+                .filter(number -> !group.node(number).spare())
+                .count();
+        Failure failure = new Reducer((ofMembers, ofSpares) -> groups.get(), law)
+                .reduce(members, group.size() - members, actions)
+                .failure();
+        return new Counterexample(
+                law, failure.violation(), new Shrunk(failure, group.words().protocolAndOptions()));
     }
 
     /**
@@ -116,6 +123,8 @@ return new Counterexample(law, failure.violation(), new Shrunk(failure, group.wo
      */
     @Override
     public String toString() {
-        return actions instanceof Shrunk shrunk ? String.join("\n", shrunk.script()) : String.join("\n", script()) + "\n" + violation;
+        return actions instanceof Shrunk shrunk
+                ? String.join("\n", shrunk.script())
+                : String.join("\n", script()) + "\n" + violation;
     }
 }

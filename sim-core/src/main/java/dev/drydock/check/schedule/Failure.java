@@ -36,17 +36,28 @@ public record Failure(String law, String violation, int members, int spares, Lis
      * @param options of the group, such as {@code preVote=false}
      */
     public List<String> script(String protocol, List<String> options) {
+        String title = "How " + (protocol.isEmpty() ? "the protocol" : protocol)
+                + (isException() ? " throws " : " breaks ") + law;
+        List<String> lines = new ArrayList<>(script(title, protocol, options, members, spares, events));
+        lines.add(1, REGRESSION + law);
+        lines.addAll(comment(violation));
+        lines.add("$ " + (law.equals(FairEnding.LAW) ? "expect progress" : EXPECTATION));
+        return List.copyOf(lines);
+    }
+
+    /** Returns a script of any events, which need not break a law. */
+    public static List<String> script(
+            String title, String protocol, List<String> options, int members, int spares, List<Event> events) {
         List<String> lines = new ArrayList<>();
-        lines.add("# title: How " + (protocol.isEmpty() ? "the protocol" : protocol) + (isException() ? " throws " : " breaks ") + law);
-        lines.add(REGRESSION + law);
-        if (!protocol.isEmpty()) { lines.add("$ protocol " + protocol); }
+        lines.add("# title: " + title);
+        if (!protocol.isEmpty()) {
+            lines.add("$ protocol " + protocol);
+        }
         lines.add(("$ group " + members + " " + String.join(" ", options)).strip());
         for (int spare = 0; spare < spares; spare++) {
             lines.add("$ spare");
         }
-        commands().forEach(command -> lines.add("$ " + command));
-        lines.addAll(comment(violation));
-        lines.add("$ " + EXPECTATION);
+        commands(events).forEach(command -> lines.add("$ " + command));
         return List.copyOf(lines);
     }
 
@@ -60,6 +71,10 @@ public record Failure(String law, String violation, int members, int spares, Lis
      * repeated request is {@code again}.
      */
     public List<String> commands() {
+        return commands(events);
+    }
+
+    private static List<String> commands(List<Event> events) {
         List<ClientRequest> requests = new ArrayList<>();
         List<String> commands = new ArrayList<>();
         for (Event event : events) {

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The state machine of a group: for each part of the state, everything that was written to it, in order. */
-class Ledger implements StateMachine {
+public class Ledger implements StateMachine {
 
     /**
      * The number of writes to the part so far, including the write that is answered.
      *
      * @param text of the answer: the last of them for a read, {@code done} for a write
      */
-    record Count(int writes, String text) implements Result {
+    public record Count(int writes, String text) implements Result {
         @Override
         public int bytes() {
             return 4;
@@ -29,12 +29,12 @@ class Ledger implements StateMachine {
     private final Map<String, List<String>> parts = new TreeMap<>();
 
     /** The writes to each part. */
-    Map<String, List<String>> parts() {
+    public Map<String, List<String>> parts() {
         return parts;
     }
 
     /** The writes to one part, oldest first. */
-    List<String> part(String name) {
+    public List<String> part(String name) {
         return parts.getOrDefault(name, List.of());
     }
 

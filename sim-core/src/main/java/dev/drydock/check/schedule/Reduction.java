@@ -24,6 +24,7 @@ public record Reduction(Failure failure, boolean minimal, boolean nearOtherLaws,
         return (timed
                         ? "The clocks keep the readings that they had. Leave out any other step"
                         : "Leave out any one step")
-                + (nearOtherLaws ? ", and it passes or breaks another law first." : ", and it passes.");
+                + (nearOtherLaws ? ", and it passes or breaks another law first." : ", and it passes.")
+                + (timed ? " A clock that errs beyond the protocol's bound can break a correct lease too." : "");
     }
 }

@@ -26,12 +26,16 @@ final class RegressionScript {
                 perform(line.substring(2).strip());
             }
         }
-        script.group().violations().forEach(violation -> transcript.append(violation).append('\n'));
+        script.group()
+                .violations()
+                .forEach(violation -> transcript.append(violation).append('\n'));
     }
 
     /** Whether a line before the first command marks a script as a regression test. */
     static boolean marks(List<String> lines) {
-        return lines.stream().takeWhile(line -> !line.startsWith("$")).anyMatch(line -> line.startsWith(Failure.REGRESSION));
+        return lines.stream()
+                .takeWhile(line -> !line.startsWith("$"))
+                .anyMatch(line -> line.startsWith(Failure.REGRESSION));
     }
 
     private void perform(String command) {
@@ -58,7 +62,8 @@ final class RegressionScript {
     /** @throws AssertionError if a law broke, or too few commands were possible to tell */
     void verify(String name) {
         if (!script.group().isSound()) {
-            throw new AssertionError(name + " breaks " + script.group().violations().getFirst() + "\n" + transcript);
+            throw new AssertionError(
+                    name + " breaks " + script.group().violations().getFirst() + "\n" + transcript);
         }
         if (commands == 0 || (commands - skipped) * LEAST_SHARE < commands) {
             throw new AssertionError(name + " was not checked: only " + (commands - skipped) + " of its " + commands

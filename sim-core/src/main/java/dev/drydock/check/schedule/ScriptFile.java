@@ -1,11 +1,11 @@
 package dev.drydock.check.schedule;
 
-import java.util.List;
 import dev.drydock.protocol.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 
 /** Keeps scripts with their results in files that reviewers read. */
 public final class ScriptFile {

@@ -70,6 +70,16 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
         defers = machine instanceof KeyValueStore;
     }
 
+    /** Continues after a {@link #reset} as a node whose last write has this number, and which holds nothing back. */
+    public void continueAfter(long write) {
+        written = write;
+    }
+
+    /** Returns the state machine with its sessions, as {@link #restore} takes them. */
+    public Bytes snapshot() {
+        return sessions.snapshot();
+    }
+
     /** Continues with what another node's effects hold: held-back effects, the state machine and its sessions. */
     public void continueFrom(NodeEffects<M> other) {
         held = other.held;

@@ -402,10 +402,15 @@ public final class LongMap<V> {
         return !differ[0];
     }
 
-    /** Uses only the size and the last number. */
+    /** Uses only the size and the last few numbers with their values. */
     @Override
     public int hashCode() {
-        return 31 * size() + Long.hashCode(lastKeyOr(0));
+        long last = lastKeyOr(0);
+        int hash = 31 * size() + Long.hashCode(last);
+        for (long key = last; key >= 0 && key > last - 4; key--) {
+            hash = 31 * hash + Objects.hashCode(find(key));
+        }
+        return hash;
     }
 
     @Override

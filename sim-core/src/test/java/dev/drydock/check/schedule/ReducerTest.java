@@ -43,7 +43,8 @@ class ReducerTest {
         for (int place = first; place < first + reduction.failure().events().size(); place++) {
             List<String> fewer = new ArrayList<>(script);
             fewer.remove(place);
-            assertThat(firstViolation(fewer).map(Reducer::lawOf)
+            assertThat(firstViolation(fewer)
+                            .map(Reducer::lawOf)
                             .filter(law -> law.equals(found.law()) || !reduction.nearOtherLaws()))
                     .as("without line %d of %s", place + 1, script)
                     .isEmpty();
@@ -75,19 +76,25 @@ class ReducerTest {
             return CopiesWords.group(members, Mistake.READS_ANYWHERE);
         };
 
-        assertThat(new Reducer(onlyFive, found.law()).reduce(5, 0, found.events()).failure().members()).isEqualTo(5);
+        assertThat(new Reducer(onlyFive, found.law())
+                        .reduce(5, 0, found.events())
+                        .failure()
+                        .members())
+                .isEqualTo(5);
     }
 
     @Test
     void claimsNothingIfTheBudgetRunsOut() {
         Failure found = failures(Mistake.TRUSTING, 3).findFirst().orElseThrow();
 
-        Reduction reduction = reduce(found, Mistake.TRUSTING, 3L * found.events().size());
+        Reduction reduction =
+                reduce(found, Mistake.TRUSTING, 3L * found.events().size());
 
         assertThat(reduction.minimal()).isFalse();
         assertThat(reduction.claim()).startsWith("The story is shortened but not minimal");
         assertThat(reduction.work()).isLessThanOrEqualTo(5L * found.events().size());
-        assertThat(firstViolation(script(reduction.failure(), Mistake.TRUSTING))).contains(reduction.failure().violation());
+        assertThat(firstViolation(script(reduction.failure(), Mistake.TRUSTING)))
+                .contains(reduction.failure().violation());
     }
 
     @Test
@@ -113,11 +120,13 @@ class ReducerTest {
     @Test
     void aSavedScriptFailsUntilTheProtocolIsMended() throws IOException {
         Mistake mistake = Mistake.EARLY_COPIES;
-        Failure failure = reduce(failures(mistake, 3).findFirst().orElseThrow(), mistake, Reducer.BUDGET).failure();
+        Failure failure = reduce(failures(mistake, 3).findFirst().orElseThrow(), mistake, Reducer.BUDGET)
+                .failure();
         Path broken = Files.write(folder.resolve("broken.txt"), script(failure, mistake));
         Path mended = Files.write(folder.resolve("mended.txt"), script(failure, Mistake.NONE));
 
-        assertThatThrownBy(() -> ScriptFile.verify(new CopiesWords(), broken)).hasMessageContaining("breaks " + failure.violation());
+        assertThatThrownBy(() -> ScriptFile.verify(new CopiesWords(), broken))
+                .hasMessageContaining("breaks " + failure.violation());
         ScriptFile.verify(new CopiesWords(), mended);
         assertThat(Script.run(new CopiesWords(), Files.readAllLines(mended))).contains("skipped");
     }
@@ -157,7 +166,11 @@ class ReducerTest {
 
     private static Optional<String> firstViolation(List<String> script) {
         try {
-            return Script.run(new CopiesWords(), script).lines().dropWhile(line -> !line.equals("$ " + Failure.EXPECTATION)).skip(1).findFirst();
+            return Script.run(new CopiesWords(), script)
+                    .lines()
+                    .dropWhile(line -> !line.equals("$ " + Failure.EXPECTATION))
+                    .skip(1)
+                    .findFirst();
         } catch (IllegalStateException thrown) {
             return Optional.of(Reducer.lawOf(thrown) + ": " + thrown.getMessage());
         }

@@ -36,9 +36,9 @@ final class Changes {
         }
     }
 
-    private Spaces lastBefore;
-    private Spaces lastAfter;
-    private List<Change> last;
+    private transient Spaces lastBefore;
+    private transient Spaces lastAfter;
+    private transient List<Change> last;
 
     /**
      * Returns what a node knows that it did not know before, or knows differently. Callers must not change the list.

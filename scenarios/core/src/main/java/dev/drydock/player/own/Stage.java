@@ -303,12 +303,14 @@ final class Stage {
 
     private void choose(String name) {
         requireNothing();
-        ProtocolProvider<?, ?, ?> provider = protocols.byName().get(name);
+        ProtocolProvider<?, ?, ?> provider = protocols.withExamples().get(name);
         if (provider == null) {
             throw new InputException(
                     name.isEmpty()
                             ? "`protocol` must name one of " + String.join(", ", protocols.names())
-                            : "there is no protocol '" + name + "'" + Nearest.hint(name, protocols.names()));
+                            : "there is no protocol '" + name + "'"
+                                    + Nearest.hint(
+                                            name, protocols.withExamples().keySet()));
         }
         begin(provider);
     }

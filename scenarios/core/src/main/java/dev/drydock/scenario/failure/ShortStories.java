@@ -1,21 +1,14 @@
 package dev.drydock.scenario.failure;
 
-import dev.drydock.report.wording.Failure;
-import dev.drydock.record.TrialRecord;
-import dev.drydock.check.schedule.Recording;
-import dev.drydock.check.schedule.Reducer;
-import dev.drydock.check.schedule.Reduction;
 import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.ShortStory;
-import dev.drydock.report.wording.Words;
+import dev.drydock.record.TrialRecord;
+import dev.drydock.report.wording.Failure;
 import dev.drydock.scenario.Variant;
-import dev.drydock.scenario.keys.ProtocolOptions;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
-import dev.drydock.sim.cluster.GroupSpec;
-import dev.drydock.sim.cluster.ProtocolSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,24 +1,24 @@
 package dev.drydock.scenario.failure;
 
-import dev.drydock.check.schedule.guided.Limits;
-import dev.drydock.check.schedule.guided.GuidedSearch;
 import dev.drydock.check.schedule.Failure;
-import dev.drydock.scenario.keys.ProtocolOptions;
-import dev.drydock.protocol.InputException;
-import java.lang.reflect.RecordComponent;
-import java.util.function.Predicate;
-import java.util.ArrayList;
-import java.util.Optional;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Words;
+import dev.drydock.check.schedule.guided.GuidedSearch;
+import dev.drydock.check.schedule.guided.Limits;
+import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.TimerName;
+import dev.drydock.scenario.keys.ProtocolOptions;
 import dev.drydock.sim.cluster.ProtocolSpec;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Opens groups of a trial's protocol, whose transcripts show messages as the player does. */
-record StoryGroups<S, M extends Message, O extends Record>(ProtocolSpec<S, M, O> protocol)
+public record StoryGroups<S, M extends Message, O extends Record>(ProtocolSpec<S, M, O> protocol)
         implements Reducer.Groups, Words<S, M> {
 
     /** Returns the options that differ from the defaults, as a script has them. */
@@ -50,8 +50,8 @@ record StoryGroups<S, M extends Message, O extends Record>(ProtocolSpec<S, M, O>
 
     /** Searches random schedules, at most this number, for one that breaks a wanted law. */
     Optional<Failure> search(int members, int spares, int schedules, Predicate<String> wanted) {
-        GuidedSearch<S, M, O> search =
-                new GuidedSearch<>(protocol.provider(), protocol.options(), Limits.of(members).withSpares(spares), 1);
+        GuidedSearch<S, M, O> search = new GuidedSearch<>(
+                protocol.provider(), protocol.options(), Limits.of(members).withSpares(spares), 1);
         while (search.coverage().schedules() < schedules) {
             Optional<Failure> found = search.run(schedules - search.coverage().schedules());
             if (found.isEmpty() || wanted.test(found.get().law())) {

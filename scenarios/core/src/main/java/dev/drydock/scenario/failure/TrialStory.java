@@ -75,7 +75,9 @@ final class TrialStory {
             early.filter(groups -> !isShort() && lawsBrokenIn(groups).contains(law))
                     .ifPresent(groups -> reduce(groups, subject + " comes down to %s, if they take snapshots early."));
         }
-        String reason = laws.isEmpty() ? whyNotRepeated() : "reducing " + name + " left " + steps(found.getFirst().steps());
+        String reason = laws.isEmpty()
+                ? whyNotRepeated()
+                : "reducing " + name + " left " + steps(found.getFirst().steps());
         // Clocks must keep the readings of the trial, or a correct lease fails too.
         boolean searches = !isShort() && !trial.recording().readsClocks();
         if (searches) {
@@ -89,7 +91,9 @@ final class TrialStory {
     }
 
     private List<String> lawsBrokenIn(StoryGroups<?, ?, ?> groups) {
-        return obstacle().isPresent() ? List.of() : Reducer.lawsBrokenBy(trial.recording(), groups.open(members, spares));
+        return obstacle().isPresent()
+                ? List.of()
+                : Reducer.lawsBrokenBy(trial.recording(), groups.open(members, spares));
     }
 
     private void reduce(StoryGroups<?, ?, ?> groups, String summary) {
@@ -100,9 +104,11 @@ final class TrialStory {
     private void search(StoryGroups<?, ?, ?> groups, String reason) {
         groups.search(members, spares, SCHEDULES, other -> other.equals(law) || law.equals(Checks.LINEARIZABLE))
                 .ifPresent(failure -> found.add(new Found(
-                        new Reducer(groups, failure.law()).reduce(failure.members(), failure.spares(), failure.events()),
+                        new Reducer(groups, failure.law())
+                                .reduce(failure.members(), failure.spares(), failure.events()),
                         groups,
-                        RunOutcome.capital(reason) + ". A random search found this story of %s, which may have another cause.")));
+                        RunOutcome.capital(reason)
+                                + ". A random search found this story of %s, which may have another cause.")));
     }
 
     private Optional<Found> shortest() {
@@ -126,7 +132,8 @@ final class TrialStory {
         return obstacle()
                 .orElseGet(() -> trial.isCutOff()
                         ? "the first " + steps(RecordedTrial.MOST_EVENTS) + " of " + name + " break no law"
-                        : "the steps of " + name + " break no law in a script, where each request is a short word from a"
+                        : "the steps of " + name
+                                + " break no law in a script, where each request is a short word from a"
                                 + " client of its own");
     }
 

@@ -55,7 +55,7 @@ public final class RecordList {
         List.of(JsonReport.class, LintJson.Problems.class, PlaceJson.Input.class)
                 .forEach(list::visit);
         Protocols all = Protocols.builtIn();
-        all.byName().values().forEach(each -> list.visit(each.defaults().getClass()));
+        all.withExamples().values().forEach(each -> list.visit(each.defaults().getClass()));
         all.policies().values().forEach(each -> list.visit(each.defaults().getClass()));
         all.placements().values().forEach(each -> list.visit(each.defaults().getClass()));
         all.orchestrators().values().forEach(each -> list.visit(each.defaults().getClass()));

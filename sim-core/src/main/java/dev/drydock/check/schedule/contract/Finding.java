@@ -44,6 +44,15 @@ public final class Finding {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 
+    boolean isKept() {
+        return status == Status.HELD;
+    }
+
+    /** Returns the same finding, with something else that was tried. */
+    Finding and(String tried) {
+        return new Finding(status, detail + ", and " + tried);
+    }
+
     Verdict verdict(String name) {
         return new Verdict(name, status, detail);
     }

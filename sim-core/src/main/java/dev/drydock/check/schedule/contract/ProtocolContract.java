@@ -66,7 +66,7 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
     }
 
     /**
-     * Returns the same contract with this number of random schedules for Keeps Its Laws, instead of 2,000. The other
+     * Returns the same contract with this number of plain and of guided schedules for Keeps Its Laws, instead of 2,000. The other
      * checks run a hundredth as many, and at least 12.
      *
      * @throws IllegalArgumentException if the number is less than 1
@@ -80,6 +80,19 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
 
     private int few() {
         return Math.max(FEWEST_OF_OTHERS, schedules / 100);
+    }
+
+    private Finding keepsItsLaws(Odds odds) {
+        Finding plain = subject.search(odds, schedules, EVENTS, any -> subject.protocol());
+        return plain.isKept()
+                ? subject.searchGuided(schedules)
+                        .orElseGet(() -> plain.and(Finding.counted(schedules, "guided schedule")))
+                : plain;
+    }
+
+    /** Returns how often things happen in its plain random schedules, which depends on the timers of the protocol. */
+    public Odds odds() {
+        return subject.odds();
     }
 
     /** Returns the checks. Each is independent of the others. */
@@ -111,7 +124,7 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
                 new ContractCheck(
                         "Keeps Its Laws",
                         "no order of messages, crashes, timers and requests breaks an invariant or linearizability",
-                        () -> subject.search(odds, schedules, EVENTS, any -> subject.protocol())),
+                        () -> keepsItsLaws(odds)),
                 new ContractCheck(
                         "Applies Once", "a write that a client repeats takes effect once", promises::appliesOnce),
                 new ContractCheck(

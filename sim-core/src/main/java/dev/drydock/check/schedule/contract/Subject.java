@@ -1,10 +1,16 @@
 package dev.drydock.check.schedule.contract;
 
 import dev.drydock.check.schedule.Counterexample;
+import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.RandomSchedule;
+import dev.drydock.check.schedule.Reducer;
+import dev.drydock.check.schedule.Reduction;
 import dev.drydock.check.schedule.Words;
+import dev.drydock.check.schedule.guided.Fault;
+import dev.drydock.check.schedule.guided.GuidedSearch;
+import dev.drydock.check.schedule.guided.Limits;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
@@ -24,7 +30,7 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
     private static final int MEMBERS = 3;
 
     /** Transcripts show values as their {@code toString} does. */
-    private record PlainWords<S, M extends Message>() implements Words<S, M> {
+    private record PlainWords<S, M extends Message>(List<String> protocolAndOptions) implements Words<S, M> {
         @Override
         public Group<S, M> open(int members, List<String> options) {
             throw new IllegalArgumentException("a contract check opens its groups itself");
@@ -61,7 +67,7 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
 
     /** Opens a group whose nodes are down. */
     Group<S, M> group(int members, Protocol<S, M> protocol) {
-        return new Group<>(members, protocol, provider.invariants(), new PlainWords<>());
+        return new Group<>(members, protocol, provider.invariants(), new PlainWords<>(List.of(provider.name())));
     }
 
     /**
@@ -98,23 +104,56 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
             int planned = share(schedules, size, sizes);
             for (int seed = 1; seed <= planned || (!tried.isEvidence() && seed <= PATIENCE); seed++) {
                 List<Group<S, M>> opened = new ArrayList<>();
+                int spares = odds.administer() > 0 && provider.administrable() ? 1 : 0;
                 Supplier<Group<S, M>> groups = () -> {
-                    Group<S, M> group = group(size, around.apply(this::protocol));
-                    if (odds.administer() > 0 && provider.administrable()) {
-                        group.addSpare();
-                    }
                     opened.clear();
-                    opened.add(group);
-                    return group;
+                    opened.add(group(size, spares, around.apply(this::protocol)));
+                    return opened.getFirst();
                 };
                 Optional<Counterexample> found = new Counterexample.Search(groups, odds, seed, 1, events).run();
                 if (found.isPresent()) {
-                    return Finding.broken("in a group of " + size + ", after these events:\n" + found.get());
+                    Reducer.Groups any = (members, more) -> group(members, more, around.apply(this::protocol));
+                    return broken(new Reducer(any, found.get().law())
+                            .reduce(size, spares, found.get().actions()));
                 }
                 tried.add(size, opened.get(0));
             }
         }
         return tried.finding("of " + events + " events");
+    }
+
+    /**
+     * Runs guided schedules in a group of the first size, and reduces the first that breaks a law. Corrupt journals and
+     * operators have their own checks.
+     */
+    Optional<Finding> searchGuided(int schedules) {
+        Limits limits = Limits.of(sizes().getFirst()).without(Fault.CORRUPTION, Fault.OPERATOR);
+        GuidedSearch<S, M, O> search = new GuidedSearch<>(provider, options, limits, 1);
+        Reducer.Groups groups = (members, spares) -> group(members, spares, protocol());
+        return search.run(schedules)
+                .map(found -> broken(new Reducer(groups, found.law()).reduce(found.members(), 0, found.events())));
+    }
+
+    private Group<S, M> group(int members, int spares, Protocol<S, M> protocol) {
+        provider.check(options, members);
+        Group<S, M> group = group(members, protocol);
+        for (int spare = 0; spare < spares; spare++) {
+            group.addSpare();
+        }
+        return group;
+    }
+
+    private Finding broken(Reduction reduction) {
+        Failure failure = reduction.failure();
+        List<String> lines = new ArrayList<>();
+        lines.add("in a group of " + failure.members() + ", after these events:");
+        lines.addAll(failure.script(provider.name(), List.of()));
+        lines.add("# " + reduction.claim());
+        lines.add("# To play it, save it as bug.txt: drydock play bug.txt --plugin YOUR.jar");
+        if (!options.equals(provider.defaults())) {
+            lines.add("# First add your options to the line with 'group': " + options);
+        }
+        return Finding.broken(String.join("\n", lines));
     }
 
     /** Gives most schedules to the first size: in a small group, fewer events must coincide to show a mistake. */

@@ -2,8 +2,10 @@ package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Event;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -18,12 +20,15 @@ final class Era {
     private static final int MOST_DOUBLINGS = 5;
 
     private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
-    private final List<Archive> archives = List.of(new Archive(), new Archive(), new Archive());
+    private final Map<Walk.Level, Archive> archives = new EnumMap<>(Walk.Level.class);
     private int left;
 
     /** @param number counts the eras of a search from 1; the first has all faults */
     Era(long number, Set<Fault> allowed, Dice dice) {
         left = SHORTEST << Math.min(MOST_DOUBLINGS, Long.numberOfTrailingZeros(number));
+        for (Walk.Level level : Walk.Level.values()) {
+            archives.put(level, new Archive());
+        }
         for (Fault fault : allowed) {
             int percent = switch (fault) {
                 case LOSS, PARTITION -> 85;
@@ -54,7 +59,7 @@ final class Era {
             return List.of();
         }
         Walk.Level level = choice < 3 ? Walk.Level.STEP : choice < 6 ? Walk.Level.COARSE : Walk.Level.FINE;
-        return archives.get(level.ordinal()).choose(dice);
+        return archives.get(level).choose(dice);
     }
 
     /** Keeps the ways to the signatures of a schedule, up to this number of events. */
@@ -62,7 +67,7 @@ final class Era {
         List<Event> schedule = List.copyOf(walk.events.subList(0, Math.min(longest, walk.events.size())));
         for (Walk.Sighting sighting : walk.sightings) {
             if (sighting.length() <= longest) {
-                archives.get(sighting.level().ordinal()).visit(sighting, schedule);
+                archives.get(sighting.level()).visit(sighting, schedule);
             }
         }
     }

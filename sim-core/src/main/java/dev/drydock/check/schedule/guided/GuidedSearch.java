@@ -168,7 +168,7 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
         events += walk.newEvents();
         writes += walk.newWrites();
         halts += walk.newHalts();
-        faults.replaceAll((fault, count) -> count + walk.faults[fault.ordinal()]);
+        faults.replaceAll((fault, count) -> count + walk.faults.getOrDefault(fault, 0L));
         for (Walk.Sighting sighting : walk.sightings) {
             int bit = (int) (sighting.signature() >>> (Long.SIZE - SIGNATURE_BITS));
             if (sighting.level() == Walk.Level.FINE && !signatures.get(bit)) {

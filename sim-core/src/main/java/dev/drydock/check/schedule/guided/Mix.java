@@ -8,6 +8,7 @@ import java.util.Set;
  * The faults and rates of one schedule. Each draws its own, because a fault that one mistake needs hides another (Groce
  * and others, "Swarm Testing", 2012).
  */
+@SuppressWarnings("EnumOrdinal") // Indexes an array of its own.
 final class Mix {
     /** What a schedule can do next, with its usual weight and the fault that it needs. */
     enum Move {

@@ -15,6 +15,7 @@ import dev.drydock.protocol.Start;
 import java.util.List;
 
 /** Runs a protocol unchanged, and notes what its nodes do in terms that every protocol has. */
+@SuppressWarnings("EnumOrdinal") // Only for hashes, which are never stored.
 final class Observer<S, M extends Message> implements Protocol<S, M> {
 
     /** What a node has done so far. */

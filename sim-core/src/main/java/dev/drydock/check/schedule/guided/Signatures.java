@@ -12,6 +12,7 @@ import java.util.List;
  * Reduces the state of a group to hashes that ignore the names of nodes, the values of commands, and all of a term or an
  * index but its order. Logs and facts come from the protocol's {@link Display}; without one, only from its effects.
  */
+@SuppressWarnings("EnumOrdinal") // Only for hashes, which are never stored.
 final class Signatures<S, M extends Message> {
     private static final int ENTRIES = 24;
     private static final StateView.Window WINDOW = new StateView.Window(1, ENTRIES);

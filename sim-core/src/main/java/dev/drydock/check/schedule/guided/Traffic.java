@@ -145,7 +145,7 @@ final class Traffic {
         int place = places[dice.below(100) < mix.reordered ? dice.below(count) : 0];
         if (dice.below(100) < mix.duplicated) {
             walk.inflict(Fault.DUPLICATE, meeting(Action.Fate.DUPLICATE, messages, place));
-            if (dice.below(2) == 0) {
+            if (dice.below(2) == 0 && group.waiting() > messages.size()) {
                 walk.perform(meeting(Action.Fate.DELIVER, group.messages(), messages.size()));
             }
         }
@@ -176,7 +176,7 @@ final class Traffic {
     void loseAll() {
         int lost = group.waiting();
         if (lost > 0 && walk.perform(new Event.DropAll())) {
-            walk.faults[Fault.LOSS.ordinal()] += lost;
+            walk.faults.merge(Fault.LOSS, (long) lost, Long::sum);
         }
     }
 

@@ -7,7 +7,9 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Message;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One schedule: performs its events on a group, and records them with the signatures that they reach. */
@@ -32,7 +34,7 @@ final class Walk<S, M extends Message> {
     final Observer<S, M> observer;
     final List<Event> events = new ArrayList<>();
     final List<Sighting> sightings = new ArrayList<>();
-    final long[] faults = new long[Fault.values().length];
+    final Map<Fault, Long> faults = new EnumMap<>(Fault.class);
 
     /** The requests so far, without repetitions; the first has session 1. */
     final List<ClientRequest> requests = new ArrayList<>();
@@ -98,7 +100,7 @@ final class Walk<S, M extends Message> {
     }
 
     void count(Fault fault) {
-        faults[fault.ordinal()]++;
+        faults.merge(fault, 1L, Long::sum);
     }
 
     private int actor(Event event) {

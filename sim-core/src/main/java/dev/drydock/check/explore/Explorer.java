@@ -1,0 +1,150 @@
+package dev.drydock.check.explore;
+
+import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.Protocol;
+import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.SearchBounds;
+import dev.drydock.protocol.SearchBounds.Bound;
+import dev.drydock.protocol.SearchBounds.Switch;
+import dev.drydock.protocol.SearchGoal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Searches all states that a group can reach within bounds.
+ *
+ * <pre>{@code
+ * Exploration result = Explorer.of(new MyProvider()).with(bounds).run();
+ * }</pre>
+ *
+ * @param <S> the state of one node
+ * @param <M> the protocol's messages
+ */
+public final class Explorer<S, M extends Message> {
+    final ProtocolProvider<S, M, ?> provider;
+    final Protocol<S, M> protocol;
+    final List<SearchGoal<S>> goals;
+    SearchBounds bounds;
+    int threads = Runtime.getRuntime().availableProcessors();
+    boolean keepsGoing;
+
+    private final IntConsumer checkMembers;
+
+    private Explorer(ProtocolProvider<S, M, ?> provider, Protocol<S, M> protocol, IntConsumer checkMembers) {
+        this.provider = provider;
+        this.protocol = protocol;
+        this.checkMembers = checkMembers;
+        goals = new ArrayList<>(provider.searchGoals());
+        bounds = provider.searchBounds();
+    }
+
+    /** Prepares the search of a protocol with its default options, bounds and goals. */
+    public static <S, M extends Message, O extends Record> Explorer<S, M> of(ProtocolProvider<S, M, O> provider) {
+        return of(provider, provider.defaults());
+    }
+
+    /** Prepares the search of a protocol with these options. */
+    public static <S, M extends Message, O extends Record> Explorer<S, M> of(
+            ProtocolProvider<S, M, O> provider, O options) {
+        return new Explorer<>(provider, provider.create(options), members -> provider.check(options, members));
+    }
+
+    /** Sets the bounds. */
+    public Explorer<S, M> with(SearchBounds chosen) {
+        bounds = chosen;
+        return this;
+    }
+
+    /** Adds a state that must be reached. */
+    public Explorer<S, M> withGoal(SearchGoal<S> goal) {
+        goals.add(goal);
+        return this;
+    }
+
+    /** Sets the number of threads, at least 1, which changes no result. By default, there is one for each processor. */
+    public Explorer<S, M> withThreads(int count) {
+        if (count < 1) {
+            throw new InputException("the number of threads must be at least 1, not " + count);
+        }
+        threads = count;
+        return this;
+    }
+
+    /** Goes on after a violation, to find the shortest one of each law. No schedule continues after its first. */
+    public Explorer<S, M> keepGoing() {
+        keepsGoing = true;
+        return this;
+    }
+
+    /** Searches until it is complete, finds a violation or has filled the memory. */
+    public Exploration run() {
+        return run(progress -> true);
+    }
+
+    /**
+     * Searches as {@link #run()} does.
+     *
+     * @param goesOn is asked after every few thousand states, and ends the search by returning false
+     * @throws InputException if the bounds do not suit the protocol, or it is no function of immutable values
+     */
+    public Exploration run(Predicate<Progress> goesOn) {
+        checkMembers.accept(bounds.get(Bound.MEMBERS));
+        if (!provider.administrable() && bounds.get(Bound.CHANGES) + bounds.get(Bound.SPARES) > 0) {
+            throw new InputException(provider.name() + " cannot change its members, so changes and spares must be 0");
+        }
+        bounds = bounds.with(Switch.PROGRESS, bounds.has(Switch.PROGRESS) && bounds.get(Bound.WRITES) > 0);
+        List<Observer<S>> observers = new ArrayList<>(InvariantObserver.of(provider::invariants));
+        observers.add(new Observer.OfClients<>());
+        Assessment assessment = new Assessment(provider.invariants(), goals, bounds);
+        Symmetry symmetry = symmetry(assessment);
+        while (true) {
+            Findings findings = new Findings();
+            try {
+                return assessment.of(search(observers, symmetry, findings, goesOn), findings, symmetry.size());
+            } catch (Symmetry.Broken broken) {
+                assessment.notFolded("the nodes do not act alike");
+                symmetry = Symmetry.none(bounds.nodes());
+            } catch (Memories.Unsearchable unsearchable) {
+                observers.remove(unsearchable.observer);
+                assessment.unsearchable(unsearchable.observer.names(), unsearchable.getMessage());
+            } catch (OutOfMemoryError full) {
+                return assessment.of(Exploration.End.MEMORY, findings, symmetry.size());
+            }
+        }
+    }
+
+    /** Is a method of its own so that nothing refers to the tables when it has thrown. */
+    private Exploration.End search(
+            List<Observer<S>> observers, Symmetry symmetry, Findings findings, Predicate<Progress> goesOn) {
+        try (Search<S, M> search = new Search<>(this, observers, symmetry, findings)) {
+            return search.run(goesOn);
+        }
+    }
+
+    /** Takes nodes for interchangeable if they start alike. The search finds out whether they stay so. */
+    private Symmetry symmetry(Assessment assessment) {
+        Symmetry none = Symmetry.none(bounds.nodes());
+        if (!bounds.has(Switch.FOLD)) {
+            assessment.notFolded("folding is off");
+            return none;
+        }
+        Nodes<S, M> nodes = new Nodes<>(provider, protocol, bounds, none);
+        List<List<?>> classes = new ArrayList<>();
+        for (int number = 1; number <= bounds.nodes(); number++) {
+            Transition<S> boot = nodes.boot(number);
+            NodeValue<S> value = nodes.node(boot.to).value;
+            classes.add(
+                    Arrays.asList(number <= bounds.get(Bound.MEMBERS), value.timers(), value.role(), boot.sent.length));
+        }
+        long count = Symmetry.count(classes);
+        if (count == 1 || count > Symmetry.MAX_RENAMINGS) {
+            assessment.notFolded(count == 1 ? "no two nodes start alike" : "more than six nodes are alike");
+            return none;
+        }
+        return new Symmetry(classes);
+    }
+}

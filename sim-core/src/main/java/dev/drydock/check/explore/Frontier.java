@@ -1,0 +1,53 @@
+package dev.drydock.check.explore;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The states of one pass: fingerprints and paths of all, and those that wait to be expanded in full. */
+final class Frontier {
+    private static final int BLOCK = 256;
+
+    final Seen seen = new Seen();
+    final Paths paths = new Paths();
+
+    /** No block has states of two depths. */
+    private final Deque<States> blocks = new ArrayDeque<>();
+    /** The latest states, which do not fill a block yet. */
+    private final States open = new States();
+
+    private long taken;
+
+    /** Adds a state with the move that led to it, and returns true, unless it has been seen. */
+    boolean add(int[] numbers, int start, int length, long print, int parent, int move) {
+        if (!seen.add(print)) {
+            return false;
+        }
+        paths.add(parent, move);
+        open.add(numbers, start, length);
+        if (open.size() == BLOCK) {
+            endLevel();
+        }
+        return true;
+    }
+
+    /** Lets the next state begin a block. */
+    void endLevel() {
+        if (open.size() > 0) {
+            blocks.addLast(open.packed(paths.size() - open.size()));
+            open.clear();
+        }
+    }
+
+    int blocks() {
+        return blocks.size();
+    }
+
+    States take() {
+        taken += blocks.getFirst().size();
+        return blocks.removeFirst();
+    }
+
+    long waiting() {
+        return paths.size() - taken;
+    }
+}

@@ -1,0 +1,174 @@
+package dev.drydock.check.explore;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Numbers what all laws together remember, and checks them at each step. Negative numbers are broken laws. */
+final class Laws<S> {
+
+    /** The memory of each observer. */
+    private static final class Joint extends Numbered {
+        private final int[] parts;
+
+        Joint(List<Integer> parts) {
+            this.parts = parts.stream().mapToInt(Integer::intValue).toArray();
+        }
+    }
+
+    private final Nodes<S, ?> nodes;
+    private final List<Memories<S>> all = new ArrayList<>();
+    private final List<String> broken = new ArrayList<>();
+    private final Table<List<Integer>, Joint> joints = new Table<>();
+    private final StepCache jointSteps = new StepCache(19);
+    /** By the memory of one observer, times their number, plus its index. */
+    private final StepCache ownSteps = new StepCache(19);
+    /** By step and 0, one bit for each observer that looks at it. Those beyond the 30th share its bit. */
+    private final StepCache lookers = new StepCache(17);
+    /** The bits of the observers that have looked at a step. */
+    private int exercised;
+
+    Laws(List<Observer<S>> observers, Nodes<S, ?> nodes) {
+        this.nodes = nodes;
+        observers.forEach(observer -> all.add(new Memories<>(observer, nodes, broken)));
+    }
+
+    static int number(List<String> broken, String law) {
+        if (!broken.contains(law)) {
+            broken.add(law);
+        }
+        return -1 - broken.indexOf(law);
+    }
+
+    /** Returns the name of a broken law. */
+    String name(int number) {
+        synchronized (nodes.lock) {
+            return broken.get(-1 - number);
+        }
+    }
+
+    /** Returns the memory after the nodes' first steps. */
+    int begin(List<Transition<S>> boots) {
+        List<Sight<S>> starts = new ArrayList<>();
+        for (Transition<S> boot : boots) {
+            if (boot.thrown != null) {
+                return number(broken, boot.thrown);
+            }
+            starts.addAll(boot.sights);
+        }
+        int[] parts = all.stream().mapToInt(memories -> memories.begin(starts)).toArray();
+        return Arrays.stream(parts).filter(part -> part < 0).findFirst().orElseGet(() -> joint(parts));
+    }
+
+    /** Returns the memory after a step. */
+    int after(int memory, Transition<S> step) {
+        int known = jointSteps.get(memory, step.id);
+        if (known == StepCache.UNKNOWN) {
+            known = compute(memory, step);
+            jointSteps.put(memory, step.id, known);
+        }
+        return known;
+    }
+
+    private int compute(int memory, Transition<S> step) {
+        if (step.thrown != null) {
+            synchronized (nodes.lock) {
+                return number(broken, step.thrown);
+            }
+        }
+        int[] before = joints.get(memory).parts;
+        int[] parts = before.clone();
+        int looking = lookers(step);
+        for (int place = 0; place < parts.length; place++) {
+            if ((looking & bit(place)) != 0) {
+                parts[place] = after(place, parts[place], step);
+                if (parts[place] < 0) {
+                    return parts[place];
+                }
+            }
+        }
+        return Arrays.equals(parts, before) ? memory : joint(parts);
+    }
+
+    private int after(int place, int memory, Transition<S> step) {
+        int key = memory * all.size() + place;
+        int known = ownSteps.get(key, step.id);
+        if (known == StepCache.UNKNOWN) {
+            synchronized (nodes.lock) {
+                known = all.get(place).after(memory, step);
+            }
+            ownSteps.put(key, step.id, known);
+        }
+        return known;
+    }
+
+    private int lookers(Transition<S> step) {
+        int looking = lookers.get(step.id, 0);
+        if (looking == StepCache.UNKNOWN) {
+            synchronized (nodes.lock) {
+                looking = 0;
+                for (int renaming = 0; renaming < nodes.symmetry.size(); renaming++) {
+                    for (Sight<S> sight : nodes.image(step, renaming).sights) {
+                        for (int place = 0; place < all.size(); place++) {
+                            looking |= all.get(place).observer.looksAt(sight) ? bit(place) : 0;
+                        }
+                    }
+                }
+                exercised |= step.stimulus == nodes.restart.id ? 0 : looking;
+            }
+            lookers.put(step.id, 0, looking);
+        }
+        return looking;
+    }
+
+    private static int bit(int place) {
+        return 1 << Math.min(place, 30);
+    }
+
+    private int joint(int[] parts) {
+        synchronized (nodes.lock) {
+            Joint joint = image(parts, 0);
+            if (joint.images == null) {
+                nodes.symmetry.link(renaming -> image(parts, renaming));
+            }
+            return joint.id;
+        }
+    }
+
+    private Joint image(int[] parts, int renaming) {
+        List<Integer> key = new ArrayList<>(parts.length);
+        for (int place = 0; place < parts.length; place++) {
+            key.add(all.get(place).image(parts[place], renaming));
+        }
+        return joints.intern(key, Joint::new);
+    }
+
+    /** Returns the memory that the laws would have if the nodes had other names. */
+    int image(int memory, int renaming) {
+        return renaming == 0 ? memory : joints.get(memory).images[renaming];
+    }
+
+    /** Throws {@link Memories.Unsearchable} if a law has remembered something outside its instance. */
+    void checkSeparate() {
+        for (Memories<S> memories : all) {
+            if (memories.observer.remembersElsewhere()) {
+                throw new Memories.Unsearchable(
+                        memories.observer,
+                        "it remembers in a static field, or in an object that all its instances share; invariants() must"
+                                + " return new instances, each with a memory of its own");
+            }
+        }
+    }
+
+    /** The names of the laws that no step has concerned. */
+    List<String> idle() {
+        synchronized (nodes.lock) {
+            return IntStream.range(0, all.size())
+                    .filter(place -> (exercised & bit(place)) == 0)
+                    .mapToObj(place -> all.get(place).observer.names())
+                    .flatMap(List::stream)
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,322 @@
+package dev.drydock.check.explore;
+
+import dev.drydock.check.schedule.Envelope;
+import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.Ledger;
+import dev.drydock.engine.node.NodeEffects;
+import dev.drydock.engine.node.NodeWorld;
+import dev.drydock.protocol.Bytes;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.Command;
+import dev.drydock.protocol.Input;
+import dev.drydock.protocol.JournalRecord;
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Note;
+import dev.drydock.protocol.Protocol;
+import dev.drydock.protocol.Reply;
+import dev.drydock.protocol.RequestId;
+import dev.drydock.protocol.Result;
+import dev.drydock.protocol.Role;
+import dev.drydock.protocol.Start;
+import dev.drydock.protocol.TimerName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Lets a node that is given as a value react to one cause, exactly as a node of a {@link Group} does. Its clock always
+ * shows 0, as in a script that lets no time pass.
+ */
+final class NodeStep<S, M extends Message> implements NodeWorld<M> {
+    private static final int ENDLESS = 10_000;
+
+    /** The things that a step can do, as bits. */
+    static final int APPLIES = 1;
+
+    static final int ACKNOWLEDGES_WRITE = 1 << 1;
+    static final int ANSWERS_READ = 1 << 2;
+    static final int READS_CLOCK = 1 << 3;
+    static final int HALTS = 1 << 4;
+
+    final List<Envelope<?>> sent = new ArrayList<>();
+    final List<Sight<S>> sights = new ArrayList<>();
+    /** The requests that it has answered with a result. */
+    final List<RequestId> answered = new ArrayList<>();
+
+    int deeds;
+    /** The highest term that it has reported. */
+    long term;
+
+    private final Protocol<S, M> protocol;
+    private final List<NodeId> members;
+    private final boolean slowDisks;
+    private final NodeId id;
+    private final NodeEffects<M> gate = new NodeEffects<>(this);
+    private final SortedSet<TimerName> timers = new TreeSet<>(Comparator.comparingInt(TimerName::ordinal));
+    private final List<NodeValue.Write> writes;
+    private final List<Input<?>> ready;
+    private S state;
+    private Role role;
+    private Bytes store;
+    private boolean storeChanged;
+    private NodeValue.Disk disk;
+    /** Number of writes that have finished in this step. */
+    private int done;
+    /** The index of the write whose effects the gate is handing over; -1 while it carries effects out. */
+    private int holding = -1;
+
+    /** A state machine that shows its content to the laws of clients. */
+    private final class Machine extends Ledger {
+        /** False while it gets the content that it had before this step. */
+        private boolean watched;
+
+        @Override
+        public Result apply(Command command) {
+            Result result = super.apply(command);
+            show(command.touches(), part(command.touches()).size() - 1);
+            return result;
+        }
+
+        @Override
+        public void restore(Bytes snapshot) {
+            super.restore(snapshot);
+            if (watched) {
+                storeChanged = true;
+                parts().keySet().forEach(part -> show(part, 0));
+            }
+        }
+
+        private void show(String part, int from) {
+            List<String> held = List.copyOf(part(part));
+            NodeId node = id;
+            sights.add(new Sight.OfClients<>(laws -> laws.applied(node, part, held, from)));
+        }
+    }
+
+    NodeStep(Protocol<S, M> protocol, List<NodeId> members, boolean slowDisks, NodeValue<S> node) {
+        this.protocol = protocol;
+        this.members = members;
+        this.slowDisks = slowDisks;
+        id = new NodeId(node.number());
+        state = node.state();
+        role = node.role();
+        store = node.store();
+        disk = node.disk();
+        timers.addAll(node.timers());
+        writes = new ArrayList<>(node.writes());
+        ready = new ArrayList<>(node.ready());
+        resetGate();
+        gate.continueAfter(writes.size());
+    }
+
+    private void resetGate() {
+        Machine machine = new Machine();
+        gate.reset(machine);
+        if (store != null) {
+            gate.restore(store);
+        }
+        machine.watched = true;
+    }
+
+    /** Returns the node after the cause; throws what the protocol throws. */
+    NodeValue<S> take(Stimulus.Cause cause) {
+        switch (cause) {
+            case Stimulus.Arrival(Envelope<?> envelope) ->
+                step(new Input.Receive<>(envelope.from(), envelope.message()));
+            case Stimulus.Timeout(TimerName timer) -> {
+                timers.remove(timer);
+                step(new Input.Timeout<>(timer));
+            }
+            case Stimulus.Request(ClientRequest request) -> {
+                sights.add(new Sight.OfClients<>(laws -> laws.asked(request)));
+                step(new Input.Request<>(request));
+            }
+            case Stimulus.Corruption(int kept) -> {
+                disk = new NodeValue.Disk(List.copyOf(disk.records().subList(0, kept)), Start.Condition.CORRUPT);
+                restart();
+            }
+            case Stimulus.Plain plain -> {
+                switch (plain) {
+                    case RESTART -> restart();
+                    case SYNC -> sync();
+                    case FORGET_JOURNAL -> {
+                        disk = null;
+                        writes.replaceAll(write -> new NodeValue.Write(List.of(), false, write.held()));
+                    }
+                }
+            }
+        }
+        return new NodeValue<>(
+                id.number(),
+                state,
+                role,
+                List.copyOf(timers),
+                storeChanged ? gate.snapshot() : store,
+                disk,
+                List.copyOf(writes),
+                List.copyOf(ready));
+    }
+
+    private void restart() {
+        crash();
+        state = protocol.start(new Start(id, members, disk.records(), disk.condition()), gate);
+        Objects.requireNonNull(state, "start must return a state, not null");
+        if (disk.condition() != Start.Condition.CORRUPT || !gate.halts()) {
+            sights.add(new Sight.Started<>(id, state));
+        }
+        settle();
+    }
+
+    private void crash() {
+        state = null;
+        role = null;
+        store = null;
+        storeChanged = false;
+        done += writes.size();
+        writes.clear();
+        ready.clear();
+        timers.clear();
+        resetGate();
+    }
+
+    @SuppressWarnings({"unchecked", "ReferenceEquality"
+    }) // Only this protocol sends; a step may return its state itself.
+    private void step(Input<?> input) {
+        S before = state;
+        if (before != null) {
+            state = Objects.requireNonNull(
+                    protocol.step(before, (Input<M>) input, gate), "step must return a state, not null");
+            if (state != before) {
+                sights.add(new Sight.Stepped<>(id, before, state));
+            }
+            settle();
+        }
+    }
+
+    private void settle() {
+        if (gate.endStep() != null) {
+            deeds |= HALTS;
+            crash();
+            return;
+        }
+        for (holding = 0; holding < writes.size(); holding++) {
+            gate.release(done + holding + 1L);
+        }
+        holding = -1;
+        for (int guard = 0; !slowDisks && !(writes.isEmpty() && ready.isEmpty()); guard++) {
+            if (guard > ENDLESS) {
+                throw new IllegalStateException(id + " never settles");
+            }
+            sync();
+        }
+    }
+
+    private void sync() {
+        if (!writes.isEmpty()) {
+            NodeValue.Write oldest = writes.removeFirst();
+            done++;
+            disk = disk == null ? null : disk.after(oldest);
+            oldest.held().forEach(this::carryOut);
+        }
+        List<Input<?>> inputs = new ArrayList<>(ready);
+        ready.clear();
+        inputs.sort(Comparator.comparing(input -> !(input instanceof Input.Persisted<?>)));
+        inputs.forEach(this::step);
+    }
+
+    private void carryOut(NodeValue.Held effect) {
+        if (holding >= 0) {
+            writes.set(holding, writes.get(holding).holding(effect));
+            return;
+        }
+        switch (effect) {
+            case NodeValue.Send(Envelope<?> envelope) -> sent.add(envelope);
+            case NodeValue.Follow(Input<?> input) -> ready.add(input);
+            case NodeValue.Answer(ClientRequest request, int seen) -> {
+                deeds |= request.command().readOnly() ? ANSWERS_READ : ACKNOWLEDGES_WRITE;
+                answered.add(request.id());
+                sights.add(new Sight.OfClients<>(laws -> laws.answered(request, seen)));
+            }
+        }
+    }
+
+    private long write(List<JournalRecord> records, boolean replacesAll) {
+        writes.add(
+                disk == null
+                        ? new NodeValue.Write(List.of(), false, List.of())
+                        : new NodeValue.Write(List.copyOf(records), replacesAll, List.of()));
+        return (long) done + writes.size();
+    }
+
+    @Override
+    public long append(JournalRecord record) {
+        return write(List.of(record), false);
+    }
+
+    @Override
+    public long replace(List<JournalRecord> records) {
+        return write(records, true);
+    }
+
+    @Override
+    public long durable() {
+        return done;
+    }
+
+    @Override
+    public void send(NodeId to, M message) {
+        carryOut(new NodeValue.Send(new Envelope<>(id, to, message)));
+    }
+
+    @Override
+    public void reply(RequestId request, Reply reply) {
+        // No law looks at redirections and refusals.
+    }
+
+    @Override
+    public void answer(ClientRequest request, Result result) {
+        if (result instanceof Ledger.Count count) {
+            carryOut(new NodeValue.Answer(request, count.writes()));
+        }
+    }
+
+    @Override
+    public void follow(Input<M> input) {
+        carryOut(new NodeValue.Follow(input));
+    }
+
+    @Override
+    public void readClock() {
+        deeds |= READS_CLOCK;
+        ready.add(new Input.ClockReading<>(0));
+    }
+
+    @Override
+    public void setTimer(TimerName timer, long minNanos, long maxNanos) {
+        timers.add(timer);
+    }
+
+    @Override
+    public void cancelTimer(TimerName timer) {
+        timers.remove(timer);
+    }
+
+    @Override
+    public void applying(long index, ClientRequest request) {
+        deeds |= APPLIES;
+        storeChanged = true;
+        sights.add(new Sight.OfClients<>(laws -> laws.applying(request)));
+    }
+
+    @Override
+    public void note(Note note) {
+        if (note instanceof Note.RoleChanged changed) {
+            role = changed.role();
+            term = Math.max(term, changed.term());
+        }
+    }
+}

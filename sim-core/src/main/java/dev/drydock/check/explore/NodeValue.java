@@ -1,0 +1,77 @@
+package dev.drydock.check.explore;
+
+import dev.drydock.check.schedule.Envelope;
+import dev.drydock.protocol.Bytes;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.Input;
+import dev.drydock.protocol.JournalRecord;
+import dev.drydock.protocol.Role;
+import dev.drydock.protocol.Start;
+import dev.drydock.protocol.TimerName;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * All that one node has, as a value.
+ *
+ * @param state of the protocol; null while the node is down
+ * @param role the latest that it has reported; null if there is none
+ * @param timers those that are set, in the protocol's order
+ * @param store the state machine and its sessions; null before the first command
+ * @param disk null if the node cannot crash any more
+ * @param writes the unfinished ones, oldest first
+ * @param ready inputs that wait for the next sync, but for no write
+ */
+record NodeValue<S>(
+        int number,
+        S state,
+        Role role,
+        List<TimerName> timers,
+        Bytes store,
+        Disk disk,
+        List<Write> writes,
+        List<Input<?>> ready) {
+
+    /** What the next start finds. */
+    record Disk(List<JournalRecord> records, Start.Condition condition) {
+        static final Disk EMPTY = new Disk(List.of(), Start.Condition.INTACT);
+
+        Disk after(Write write) {
+            List<JournalRecord> all = new ArrayList<>(write.replacesAll() ? List.of() : records);
+            all.addAll(write.records());
+            return new Disk(List.copyOf(all), Start.Condition.INTACT);
+        }
+    }
+
+    /** An unfinished write, and the effects that are held back until it is durable. */
+    record Write(List<JournalRecord> records, boolean replacesAll, List<Held> held) {
+        Write holding(Held effect) {
+            List<Held> more = new ArrayList<>(held);
+            more.add(effect);
+            return new Write(records, replacesAll, List.copyOf(more));
+        }
+    }
+
+    /** An effect that may have to wait for the disk. */
+    sealed interface Held {}
+
+    record Send(Envelope<?> envelope) implements Held {}
+
+    /** An answer to a client, which has seen this number of writes. */
+    record Answer(ClientRequest request, int writes) implements Held {}
+
+    record Follow(Input<?> input) implements Held {}
+
+    /** Returns a node that has never started. */
+    static <S> NodeValue<S> fresh(int number) {
+        return new NodeValue<>(number, null, null, List.of(), null, Disk.EMPTY, List.of(), List.of());
+    }
+
+    boolean isUp() {
+        return state != null;
+    }
+
+    boolean awaitsSync() {
+        return !writes.isEmpty() || !ready.isEmpty();
+    }
+}

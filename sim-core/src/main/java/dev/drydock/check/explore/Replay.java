@@ -1,0 +1,199 @@
+package dev.drydock.check.explore;
+
+import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Envelope;
+import dev.drydock.check.schedule.Event;
+import dev.drydock.check.schedule.Failure;
+import dev.drydock.check.schedule.FairEnding;
+import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.Words;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.Invariant;
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.SearchBounds.Bound;
+import dev.drydock.protocol.SearchBounds.Switch;
+import dev.drydock.protocol.TimerName;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Turns moves into events, and performs them in a {@link Group}. So whatever the search reports has also happened
+ * without its numbers, fingerprints and reductions.
+ */
+final class Replay<S, M extends Message> {
+
+    private record Move(int node, Stimulus stimulus, boolean readsClock) {}
+
+    private final Explorer<S, M> task;
+    private final Set<String> searched = new HashSet<>();
+    private final Nodes<S, M> nodes;
+    private final Moves<S> moves;
+
+    Replay(Explorer<S, M> task, List<Observer<S>> observers, Nodes<S, M> nodes, Moves<S> moves) {
+        this.task = task;
+        this.nodes = nodes;
+        this.moves = moves;
+        observers.forEach(observer -> searched.addAll(observer.names()));
+    }
+
+    /** Returns the events of these moves, with renamed nodes. */
+    Exploration.Way way(List<Integer> numbers, int renaming) {
+        List<Event> events = new ArrayList<>();
+        perform(moves(numbers, renaming), group(), events);
+        return new Exploration.Way(numbers.size(), events);
+    }
+
+    /** Returns the violation of a law by the last of these moves. */
+    Exploration.Violation violation(String law, List<Integer> numbers) {
+        List<Move> way = moves(numbers, 0);
+        List<Event> events = new ArrayList<>();
+        Group<S, M> group = group();
+        List<String> broken = new ArrayList<>();
+        try {
+            perform(way, group, events);
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
+            broken.add(thrown.getClass().getSimpleName() + ": " + thrown.getMessage());
+        }
+        broken.addAll(group.violations());
+        String violation = broken.stream()
+                .filter(each -> each.startsWith(law + ":"))
+                .findFirst()
+                .orElseThrow(() -> new InputException("this protocol cannot be searched: a schedule broke " + law
+                        + ", but not when it was repeated; the protocol and its laws must be deterministic, states must"
+                        + " be immutable, and a law must keep its memory in fields that are not transient"));
+        return violation(law, violation, way, events);
+    }
+
+    /**
+     * Tries an ending with real durations after these moves, and returns a violation if it makes no progress. The group
+     * checks no law there, since it is beyond the bounds.
+     */
+    Optional<Exploration.Violation> stuck(List<Integer> numbers) {
+        List<Move> way = moves(numbers, 0);
+        List<Event> events = new ArrayList<>();
+        Group<S, M> group = group();
+        perform(way, group, events);
+        perform(new Event.DropAll(), group, events);
+        String how;
+        try {
+            if (FairEnding.acknowledgesWrite(group)) {
+                return Optional.empty();
+            }
+            how = FairEnding.NO_PROGRESS;
+        } catch (RuntimeException thrown) {
+            how = "once all nodes run and no message is lost, the group fails with " + thrown;
+        }
+        return Optional.of(violation(Exploration.PROGRESS, Exploration.PROGRESS + ": " + how, way, events));
+    }
+
+    private Exploration.Violation violation(String law, String text, List<Move> way, List<Event> events) {
+        Failure failure = new Failure(law, text, task.bounds.get(Bound.MEMBERS), task.bounds.get(Bound.SPARES), events);
+        return new Exploration.Violation(failure, way.size(), way.stream().anyMatch(Move::readsClock));
+    }
+
+    private List<Move> moves(List<Integer> numbers, int renaming) {
+        List<Move> way = new ArrayList<>();
+        moves.begin();
+        int[][] state = {Arrays.copyOf(moves.next, moves.length)};
+        for (int wanted : numbers) {
+            moves.visit(state[0], 0, state[0].length, () -> {
+                if (moves.number == wanted) {
+                    state[0] = Arrays.copyOf(moves.next, moves.length);
+                    way.add(new Move(
+                            nodes.symmetry.rename(renaming, moves.node),
+                            nodes.image(nodes.stimulus(moves.step.stimulus), renaming),
+                            moves.step.does(NodeStep.READS_CLOCK)));
+                }
+            });
+        }
+        return way;
+    }
+
+    private Group<S, M> group() {
+        List<Invariant<S>> laws = task.provider.invariants().stream()
+                .filter(law -> searched.contains(law.name()))
+                .toList();
+        Words<S, M> words = new Words<>() {
+            @Override
+            public Group<S, M> open(int members, List<String> options) {
+                return new Group<>(members, task.protocol, laws, this);
+            }
+
+            @Override
+            public List<TimerName> timers() {
+                return List.of();
+            }
+        };
+        Group<S, M> group = words.open(task.bounds.get(Bound.MEMBERS), List.of());
+        while (group.size() < task.bounds.nodes()) {
+            group.addSpare();
+        }
+        return group;
+    }
+
+    private void perform(List<Move> way, Group<S, M> group, List<Event> events) {
+        Consumer<Event> happen = event -> perform(event, group, events);
+        if (task.bounds.has(Switch.SLOW_DISKS)) {
+            happen.accept(new Action.SlowDisks());
+        }
+        happen.accept(new Action.StartAll());
+        for (int place = 0; place < way.size(); place++) {
+            int node = way.get(place).node();
+            switch (way.get(place).stimulus.cause) {
+                case Stimulus.Arrival(Envelope<?> envelope) -> {
+                    if (isNeededAgain(way.subList(place, way.size()), group, envelope)) {
+                        happen.accept(on(Action.Fate.DUPLICATE, envelope, group));
+                    }
+                    happen.accept(on(Action.Fate.DELIVER, envelope, group));
+                }
+                case Stimulus.Timeout(TimerName timer) -> happen.accept(new Action.Timeout(node, timer));
+                case Stimulus.Request(ClientRequest request) -> happen.accept(new Action.Ask(node, request));
+                case Stimulus.Corruption(int kept) ->
+                    List.of(new Action.Crash(node), new Event.Corrupt(node, kept), new Action.Start(node))
+                            .forEach(happen);
+                case Stimulus.Plain plain -> {
+                    if (plain == Stimulus.Plain.SYNC) {
+                        happen.accept(new Action.Sync(node));
+                    } else {
+                        List.of(new Action.Crash(node), new Action.Start(node)).forEach(happen);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Keeps an event unless it does nothing, such as the crash of a node that has halted. */
+    private static void perform(Event event, Group<?, ?> group, List<Event> events) {
+        events.add(event);
+        if (!event.perform(group)) {
+            events.removeLast();
+        }
+    }
+
+    /** Whether a message that arrives now must be duplicated for a later move. */
+    private boolean isNeededAgain(List<Move> rest, Group<S, M> group, Envelope<?> envelope) {
+        Stimulus own = rest.getFirst().stimulus();
+        return task.bounds.get(Bound.DUPLICATES) > 0
+                && Collections.frequency(group.messages(), envelope) == 1
+                && rest.stream().skip(1).anyMatch(move -> move.stimulus().id == own.id);
+    }
+
+    private static Action on(Action.Fate fate, Envelope<?> envelope, Group<?, ?> group) {
+        int which = 1;
+        for (Envelope<?> each : group.messages()) {
+            if (each.equals(envelope)) {
+                break;
+            }
+            which += each.from().equals(envelope.from()) && each.to().equals(envelope.to()) ? 1 : 0;
+        }
+        return new Action.OneMessage(
+                fate, envelope.from().number(), envelope.to().number(), which);
+    }
+}

@@ -1,0 +1,196 @@
+package dev.drydock.check.explore;
+
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.SearchBounds.Bound;
+import dev.drydock.protocol.SearchBounds.Switch;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A breadth-first search, which begins again if {@link Pruning} has taken out a message too early. The threads expand a
+ * batch of states while the set of seen states stays as it is; then one thread adds the successors in order. So the states
+ * have the same order with any number of threads.
+ */
+final class Search<S, M extends Message> implements AutoCloseable {
+    private static final int BLOCKS_IN_BATCH = 32;
+    /** A pass that must be repeated goes on at least to this number of states, to learn more. */
+    private static final int SHORTEST_PASS = 20_000;
+
+    private final Explorer<S, M> task;
+    private final Findings findings;
+    private final Nodes<S, M> nodes;
+    private final Laws<S> laws;
+    private final Pruning<S> pruning;
+    private final Workers<S> workers;
+    private final Replay<S, M> replay;
+    private final Combinations<S, M> combinations;
+    private final List<Worker.Found> found =
+            Stream.generate(Worker.Found::new).limit(BLOCKS_IN_BATCH).toList();
+
+    // Of the current pass.
+    private Frontier frontier;
+    private long steps;
+    private final Set<String> broken = new HashSet<>();
+
+    /** The most states that a pass has had. */
+    private long largest;
+    /** All schedules with up to this number of steps have been checked. */
+    private int checked;
+
+    Search(Explorer<S, M> task, List<Observer<S>> observers, Symmetry symmetry, Findings findings) {
+        this.task = task;
+        this.findings = findings;
+        nodes = new Nodes<>(task.provider, task.protocol, task.bounds, symmetry);
+        laws = new Laws<>(observers, nodes);
+        pruning = new Pruning<>(nodes);
+        Requests requests = new Requests(nodes, task.bounds);
+        Supplier<Moves<S>> moves = () -> new Moves<>(nodes, laws, requests, pruning, task.bounds);
+        workers = new Workers<>(Stream.generate(
+                        () -> new Worker<>(moves.get(), new Prints(nodes, laws, task.bounds.nodes())))
+                .limit(task.threads)
+                .toList());
+        replay = new Replay<>(task, observers, nodes, moves.get());
+        combinations = new Combinations<>(task, nodes, workers, replay, findings);
+    }
+
+    /** Searches until something ends it, and returns what that was. */
+    Exploration.End run(Predicate<Progress> goesOn) {
+        Optional<Exploration.End> end = pass(goesOn);
+        while (end.isEmpty()) {
+            largest = Math.max(largest, frontier.paths.size());
+            pruning.beginAgain();
+            end = pass(goesOn);
+        }
+        if (end.get() == Exploration.End.COMPLETE || end.get() == Exploration.End.DEPTH) {
+            largest = 0;
+            count();
+        }
+        return findings.violations.isEmpty() ? end.get() : Exploration.End.VIOLATION;
+    }
+
+    /** Searches from the first state on. Returns nothing if that must be repeated. */
+    private Optional<Exploration.End> pass(Predicate<Progress> goesOn) {
+        begin();
+        for (int depth = 0; ; depth++) {
+            frontier.endLevel();
+            boolean exact = pruning.check();
+            boolean isOver = frontier.blocks() == 0 || hasFailed();
+            if (isOver || depth == task.bounds.get(Bound.DEPTH)) {
+                // A failure that was found before the first doubt is the shortest.
+                boolean isFinal = exact || (checked >= depth && (hasFailed() || !isOver));
+                return Optional.of(isOver ? Exploration.End.COMPLETE : Exploration.End.DEPTH)
+                        .filter(any -> isFinal);
+            } else if (!exact && frontier.paths.size() > Math.max(SHORTEST_PASS, 2 * largest)) {
+                return Optional.empty();
+            }
+            for (int left = frontier.blocks(); left > 0; left -= BLOCKS_IN_BATCH) {
+                if (hasFailed()) {
+                    return Optional.of(Exploration.End.VIOLATION).filter(any -> exact);
+                } else if (frontier.paths.size() > Paths.MAX_STATES) {
+                    return Optional.of(Exploration.End.MEMORY);
+                } else if (!goesOn.test(findings.progress)) {
+                    return Optional.of(Exploration.End.STOPPED);
+                }
+                expand(Math.min(left, BLOCKS_IN_BATCH));
+                if (exact && left <= BLOCKS_IN_BATCH && frontier.waiting() > 0) {
+                    checked = Math.max(checked, depth + 1);
+                }
+                endBatch();
+            }
+        }
+    }
+
+    private boolean hasFailed() {
+        return !broken.isEmpty() && !task.keepsGoing;
+    }
+
+    private void begin() {
+        frontier = new Frontier();
+        steps = 0;
+        broken.clear();
+        combinations.beginAgain();
+        Worker<S> worker = workers.own();
+        Moves<S> moves = worker.moves;
+        moves.begin();
+        findings.deeds |= moves.deeds;
+        if (moves.next[Moves.MEMORY] < 0) {
+            fail(replay.violation(laws.name(moves.next[Moves.MEMORY]), List.of()));
+        } else {
+            add(moves.next, 0, moves.length, worker.prints.of(moves.next, moves.length), worker.prints.ofNodes, 0);
+            endBatch();
+        }
+    }
+
+    private void expand(int blocks) {
+        List<States> batch = Stream.generate(frontier::take).limit(blocks).toList();
+        workers.run(blocks, (worker, block) -> worker.expand(batch.get(block), frontier.seen, found.get(block)));
+        laws.checkSeparate();
+        for (Worker.Found successors : found.subList(0, blocks)) {
+            for (Worker.Breach breach : successors.breaches) {
+                String law = laws.name(breach.law());
+                if (isWanted(law)) {
+                    List<Integer> way = frontier.paths.to(breach.state());
+                    way.add(breach.move());
+                    fail(replay.violation(law, way));
+                }
+            }
+            States states = successors.states;
+            long[] details = successors.details;
+            for (int state = 0, place = 0; state < states.size(); state++, place += 3) {
+                int start = states.start(state);
+                add(
+                        states.numbers,
+                        start,
+                        states.length(state),
+                        details[place],
+                        details[place + 1],
+                        details[place + 2]);
+            }
+            steps += successors.steps;
+            findings.deeds |= successors.deeds;
+        }
+    }
+
+    private boolean isWanted(String law) {
+        return !hasFailed() && !broken.contains(law);
+    }
+
+    /** Replaces what earlier passes have found. */
+    private void fail(Exploration.Violation violation) {
+        if (broken.isEmpty()) {
+            findings.violations.clear();
+        }
+        broken.add(violation.failure().law());
+        findings.violations.put(violation.failure().law(), violation);
+    }
+
+    private void add(int[] numbers, int start, int length, long print, long ofNodes, long origin) {
+        if (frontier.add(numbers, start, length, print, (int) (origin >>> 32), (int) origin)) {
+            combinations.add(numbers, start, ofNodes, frontier.paths.size() - 1);
+        }
+    }
+
+    private void endBatch() {
+        combinations
+                .check(frontier.paths, task.bounds.has(Switch.PROGRESS) && isWanted(Exploration.PROGRESS))
+                .ifPresent(this::fail);
+        count();
+    }
+
+    private void count() {
+        findings.progress = new Progress(Math.max(largest, frontier.paths.size()), frontier.waiting(), steps, checked);
+        findings.idleLaws = laws.idle();
+        findings.nodeStates = nodes.size();
+        findings.rememberedBytes = frontier.seen.bytes() + frontier.paths.bytes() + combinations.bytes();
+    }
+
+    @Override
+    public void close() {
+        workers.close();
+    }
+}

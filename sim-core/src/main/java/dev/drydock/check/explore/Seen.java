@@ -1,0 +1,71 @@
+package dev.drydock.check.explore;
+
+import java.util.Arrays;
+
+/**
+ * A set of 64-bit fingerprints, in 10 to 20 bytes for each. It is divided into many tables, so that growing needs little
+ * extra memory. Any number of threads may read it while none adds.
+ */
+final class Seen {
+    private static final int TABLE_BITS = 8;
+
+    private final long[][] tables = new long[1 << TABLE_BITS][16];
+    private final int[] sizes = new int[1 << TABLE_BITS];
+
+    /** Spreads a number over all bits: the last step of SplitMix64. */
+    static long mix(long number) {
+        long z = number + 0x9e3779b97f4a7c15L;
+        z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
+        z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
+        return z ^ (z >>> 31);
+    }
+
+    boolean contains(long print) {
+        long[] table = tables[tableOf(print)];
+        return table[slot(table, print)] != 0;
+    }
+
+    /** Adds a fingerprint, and returns true if it is new. */
+    boolean add(long print) {
+        int which = tableOf(print);
+        long[] table = tables[which];
+        int slot = slot(table, print);
+        if (table[slot] != 0) {
+            return false;
+        }
+        table[slot] = stored(print);
+        if (++sizes[which] > table.length - table.length / 5 - 1) {
+            long[] larger = new long[2 * table.length];
+            for (long each : table) {
+                if (each != 0) {
+                    larger[slot(larger, each)] = each;
+                }
+            }
+            tables[which] = larger;
+        }
+        return true;
+    }
+
+    /** The size of its tables. */
+    long bytes() {
+        return Arrays.stream(tables).mapToLong(table -> 8L * table.length).sum();
+    }
+
+    private static int tableOf(long print) {
+        return (int) (print >>> (64 - TABLE_BITS));
+    }
+
+    /** Sets a bit that the table implies, since 0 marks a free slot. */
+    private static long stored(long print) {
+        return print | Long.MIN_VALUE;
+    }
+
+    private static int slot(long[] table, long print) {
+        long wanted = stored(print);
+        int slot = (int) print & (table.length - 1);
+        while (table[slot] != 0 && table[slot] != wanted) {
+            slot = (slot + 1) & (table.length - 1);
+        }
+        return slot;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.drydock.check.explore;
+
+import java.util.List;
+
+/** The step of one node for one stimulus. */
+final class Transition<S> {
+    /** It changes nothing, sends nothing and answers no client. */
+    static final int IDLE = 1 << 8;
+    /** It reaches a term beyond the bound. */
+    static final int BEYOND = 1 << 9;
+    /** It acknowledges the write of an {@link Ending}. */
+    static final int PROGRESSES = 1 << 10;
+    /** It has a term above 0. */
+    static final int HAS_TERM = 1 << 11;
+
+    /** Numbers the steps of a search. */
+    final int id;
+
+    final int stimulus;
+    /** The number of the node's state before it. */
+    final int from;
+
+    final int to;
+    /** The numbers of the messages that it sends. */
+    final int[] sent;
+    /** Bits such as {@link NodeStep#APPLIES}, and those of this class. */
+    final int deeds;
+
+    final List<Sight<S>> sights;
+    /** The simple name of the exception that the protocol threw; otherwise null. */
+    final String thrown;
+
+    // What Pruning knows: it has heard of this step; its message may be missing here; that message can have an effect
+    // later; so it stays in flight.
+    boolean reported;
+    boolean missing;
+    boolean matters;
+    boolean kept;
+
+    Transition(int id, int stimulus, int from, int to, int[] sent, int deeds, List<Sight<S>> sights, String thrown) {
+        this.id = id;
+        this.stimulus = stimulus;
+        this.from = from;
+        this.to = to;
+        this.sent = sent;
+        this.deeds = deeds;
+        this.sights = sights;
+        this.thrown = thrown;
+    }
+
+    boolean does(int deed) {
+        return (deeds & deed) != 0;
+    }
+
+    /** Whether no schedule within the bounds needs it. */
+    boolean isUseless() {
+        return does(IDLE | BEYOND);
+    }
+}

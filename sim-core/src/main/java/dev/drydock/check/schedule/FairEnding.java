@@ -1,0 +1,60 @@
+package dev.drydock.check.schedule;
+
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.Command;
+import dev.drydock.protocol.RequestId;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Lets a group run without faults until a new write is acknowledged: all nodes start, all links work, timers fire in the
+ * order in which they are due, and clients write to the leader, or to each node in turn.
+ */
+public final class FairEnding {
+    /** The name of the law that this must be possible. */
+    public static final String LAW = "Progress";
+    /** What is wrong if that does not happen. */
+    public static final String NO_PROGRESS =
+            "from here on no new write is acknowledged within 10 s, although all nodes run and no message is lost";
+
+    private static final long PATIENCE_NANOS = 10_000_000_000L;
+    /** Timers may be due at once for ever, and then no time passes. */
+    private static final int MAX_ROUNDS = 20_000;
+    /** Without any timer, clients try this often. */
+    private static final int IDLE_ROUNDS = 30;
+    /** Far from the numbers of the clients of a script or a trial. */
+    private static final long FIRST_CLIENT = 1_000_000_000;
+
+    private FairEnding() {}
+
+    /** Returns true if a group that replicates {@link Word}s acknowledges a new write. */
+    public static boolean acknowledgesWrite(Group<?, ?> group) {
+        return acknowledgesWrite(group, Word::write, () -> group.laws().hasAcknowledged(FIRST_CLIENT));
+    }
+
+    /**
+     * Returns true if a group acknowledges a new write.
+     *
+     * @param write returns the command that writes a text
+     * @param acknowledged whether one of the writes since this call has been acknowledged
+     */
+    public static boolean acknowledgesWrite(
+            Group<?, ?> group, Function<String, Command> write, BooleanSupplier acknowledged) {
+        group.mend();
+        group.startAll();
+        long end = group.nowNanos() + PATIENCE_NANOS;
+        int idle = 0;
+        for (int round = 0; round < MAX_ROUNDS && idle < IDLE_ROUNDS && group.nowNanos() < end; round++) {
+            group.settleAll();
+            group.request(
+                    group.leader().orElse(1 + round % group.size()),
+                    new ClientRequest(new RequestId(FIRST_CLIENT + round, 1), write.apply("progress" + round)));
+            group.settleAll();
+            if (acknowledged.getAsBoolean()) {
+                return true;
+            }
+            idle = group.fireNext() ? 0 : idle + 1;
+        }
+        return false;
+    }
+}
