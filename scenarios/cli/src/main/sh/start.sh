@@ -112,7 +112,7 @@ fi
 drydock_kind='-XX:TieredStopAtLevel=4 -XX:+UseParallelGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9
   -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000'
 case "$* " in
-  'run '* | 'compare '* | 'replay '* | 'view '* | 'check '*--timeout*) ;;
+  'run '* | 'compare '* | 'replay '* | 'view '* | 'explore '* | 'check '*--timeout*) ;;
   'check '*)
     drydock_kind='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=2000 -XX:-UsePerfData'
     # Huge pages save page faults in a fresh heap. Java knows this option only on Linux, which needs it only in the mode "madvise".

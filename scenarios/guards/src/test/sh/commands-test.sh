@@ -25,6 +25,14 @@ holds '.properties.faults != null'
 ends 0 drydock completion bash
 prints 'raft-leader-kill'
 
+ends 0 drydock explore two-phase-commit --members 5 --json
+holds '.distinctStates == 8832 and .complete'
+ends 1 drydock explore raft preVote=false mistake=votes-for-stale-logs --save bug.txt
+ends 1 drydock play bug.txt --check
+prints 'Leader Completeness'
+DRYDOCK_OPTS="$DRYDOCK_OPTS -Xmx48m" ends 3 drydock explore raft --timeouts any --quiet
+prints '^Stopped at depth [0-9]+, not complete: the memory is full'
+
 cat >group.yaml <<'YAML'
 scenario: A leader crashes
 duration: 6s

@@ -216,7 +216,7 @@ class ArchitectureTest {
             .whereLayer("live scenario")
             .mayOnlyBeAccessedByLayers("cli")
             .whereLayer("player")
-            .mayOnlyBeAccessedByLayers("cli", "lab", "bench")
+            .mayOnlyBeAccessedByLayers("cli", "lab", "junit", "bench")
             .whereLayer("cli")
             .mayOnlyBeAccessedByLayers("packages")
             .whereLayer("build")

@@ -3,6 +3,7 @@ package dev.drydock.cli;
 import dev.drydock.cli.bench.BenchCommand;
 import dev.drydock.cli.check.CheckCommand;
 import dev.drydock.cli.create.NewCommand;
+import dev.drydock.cli.explore.ExploreCommand;
 import dev.drydock.cli.live.CalibrateCommand;
 import dev.drydock.cli.live.CompareLiveCommand;
 import dev.drydock.cli.live.LiveCommand;
@@ -36,6 +37,7 @@ final class Commands {
             "replay",
             "report",
             "check",
+            "explore",
             "bench",
             "place",
             "validate",
@@ -67,6 +69,7 @@ final class Commands {
             case "replay" -> new ReplayCommand();
             case "report" -> new ReportCommand();
             case "check" -> new CheckCommand();
+            case "explore" -> new ExploreCommand();
             case "bench" -> new BenchCommand();
             case "place" -> new PlaceCommand();
             case "validate" -> new ValidateCommand();

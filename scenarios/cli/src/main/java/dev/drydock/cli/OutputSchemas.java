@@ -2,6 +2,7 @@ package dev.drydock.cli;
 
 import dev.drydock.cli.bench.BenchHistoryJson;
 import dev.drydock.cli.check.CheckJson;
+import dev.drydock.cli.explore.ExploreJson;
 import dev.drydock.cli.manifest.ImportJson;
 import dev.drydock.cli.play.homework.HomeworkJson;
 import dev.drydock.cli.play.homework.LessonJson;
@@ -37,6 +38,7 @@ final class OutputSchemas {
         all.put("rollout", List.of(JsonReport.class, ChangeJson.class, PlacedJson.class));
         all.put("report", List.of(JsonReport.class));
         all.put("check", List.of(CheckJson.class));
+        all.put("explore", List.of(ExploreJson.class));
         all.put("bench", List.of(ResultJson.Line.class, BenchHistoryJson.class));
         all.put("place", List.of(PlaceJson.class));
         all.put("import", List.of(ImportJson.class));

@@ -42,11 +42,19 @@ public abstract class Names implements Iterable<String> {
     public static final class Playable extends Names implements OrFiles {
         Playable() {
             super(() -> {
-                List<String> all = new ArrayList<>(Protocols.builtIn().names());
+                List<String> all =
+                        new ArrayList<>(Protocols.builtIn().withExamples().keySet());
                 Library.stories().forEach(story -> all.add(story.name()));
                 new Scenarios().forEach(all::add);
                 return all;
             });
+        }
+    }
+
+    /** Protocols that can be searched. */
+    public static final class Searchable extends Names {
+        Searchable() {
+            super(() -> Protocols.builtIn().withExamples().keySet());
         }
     }
 

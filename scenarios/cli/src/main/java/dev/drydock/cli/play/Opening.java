@@ -47,7 +47,7 @@ public final class Opening {
 
     /** Returns the script or story that the word names; a protocol gives a group of three nodes. */
     public Optional<Situation.OfScript> script(String word) {
-        if (protocols.byName().containsKey(word)) {
+        if (protocols.withExamples().containsKey(word)) {
             return Optional.of(new Situation.OfScript("", "$ protocol " + word + "\n$ group 3\n$ start\n"));
         }
         for (Stories.Entry story : Library.stories()) {
@@ -82,7 +82,7 @@ public final class Opening {
 
     /** Throws an exception if a word names nothing at all; it proposes what is spelt like it. */
     void requireKnown(String word) {
-        List<String> names = new ArrayList<>(protocols.names());
+        List<String> names = new ArrayList<>(protocols.withExamples().keySet());
         Library.stories().forEach(story -> names.add(story.name()));
         Library.entries()
                 .forEach(entry -> names.add(entry.name().substring(entry.name().indexOf('/') + 1)));

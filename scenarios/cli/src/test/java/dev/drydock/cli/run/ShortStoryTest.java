@@ -112,7 +112,7 @@ class ShortStoryTest {
 
     public static final class Lease extends Wrong implements ProtocolProvider<RaftState, RaftMessage, RaftOptions> {
         public Lease() {
-            super("trusts-jumped-clock");
+            super("ignores-clock-error");
         }
     }
 
@@ -143,7 +143,8 @@ class ShortStoryTest {
     }
 
     /** Reads a store at once, which is wrong; scripts have no store. */
-    public static final class OnlyInTrials extends Wrong implements ProtocolProvider<RaftState, RaftMessage, RaftOptions> {
+    public static final class OnlyInTrials extends Wrong
+            implements ProtocolProvider<RaftState, RaftMessage, RaftOptions> {
         public OnlyInTrials() {
             super("none");
         }
@@ -159,7 +160,8 @@ class ShortStoryTest {
 
                 @Override
                 public RaftState step(RaftState state, Input<RaftMessage> input, Effects<RaftMessage> effects) {
-                    if (input instanceof Input.Request<RaftMessage> asked && asked.request().command() instanceof KeyValueCommand.Get) {
+                    if (input instanceof Input.Request<RaftMessage> asked
+                            && asked.request().command() instanceof KeyValueCommand.Get) {
                         effects.read(asked.request());
                         return state;
                     }
@@ -179,9 +181,15 @@ class ShortStoryTest {
         Path file = saved.resolve("failure.txt");
         assertThat(story.summary()).matches("Trial 1 .*comes down to \\d\\d steps with [23] nodes\\.");
         assertThat(file).hasContent(story.script());
-        assertThat(run.json().at("/story/command").asString()).isEqualTo("drydock play " + file + " --plugin " + plugin);
+        assertThat(run.json().at("/story/command").asString())
+                .isEqualTo("drydock play " + file + " --plugin " + plugin);
         assertThat(run.json().at("/story/steps")).hasSameSizeAs(story.steps());
-        assertThat(run.text()).containsSubsequence(story.summary(), story.steps().getLast().text(), "This breaks " + story.violation(), story.claim());
+        assertThat(run.text())
+                .containsSubsequence(
+                        story.summary(),
+                        story.steps().getLast().text(),
+                        "This breaks " + story.violation(),
+                        story.claim());
         assertThat(run.page()).contains(story.summary(), story.steps().getLast().command());
         assertThat(Done.drydock("report", saved).out()).contains(story.summary(), "Play the story:");
         assertIsRegressionTest(story, plugin);
@@ -191,7 +199,9 @@ class ShortStoryTest {
         for (int place = first; place < first + story.steps().size(); place++) {
             List<String> fewer = new ArrayList<>(lines);
             fewer.remove(place);
-            assertThat(check(String.join("\n", fewer), plugin).out()).as(lines.get(place)).doesNotContain(" at step ");
+            assertThat(check(String.join("\n", fewer), plugin).out())
+                    .as(lines.get(place))
+                    .doesNotContain(" at step ");
         }
     }
 
@@ -212,11 +222,14 @@ class ShortStoryTest {
         Path plugin = PlugIns.folder(folder, Lease.class);
 
         ShortStory story = story("""
-            duration: 4s
-            nodes: { group: { protocol: wrong, count: 3, leader: n1 }, wrong: { reads: lease } }
-            workload: { arrivals: { poisson: 1000/s }, keys: { uniform: 1 }, timeout: 20ms }
-            faults: [ { at: 1s, pause: n1, for: 1s }, { at: 1500ms, clock: n1, jump: -2s } ]
-            measure: { trials: 2 }
+            duration: 6s
+            nodes:
+              group: { protocol: wrong, count: 3, leader: n1 }
+              wrong: { reads: lease, electionTimeout: 1s..1050ms, heartbeat: 100ms, clockErrorBound: 400ms }
+            network: { latency: 1ms..2ms }
+            workload: { arrivals: { poisson: 600/s }, keys: { uniform: 2 }, timeout: 100ms, clients: { latency: 20ms } }
+            faults: [ { at: 3150ms, isolate: n1 }, { at: 2s, clock: n1, drift: -390000ppm } ]
+            measure: { trials: 6 }
             """, plugin);
 
         assertThat(story.violation()).startsWith("Linearizable Reads");
@@ -243,7 +256,8 @@ class ShortStoryTest {
         Done done = Done.drydock("run", file, "--plugin", plugin, "--out", folder.resolve("out"), "--jobs", 1);
 
         assertThat(done.status()).isEqualTo(70);
-        assertThat(done.err()).contains("The protocol throws IllegalStateException: cannot recover.", "Play the story:");
+        assertThat(done.err())
+                .contains("The protocol throws IllegalStateException: cannot recover.", "Play the story:");
         String script = Files.readString(folder.resolve("out/exception.txt"));
         assertThat(check(script, plugin).status()).isEqualTo(1);
         assertThat(check(script, PlugIns.folder(folder, Mended.class)).status()).isZero();
@@ -270,7 +284,9 @@ class ShortStoryTest {
     }
 
     private ShortStory story(String scenario, Path plugin) {
-        return ShortStory.of(Answered.by(folder, "run", scenario, "--plugin", plugin).run()).orElseThrow();
+        return ShortStory.of(
+                        Answered.by(folder, "run", scenario, "--plugin", plugin).run())
+                .orElseThrow();
     }
 
     private void assertIsRegressionTest(ShortStory story, Path plugin) throws IOException {
@@ -282,7 +298,8 @@ class ShortStoryTest {
     }
 
     private Done check(String script, Path plugin) throws IOException {
-        Done done = Done.drydock("play", Files.writeString(folder.resolve("script.txt"), script), "--check", "--plugin", plugin);
+        Done done = Done.drydock(
+                "play", Files.writeString(folder.resolve("script.txt"), script), "--check", "--plugin", plugin);
         assertThat(done.status()).as(done.err()).isBetween(0, 1);
         return new Done(done.status(), done.out().replaceAll("\\s+", " "), done.err());
     }

@@ -1,0 +1,46 @@
+package dev.drydock.cli.explore;
+
+import dev.drydock.check.explore.Exploration;
+import dev.drydock.check.schedule.Failure;
+import dev.drydock.record.Verdict;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What {@code drydock explore} prints.
+ *
+ * @param headline the verdict in one or two sentences
+ * @param rows what was searched and checked, and what was left out
+ * @param script of the violation, or of the way to a goal; empty if there is none
+ * @param isViolation whether the script is that of a violation
+ * @param effort how long it took; unlike the rest, it differs from run to run
+ */
+record Answer(
+        Verdict.Status status,
+        String headline,
+        List<Row> rows,
+        List<String> script,
+        boolean isViolation,
+        String effort,
+        ExploreJson json) {
+
+    /** A labelled text; the status is null unless it is a verdict. */
+    record Row(String label, Verdict.Status status, String text) {
+        Row(String label, String text) {
+            this(label, null, text);
+        }
+    }
+
+    /** Returns words such as {@code 1,200 states}. */
+    static String counted(long count, String one, String many) {
+        return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : many);
+    }
+
+    /** Returns what a failure does, such as {@code raft breaks Election Safety}. */
+    static String deed(Subject<?, ?, ?> subject, Failure failure) {
+        return subject.name()
+                + (failure.isException()
+                        ? " throws " + failure.law()
+                        : failure.law().equals(Exploration.PROGRESS) ? " gets stuck" : " breaks " + failure.law());
+    }
+}

@@ -1,0 +1,222 @@
+package dev.drydock.cli.explore;
+
+import dev.drydock.cli.given.Names;
+import dev.drydock.cli.terminal.Console;
+import dev.drydock.cli.terminal.DurationConverter;
+import dev.drydock.cli.terminal.Exit;
+import dev.drydock.cli.terminal.Interruption;
+import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.record.files.PendingFile;
+import dev.drydock.report.json.JsonTree;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.text.Nearest;
+import dev.drydock.scenario.text.Visible;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Searches the schedules of a protocol for one that breaks a law. */
+@Command(
+        name = "explore",
+        header = "Search every schedule of a small group for a broken law.",
+        description = {
+            "",
+            "Tries all orders of deliveries, losses, duplicates, timeouts, crashes, writes and reads within bounds. Laws"
+                    + " must always hold, goals must be reachable, and from every state a new write must be possible."
+                    + " Bounds count the events of one schedule; their defaults depend on the protocol, and are printed"
+                    + " with the answer.",
+            "",
+            "A violation is printed as the shortest script, which drydock play opens. Faults that need many steps are"
+                    + " found sooner with --random."
+        },
+        exitCodeList = {
+            "0:no violation in all states within the bounds; with --random, in the schedules tried",
+            "1:a law is broken, or a goal cannot be reached",
+            "3:undecided: the search is not complete, or had nothing to check",
+            "130:stopped by Ctrl-C (143: by SIGTERM); what was found is printed"
+        },
+        footer = {
+            "  # the 288 states of two-phase commit",
+            "  drydock explore two-phase-commit",
+            "  # find a seeded mistake, and watch it happen",
+            "  drydock explore raft preVote=false mistake=votes-twice --save bug.txt",
+            "  drydock play bug.txt",
+            "  # a protocol of your own, with a crash at any moment",
+            "  drydock explore mine --plugin mine.jar --crashes 1 --slow-disks",
+            "  # the shortest way to a state",
+            "  drydock explore raft --goal 'n2 leader and n1 has w1'",
+            "  # long schedules with every kind of fault",
+            "  drydock explore raft --members 5 --random --time 1m"
+        })
+public final class ExploreCommand implements Callable<Integer> {
+    private static final int MAX_JOBS = 1_024;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "PROTOCOL",
+            completionCandidates = Names.Searchable.class,
+            description = "A protocol, also of a plug-in, or the example two-phase-commit.")
+    private String protocol;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "OPTION",
+            description = "Options of the protocol as in a script, such as preVote=false or mistake=NAME.")
+    private List<String> options = new ArrayList<>();
+
+    @Option(names = "--plugin", paramLabel = "JAR", description = "Add the protocols of this jar; may be repeated.")
+    private List<Path> plugins = new ArrayList<>();
+
+    @Mixin
+    private BoundOptions bounds;
+
+    @Option(
+            names = "--goal",
+            paramLabel = "CONDITION",
+            description = "A state that must be reachable, such as 'n2 leader' or 'all committed w1'; may be repeated.")
+    private List<String> goals = new ArrayList<>();
+
+    @Option(
+            names = "--random",
+            description = "Try random schedules of any length instead. They have every kind of fault whose bound is not"
+                    + " set to 0.")
+    private boolean random;
+
+    @Option(names = "--seed", paramLabel = "N", description = "With --random: the seed. Default: 1.")
+    private Long seed;
+
+    @Option(
+            names = "--schedules",
+            paramLabel = "N",
+            description = "With --random: the number of schedules. Default: 20000, or as many as fit into --time.")
+    private Long schedules;
+
+    @Option(
+            names = "--time",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            description = "Stop after this time, such as 30s or 1h.")
+    private Duration time;
+
+    @Option(
+            names = "--memory",
+            paramLabel = "SIZE",
+            converter = MemoryGauge.Size.class,
+            description = "Stop when the search needs this much memory, such as 500m or 4g. Default: the JVM's limit.")
+    private Long memory;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Number of threads; does not affect the answer. Default: one per processor.")
+    private int jobs = Runtime.getRuntime().availableProcessors();
+
+    @Option(
+            names = "--save",
+            paramLabel = "FILE",
+            description = "Write the script of the violation, or of the way to the first --goal, to this .txt file.")
+    private Path save;
+
+    @Option(names = "--json", description = "Print the result as JSON.")
+    private boolean json;
+
+    @Option(names = "--quiet", description = "Show no progress.")
+    private boolean quiet;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        checkOptions();
+        Map<String, ProtocolProvider<?, ?, ?>> known = Protocols.with(plugins).withExamples();
+        if (!known.containsKey(protocol)) {
+            throw new InputException("there is no protocol '" + protocol + "'" + Nearest.hint(protocol, known.keySet())
+                    + (plugins.isEmpty() ? ". For one of your own, add --plugin JAR" : ""));
+        }
+        ProtocolProvider<?, ?, ?> provider = known.get(protocol);
+        Subject<?, ?, ?> subject = Subject.of(provider, options, plugins, bounds.over(provider.searchBounds()));
+        return Interruption.during(spec, "Stopped before the search began.", interruption -> {
+            Watch watch = new Watch(spec.commandLine().getErr(), quiet, time, new MemoryGauge(memory));
+            interruption.stopping("Stopping ...", watch::interrupt);
+            return print(
+                    subject, random ? sample(subject, watch) : ExhaustiveAnswer.search(subject, goals, jobs, watch));
+        });
+    }
+
+    private Answer sample(Subject<?, ?, ?> subject, Watch watch) {
+        long count = schedules != null ? schedules : time == null ? RandomAnswer.SCHEDULES : Long.MAX_VALUE;
+        return RandomAnswer.search(
+                subject, bounds.limits(subject.bounds()), seed == null ? 1 : seed, count, jobs, watch);
+    }
+
+    private void checkOptions() {
+        if (jobs < 1 || jobs > MAX_JOBS) {
+            throw new InputException("--jobs must be from 1 to " + MAX_JOBS + ", not " + jobs);
+        } else if (!random && (seed != null || schedules != null)) {
+            throw new InputException("--seed and --schedules need --random; without it, all schedules are searched");
+        } else if (random && !goals.isEmpty()) {
+            throw new InputException("--goal needs a search of all schedules; leave out --random");
+        } else if (schedules != null && schedules < 1) {
+            throw new InputException("--schedules must be at least 1, not " + schedules);
+        } else if (save != null && !save.toString().matches("(?i).*\\.(txt|play)")) {
+            throw new InputException("--save must name a file that ends in .txt, as drydock play expects; not " + save);
+        } else if (save != null && !Files.isDirectory(save.toAbsolutePath().getParent())) {
+            throw new InputException("--save must name a file in a folder that exists, not " + save);
+        }
+    }
+
+    private int print(Subject<?, ?, ?> subject, Answer answer) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(json ? JsonTree.text(answer.json()) + "\n" : new AnswerText(Console.style()).of(answer));
+        out.flush();
+        if (save != null && !answer.script().isEmpty()) {
+            byte[] text = (String.join("\n", answer.script()) + "\n").getBytes(StandardCharsets.UTF_8);
+            PendingFile.write(save, to -> to.write(text));
+        }
+        if (!json && !quiet) {
+            advice(subject, answer).forEach(line -> Console.note(spec.commandLine(), Visible.of(line)));
+        }
+        return switch (answer.status()) {
+            case HELD -> Exit.OK;
+            case BROKEN -> Exit.FAILED;
+            case UNDECIDED -> Exit.ENVIRONMENT;
+        };
+    }
+
+    /** Goes to standard error, so that the output of a violation is a script. */
+    private List<String> advice(Subject<?, ?, ?> subject, Answer answer) {
+        List<String> lines = new ArrayList<>(List.of("", answer.effort()));
+        if (answer.script().isEmpty()) {
+            if (save != null) {
+                lines.add("There is no script to save.");
+            }
+            if (!random) {
+                lines.add("Longer schedules, at random:");
+                lines.add("  " + subject.randomCommand());
+            }
+        } else if (save == null) {
+            lines.add("To play this script, add --save bug.txt, and then run:");
+            lines.add("  " + subject.playCommand("bug.txt"));
+        } else {
+            lines.add("See it happen: " + subject.playCommand(save.toString()));
+            if (answer.isViolation()) {
+                lines.add("As a test:     " + subject.playCommand(save.toString()) + " --check");
+            }
+        }
+        return lines;
+    }
+}
