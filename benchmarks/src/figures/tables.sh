@@ -103,6 +103,24 @@ table_peers() {
   ./drydock bench --peers | sed '1,2d'
 }
 
+# search_row TITLE: reads states, seconds and bytes for each state.
+search_row() {
+  jq -sr --arg title "$1" "$formats"' [$title, (.[0] | grouped), (.[1], .[0] / .[1] / 1000, .[2] | figure)] | row'
+}
+
+table_explore() {
+  heading search states seconds 'thousand states a second' 'bytes a state'
+  program search.SearchSpeed two-phase-commit members=9 | search_row 'two-phase commit, 9 members'
+  (
+    cp "$here/two-phase.pml" "$work" && cd "$work"
+    spin -a two-phase.pml && gcc -O2 -DSAFETY -DNOREDUCE -DNOFAIR -o pan pan.c && ./pan -w25 >pan.txt && grep -q 'errors: 0' pan.txt
+    awk '/states, stored/ { states = $1 } /elapsed time/ { time = $4 } /total actual memory/ { bytes = $1 * 2 ^ 20 }
+      END { printf "%d %s %s\n", states, time, bytes / states }' pan.txt
+  ) | search_row 'the same in SPIN, on one core'
+  program search.SearchSpeed raft writes=2 timeouts=1 crashes=1 | search_row 'Raft: 2 writes, 1 timeout, 1 crash'
+  program search.SearchSpeed multi-paxos | search_row 'Multi-Paxos: 1 write, 2 timeouts'
+}
+
 table_two_cores() {
   jmh_table 'million events per second' '(.params.pending | tonumber | grouped) + " pending"' \
     '{one: "one simulation", two: "two, on two cores"}[method]' score TwoCoresBenchmark
