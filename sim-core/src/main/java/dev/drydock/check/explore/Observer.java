@@ -2,6 +2,7 @@ package dev.drydock.check.explore;
 
 import dev.drydock.check.schedule.ClientLaws;
 import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.Reducer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,7 +54,7 @@ interface Observer<S> {
                     if (sight instanceof Sight.OfClients<S> ofClients) {
                         ofClients.call().accept(laws);
                     }
-                    return broken.isEmpty() ? null : broken.getFirst().split(":", 2)[0];
+                    return broken.isEmpty() ? null : Reducer.lawOf(broken.getFirst());
                 }
 
                 @Override

@@ -6,7 +6,7 @@ import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.check.schedule.Group;
-import dev.drydock.check.schedule.Words;
+import dev.drydock.check.schedule.PlainGroups;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Invariant;
@@ -120,22 +120,7 @@ final class Replay<S, M extends Message> {
         List<Invariant<S>> laws = task.provider.invariants().stream()
                 .filter(law -> searched.contains(law.name()))
                 .toList();
-        Words<S, M> words = new Words<>() {
-            @Override
-            public Group<S, M> open(int members, List<String> options) {
-                return new Group<>(members, task.protocol, laws, this);
-            }
-
-            @Override
-            public List<TimerName> timers() {
-                return List.of();
-            }
-        };
-        Group<S, M> group = words.open(task.bounds.get(Bound.MEMBERS), List.of());
-        while (group.size() < task.bounds.nodes()) {
-            group.addSpare();
-        }
-        return group;
+        return PlainGroups.open(task.bounds.get(Bound.MEMBERS), task.bounds.get(Bound.SPARES), task.protocol, laws);
     }
 
     private void perform(List<Move> way, Group<S, M> group, List<Event> events) {

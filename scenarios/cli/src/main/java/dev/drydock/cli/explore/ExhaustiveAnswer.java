@@ -153,7 +153,9 @@ final class ExhaustiveAnswer {
                         Answer.counted(result.progress().steps(), "step", "steps"),
                         result.progress().depth(),
                         result.notFolded()
-                                .map(why -> why.equals("folding is off") ? why : "not folded, since " + why)
+                                .map(why -> result.bounds().has(SearchBounds.Switch.FOLD)
+                                        ? "not folded, since " + why
+                                        : why)
                                 .orElse(result.renamings() + " renamings of nodes folded into one"),
                         chance())));
         return rows;

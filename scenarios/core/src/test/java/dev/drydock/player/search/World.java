@@ -2,13 +2,12 @@ package dev.drydock.player.search;
 
 import dev.drydock.check.explore.Explorer;
 import dev.drydock.check.schedule.Group;
-import dev.drydock.check.schedule.Words;
+import dev.drydock.check.schedule.PlainGroups;
 import dev.drydock.player.own.GroupOptions;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
 import dev.drydock.protocol.SearchBounds.Switch;
-import dev.drydock.protocol.TimerName;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.sim.cluster.ProtocolSpec;
 import java.util.List;
@@ -41,16 +40,7 @@ record World<S, M extends Message, O extends Record>(ProtocolSpec<S, M, O> spec,
 
     /** Returns a group whose nodes are down. */
     Group<S, M> group() {
-        return new Words<S, M>() {
-            @Override
-            public Group<S, M> open(int members, List<String> options) {
-                return new Group<>(members, spec.create(), spec.provider().invariants(), this);
-            }
-
-            @Override
-            public List<TimerName> timers() {
-                return List.of();
-            }
-        }.open(bounds.get(Bound.MEMBERS), List.of());
+        return PlainGroups.open(
+                bounds.get(Bound.MEMBERS), 0, spec.create(), spec.provider().invariants());
     }
 }

@@ -4,17 +4,16 @@ import dev.drydock.check.schedule.Counterexample;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
+import dev.drydock.check.schedule.PlainGroups;
 import dev.drydock.check.schedule.RandomSchedule;
 import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Reduction;
-import dev.drydock.check.schedule.Words;
 import dev.drydock.check.schedule.guided.Fault;
 import dev.drydock.check.schedule.guided.GuidedSearch;
 import dev.drydock.check.schedule.guided.Limits;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
-import dev.drydock.protocol.TimerName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,19 +27,6 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
     private static final int PATIENCE = 100;
 
     private static final int MEMBERS = 3;
-
-    /** Transcripts show values as their {@code toString} does. */
-    private record PlainWords<S, M extends Message>(List<String> protocolAndOptions) implements Words<S, M> {
-        @Override
-        public Group<S, M> open(int members, List<String> options) {
-            throw new IllegalArgumentException("a contract check opens its groups itself");
-        }
-
-        @Override
-        public List<? extends TimerName> timers() {
-            return List.of();
-        }
-    }
 
     /** Returns a new instance of the protocol. */
     Protocol<S, M> protocol() {
@@ -67,7 +53,7 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
 
     /** Opens a group whose nodes are down. */
     Group<S, M> group(int members, Protocol<S, M> protocol) {
-        return new Group<>(members, protocol, provider.invariants(), new PlainWords<>(List.of(provider.name())));
+        return PlainGroups.open(members, 0, protocol, provider.invariants());
     }
 
     /**
@@ -136,11 +122,7 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
 
     private Group<S, M> group(int members, int spares, Protocol<S, M> protocol) {
         provider.check(options, members);
-        Group<S, M> group = group(members, protocol);
-        for (int spare = 0; spare < spares; spare++) {
-            group.addSpare();
-        }
-        return group;
+        return PlainGroups.open(members, spares, protocol, provider.invariants());
     }
 
     private Finding broken(Reduction reduction) {

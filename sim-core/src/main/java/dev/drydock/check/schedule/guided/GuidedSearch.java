@@ -6,13 +6,12 @@ import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
+import dev.drydock.check.schedule.PlainGroups;
 import dev.drydock.check.schedule.RandomSchedule;
 import dev.drydock.check.schedule.Reducer;
-import dev.drydock.check.schedule.Words;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
-import dev.drydock.protocol.TimerName;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -195,23 +194,6 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
     }
 
     private Group<S, M> group(int members, int spares, Protocol<S, M> protocol) {
-        Group<S, M> group = new Group<>(members, protocol, provider.invariants(), new NoWords<>());
-        for (int spare = 0; spare < spares; spare++) {
-            group.addSpare();
-        }
-        return group;
-    }
-
-    /** A search writes no transcript and reads no script. */
-    private record NoWords<S, M extends Message>() implements Words<S, M> {
-        @Override
-        public Group<S, M> open(int members, List<String> options) {
-            throw new IllegalArgumentException("a search opens its groups itself");
-        }
-
-        @Override
-        public List<? extends TimerName> timers() {
-            return List.of();
-        }
+        return PlainGroups.open(members, spares, protocol, provider.invariants());
     }
 }
