@@ -63,7 +63,7 @@ public final class SearchBounds {
         SLOW_DISKS,
         /** States that differ only in the names of interchangeable nodes count as one. */
         FOLD,
-        /** Messages are taken out of states once they can have no effect any more. */
+        /** Messages that can no longer have an effect are removed from states. */
         PRUNE,
         /** It must stay possible to have a new write acknowledged. Not checked in a world without writes. */
         PROGRESS

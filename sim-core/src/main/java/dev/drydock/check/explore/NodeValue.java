@@ -18,7 +18,7 @@ import java.util.List;
  * @param role the latest that it has reported; null if there is none
  * @param timers those that are set, in the protocol's order
  * @param store the state machine and its sessions; null before the first command
- * @param disk null if the node cannot crash any more
+ * @param disk null if the bounds allow no further crash
  * @param writes the unfinished ones, oldest first
  * @param ready inputs that wait for the next sync, but for no write
  */

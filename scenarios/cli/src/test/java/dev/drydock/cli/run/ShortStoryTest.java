@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: a failed trial is told in a few steps, whose script fails until the protocol is mended. Method: Raft with one
+ * Goal: a failed trial is reduced to a few steps, whose script fails until the protocol is mended. Method: Raft with one
  * mistake at a time as a plug-in; the stored script is checked with it, without each step, and with the correct Raft.
  */
 @Tag("simulation")

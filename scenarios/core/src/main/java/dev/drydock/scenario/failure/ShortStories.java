@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Chooses the failed trial of a run that is told as a short story. */
+/** Chooses which failed trial of a run gets a short story. */
 public final class ShortStories {
     private ShortStories() {}
 

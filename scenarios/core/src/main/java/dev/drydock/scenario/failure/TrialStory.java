@@ -27,7 +27,7 @@ final class TrialStory {
 
     private static final int SCHEDULES = 3_000;
 
-    /** A reduced failure, the groups that it needs, and a sentence about it in which {@code %s} stands for its size. */
+    /** A reduced failure, the groups that it needs, and its summary, with {@code %s} as a placeholder for its size. */
     private record Found(Reduction reduction, StoryGroups<?, ?, ?> groups, String summary) {
         int steps() {
             return reduction.failure().events().size();
@@ -85,7 +85,7 @@ final class TrialStory {
         }
         return shortest()
                 .filter(best -> best.steps() <= LONGEST)
-                .map(TrialStory::told)
+                .map(TrialStory::story)
                 .orElseGet(() -> ShortStory.none(reason
                         + (searches ? "; " + Words.counted(SCHEDULES, "random schedule") + " gave none either" : "")));
     }
@@ -141,7 +141,7 @@ final class TrialStory {
         return Words.counted(count, "step");
     }
 
-    private static ShortStory told(Found best) {
+    private static ShortStory story(Found best) {
         Failure failure = best.reduction().failure();
         StoryGroups<?, ?, ?> groups = best.groups();
         String size = steps(best.steps()) + " with " + Words.counted(failure.members() + failure.spares(), "node");
