@@ -112,7 +112,7 @@ table_explore() {
   heading search states seconds 'thousand states a second' 'bytes a state'
   program search.SearchSpeed two-phase-commit members=9 | search_row 'two-phase commit, 9 members'
   (
-    cp "$here/two-phase.pml" "$work" && cd "$work"
+    cp "$here/two-phase.pml" "$work" && cd "$work" || exit
     spin -a two-phase.pml && gcc -O2 -DSAFETY -DNOREDUCE -DNOFAIR -o pan pan.c && ./pan -w25 >pan.txt && grep -q 'errors: 0' pan.txt
     awk '/states, stored/ { states = $1 } /elapsed time/ { time = $4 } /total actual memory/ { bytes = $1 * 2 ^ 20 }
       END { printf "%d %s %s\n", states, time, bytes / states }' pan.txt

@@ -148,7 +148,7 @@ program() {
   "${java[@]}" "$@"
 }
 scenario=$package/scenarios/library/raft/leader-partition.yaml
-for each in 'Simulate:seed 3: .*HELD' Check:BROKEN 'Search:^Election Safety' 'Compare:two-choices +p99' 'Scenarios:[0-9] ms$' Trace:n1; do
+for each in 'Simulate:seed 3: .*HELD' Check:BROKEN 'Search:^# Election Safety: n' 'Compare:two-choices +p99' 'Scenarios:[0-9] ms$' Trace:n1; do
   ends 0 program "${each%%:*}" "$scenario"
   prints "${each#*:}"
 done
