@@ -6,7 +6,6 @@ import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.fleet.Capabilities;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcessSpec;
-import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.outcome.ControllerAction;
@@ -18,7 +17,6 @@ import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.LiveEvent;
-import dev.drydock.live.system.RealSystem;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.fault.FaultSchedule;
@@ -133,8 +131,6 @@ public final class Conductor {
     private void startAll(RunPlan plan, String token, Processes processes) throws InterruptedException {
         progress.accept("starting " + plan.members().size() + " processes");
         long watchdog = WATCHDOG + plan.window().graceNanos();
-        Optional<Installation> programs =
-                plan.registry().map(registry -> RealSystem.of(registry.system()).installation());
         for (int i = 0; i < plan.members().size(); i++) {
             Member member = plan.members().get(i);
             Address at = member.at().control();
@@ -148,7 +144,7 @@ public final class Conductor {
                             limits.processors(),
                             limits.memoryBytes(),
                             limits.heapBytes(),
-                            programs,
+                            plan.programs(),
                             member.host())),
                     at,
                     limits.processors());

@@ -1,6 +1,7 @@
 package dev.drydock.live.conduct;
 
 import dev.drydock.engine.server.ServerMeans;
+import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.plan.SystemPlan;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
@@ -25,6 +26,7 @@ import java.util.function.Function;
  *     acknowledged writes are durable
  * @param streams random streams by name, for choices made during the run
  * @param registry if the nodes are those of a real registry
+ * @param programs of the real system, if the run has one
  */
 public record RunPlan(
         List<Member> members,
@@ -33,10 +35,16 @@ public record RunPlan(
         Window window,
         boolean proof,
         Function<String, ? extends Randomness> streams,
-        Optional<Registry> registry) {
+        Optional<Registry> registry,
+        Optional<Installation> programs) {
     public RunPlan {
         members = List.copyOf(members);
         serverFaults = new TreeMap<>(serverFaults);
+    }
+
+    /** Returns this plan with the programs of its real system. */
+    public RunPlan with(Optional<Installation> found) {
+        return new RunPlan(members, group, serverFaults, window, proof, streams, registry, found);
     }
 
     /**

@@ -6,18 +6,30 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The files of a program that is installed on this machine. A fleet puts them into one folder for its processes.
  *
  * @param name a word in lower case, such as {@code etcd}
- * @param files with different names
+ * @param files with different names; none if they are in an image
+ * @param image that has the files instead of this machine
  */
-public record Installation(String name, List<Path> files) {
+public record Installation(String name, List<Path> files, Optional<String> image) {
     private static final String FOLDER_PROPERTY = "drydock.programs";
 
     public Installation {
         files = List.copyOf(files);
+    }
+
+    /** Creates an installation of files on this machine. */
+    public Installation(String name, List<Path> files) {
+        this(name, files, Optional.empty());
+    }
+
+    /** Returns the program of this name in an image, or else the jars beside its jar. */
+    public static Installation inImage(String name, String image) {
+        return new Installation(name, List.of(), Optional.of(image));
     }
 
     /**

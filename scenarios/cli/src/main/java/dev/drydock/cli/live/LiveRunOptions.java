@@ -5,6 +5,10 @@ import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
+import dev.drydock.scenario.live.SystemChoice;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -36,6 +40,26 @@ final class LiveRunOptions {
     @Mixin
     FleetOptions fleets;
 
+    @Option(
+            names = "--system",
+            paramLabel = "NAME",
+            description = "Run a real system in place of Drydock's own code: etcd or zookeeper for a group, nginx or"
+                    + " haproxy for a service, or one of a plug-in.")
+    private String system;
+
+    @Option(
+            names = "--image",
+            paramLabel = "IMAGE",
+            description = "Image that has the program of --system, which the Docker engine must already have. Default:"
+                    + " made from the program on this machine.")
+    private String image;
+
+    @Option(
+            names = "--system-option",
+            paramLabel = "KEY=VALUE",
+            description = "Option of the real system, such as reads=serializable for etcd; repeatable.")
+    private Map<String, String> systemOptions = new TreeMap<>();
+
     @Option(names = "--plain", description = "Turn off authentication between nodes.")
     private boolean plain;
 
@@ -60,6 +84,16 @@ final class LiveRunOptions {
         if (trials < 1 || trials > 1_000) {
             throw new InputException("--trials must be between 1 and 1000, not " + trials);
         }
+        if (system == null && (image != null || !systemOptions.isEmpty())) {
+            throw new InputException((image != null ? "--image" : "--system-option")
+                    + " needs a real system: add --system, such as --system etcd");
+        }
+    }
+
+    /** The real system of the run, if one was named. */
+    Optional<SystemChoice> system() {
+        return Optional.ofNullable(system)
+                .map(name -> new SystemChoice(name, Optional.ofNullable(image), systemOptions));
     }
 
     /** Settings for the live trials of a scenario. */
@@ -69,7 +103,8 @@ final class LiveRunOptions {
                 trace,
                 proof,
                 spin ? ServerPart.Manner.SPIN : ServerPart.Manner.SLEEP,
-                fleets.limits(scenario));
+                fleets.limits(scenario),
+                system());
     }
 
     /** Number of simulated trials per variant. */

@@ -6,6 +6,7 @@ import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.live.conduct.RunPlan.Window;
 import dev.drydock.live.conduct.RunResults;
 import dev.drydock.live.fleet.FleetException;
+import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.TrialData;
@@ -93,12 +94,12 @@ final class LiveTrialPlan {
     }
 
     /**
-     * Checks that the real system of the trial is installed, if it has one.
+     * Finds the programs of the trial's real system, if it has one.
      *
-     * @throws FleetException if it is not
+     * @throws FleetException if they are not installed
      */
-    void requirePrograms() {
-        registry.ifPresent(each -> RealSystem.of(each.system()).installation());
+    Optional<Installation> programs() {
+        return registry.map(each -> RealSystem.of(each.system()).installation());
     }
 
     /** Number of processes. */
@@ -108,7 +109,7 @@ final class LiveTrialPlan {
                 + services.stream().mapToInt(ServiceMembers::processes).sum();
     }
 
-    /** Creates the plan of the run, with the processes at these addresses, in this order. */
+    /** Creates the plan of the run without its {@link #programs}, with the processes at these addresses, in this order. */
     RunPlan plan(List<ProcessAddress> addresses) {
         List<Member> members = new ArrayList<>();
         group.ifPresent(nodes -> members.addAll(registry.map(real -> real.nodes(addresses))
@@ -126,7 +127,8 @@ final class LiveTrialPlan {
                 new Window(measure.durationNanos(), measure.warmupNanos(), grace(), measure.intervalNanos()),
                 options.proof() && load.isPresent(),
                 streams::stream,
-                services.stream().findFirst().flatMap(ServiceMembers::registry));
+                services.stream().findFirst().flatMap(ServiceMembers::registry),
+                Optional.empty());
     }
 
     private long grace() {

@@ -68,7 +68,7 @@ public final class LiveTrials implements TrialRunner {
     public void require(TrialSpec spec) {
         LiveTrialPlan plan = new LiveTrialPlan(spec, 0, options);
         plan.requirePlannable();
-        plan.requirePrograms();
+        plan.programs();
     }
 
     /**
@@ -134,8 +134,9 @@ public final class LiveTrials implements TrialRunner {
         try (ProcessFleet fleet = fleets.get()) {
             Conductor conductor = new Conductor(fleet, progress);
             conducts(conductor, number);
-            RunResults collected =
-                    conductor.run(plan.plan(conductor.open(plan.processes())), monitor.of(seen.variant(spec), number));
+            RunResults collected = conductor.run(
+                    plan.plan(conductor.open(plan.processes())).with(plan.programs()),
+                    monitor.of(seen.variant(spec), number));
             boolean isCut = isCut(number, plan, collected);
             TrialData material = plan.material(number, collected);
             if (options.trace()) {
@@ -219,7 +220,19 @@ public final class LiveTrials implements TrialRunner {
      * @param proof true to kill all nodes at the end of each trial of a group, restart them and read every key
      * @param manner how servers spend the service time
      * @param limits resource limits of each process
+     * @param system the real system that takes the place of Drydock's nodes or balancers
      */
     public record LiveOptions(
-            Security.Mode security, boolean trace, boolean proof, ServerPart.Manner manner, Member.Limits limits) {}
+            Security.Mode security,
+            boolean trace,
+            boolean proof,
+            ServerPart.Manner manner,
+            Member.Limits limits,
+            Optional<SystemChoice> system) {
+        /** Creates the options of a run of Drydock's own nodes and balancers. */
+        public LiveOptions(
+                Security.Mode security, boolean trace, boolean proof, ServerPart.Manner manner, Member.Limits limits) {
+            this(security, trace, proof, manner, limits, Optional.empty());
+        }
+    }
 }
