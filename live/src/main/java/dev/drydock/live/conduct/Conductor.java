@@ -14,9 +14,11 @@ import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.ProcessPlan;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.LiveEvent;
+import dev.drydock.live.system.SystemProcess;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.fault.FaultSchedule;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Executes one run: creates and starts its processes, begins the load at a common time, injects the planned faults,
@@ -288,6 +291,20 @@ public final class Conductor {
             }
             if (registry.isPresent()) {
                 registry.get().settle(System.nanoTime() + READY_PATIENCE, progress);
+            } else if (plan.members().getFirst().part() instanceof SystemPart part
+                    && part.system() instanceof StorePlan store) {
+                awaitStore(store);
+            }
+        }
+
+        private void awaitStore(StorePlan store) throws InterruptedException {
+            progress.accept("waiting until " + store.name() + " has a leader");
+            new Settling(processes, nodes, store.name(), System.nanoTime() + READY_PATIENCE + 4 * store.timeoutNanos())
+                    .awaitLeader();
+            JsonNode answer = processes.command(nodes.getFirst(), SystemProcess.VERSION, null);
+            String version = answer == null ? "" : answer.path("version").asString("");
+            if (!version.isEmpty()) {
+                logbook.addNote("The nodes ran " + store.name() + " " + version + ".");
             }
         }
 

@@ -7,15 +7,11 @@ import dev.drydock.live.system.RealSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /** The controller's work for a run with a real registry, before and after the load. */
 final class RegistryRun {
-    private static final long LOOK_MILLIS = 100;
-
     private final RunPlan plan;
     private final RunPlan.Registry registry;
     private final Processes processes;
@@ -36,51 +32,22 @@ final class RegistryRun {
      */
     void settle(long untilNanos, Consumer<String> progress) throws InterruptedException {
         progress.accept("waiting until " + system + " has a leader and lists the servers");
-        await(
-                this::hasLeader,
-                untilNanos,
-                () -> system + " did not elect a leader in time" + lastOutput(names(Member.Kind.NODE)));
+        Settling settling = new Settling(processes, names(Member.Kind.NODE), system, untilNanos);
+        settling.awaitLeader();
         List<String> servers =
                 registry.listed().stream().map(names(Member.Kind.SERVER)::get).toList();
         processes.inParallel(servers, server -> processes.inject(server, "/control/register", Map.of()));
-        await(
-                () -> areListed() && hasLeader(),
-                untilNanos,
+        settling.await(
+                () -> areListed() && settling.hasLeader(),
                 () -> "the balancers did not get all servers from " + system
-                        + " in time; its timeouts may be too short for this machine" + lastOutput(servers)
-                        + lastOutput(names(Member.Kind.BALANCER)));
-    }
-
-    private static void await(BooleanSupplier condition, long untilNanos, Supplier<String> failure)
-            throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - untilNanos > 0) {
-                throw new FleetException(failure.get());
-            }
-            Thread.sleep(LOOK_MILLIS);
-        }
-    }
-
-    private boolean hasLeader() {
-        List<String> nodes = names(Member.Kind.NODE);
-        return processes.leader(nodes) != null
-                && nodes.stream().filter(processes::follows).count() == nodes.size() - 1;
+                        + " in time; its timeouts may be too short for this machine" + settling.lastOutput(servers)
+                        + settling.lastOutput(names(Member.Kind.BALANCER)));
     }
 
     private boolean areListed() {
         JsonNode wanted = Plans.json().valueToTree(registry.listed());
         return names(Member.Kind.BALANCER).stream()
                 .allMatch(balancer -> wanted.equals(processes.command(balancer, "/control/listed", null)));
-    }
-
-    private String lastOutput(List<String> names) {
-        for (String name : names) {
-            List<String> lines = processes.container(name).lastErrors();
-            if (!lines.isEmpty()) {
-                return "; the last output of " + name + ": " + lines.getLast();
-            }
-        }
-        return "";
     }
 
     /** Fetches the requests that have not succeeded from each balancer. If some are missing, the trial is incomplete. */

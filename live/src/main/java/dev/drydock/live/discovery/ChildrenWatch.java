@@ -1,5 +1,6 @@
 package dev.drydock.live.discovery;
 
+import dev.drydock.live.system.ZooKeeperSession;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.function.Consumer;

@@ -2,6 +2,7 @@ package dev.drydock.live.discovery;
 
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.ZooKeeperPlan;
+import dev.drydock.live.system.ZooKeeperSession;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;

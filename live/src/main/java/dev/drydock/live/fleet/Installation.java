@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The files of a program that is installed on this machine. A fleet puts them into one folder for its processes.
@@ -16,6 +17,9 @@ import java.util.Optional;
  * @param image that has the files instead of this machine
  */
 public record Installation(String name, List<Path> files, Optional<String> image) {
+    /** The name of the file that starts a program from another image with that image's libraries. */
+    public static final String LOADER = "ld.so";
+
     private static final String FOLDER_PROPERTY = "drydock.programs";
 
     public Installation {
@@ -74,6 +78,17 @@ public record Installation(String name, List<Path> files, Optional<String> image
      */
     public static List<String> javaOptions(String folder) {
         return List.of("-D" + FOLDER_PROPERTY + "=" + folder, "-Djdk.net.hosts.file=/dev/null");
+    }
+
+    /** Returns a command as it must be started in a process of a run: through its own loader, if it has one. */
+    public static List<String> startable(List<String> command) {
+        Path program = Path.of(command.getFirst());
+        Path loader = program.resolveSibling(LOADER);
+        if (System.getProperty(FOLDER_PROPERTY) == null || !program.startsWith(folder()) || !Files.exists(loader)) {
+            return command;
+        }
+        return Stream.concat(Stream.of(loader.toString(), "--library-path", folder().toString()), command.stream())
+                .toList();
     }
 
     /** Returns the folder with the files, in a process of a run. */

@@ -6,6 +6,7 @@ import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.protocol.Reply;
 import dev.drydock.record.Outcome;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * One live client process. A failed or broken connection and an invalid answer count as no answer, like a message to a
@@ -23,8 +24,7 @@ final class ClientProcess extends StoreClient {
     /** The operation in progress; null between operations. */
     private StartedOperation current;
 
-    private KeyValueRequest asked;
-    private long giveUpAt;
+    private Attempt asked;
 
     ClientProcess(StoreClients clients, int number, int loop) {
         super(clients.loop, number, clients.part.patience().timeoutNanos(), clients.search, clients.random);
@@ -45,24 +45,23 @@ final class ClientProcess extends StoreClient {
             current.seen = clients.known(key);
         }
         boolean read = kind == Kind.READ;
-        asked = new KeyValueRequest(
+        KeyValueRequest request = new KeyValueRequest(
                 kind,
                 clients.part.firstSession() + number(),
                 nextSequence(read),
                 StartedOperation.name(key),
                 current.seen,
                 read ? null : current.value(clients.part.valueBytes()));
-        giveUpAt = until;
+        boolean near = read
+                ? clients.part.contact().nearReads()
+                : clients.part.contact().nearOthers();
+        asked = new Attempt(request, near, until, new AtomicBoolean());
         return current;
     }
 
     /** Sends the first attempt of the current operation. */
     void ask() {
-        boolean read = asked.kind() == Kind.READ;
-        boolean near = read
-                ? clients.part.contact().nearReads()
-                : clients.part.contact().nearOthers();
-        ask(near, asked.kind() == Kind.CAS, giveUpAt);
+        ask(asked.anyNode(), current.kind == Kind.CAS, asked.giveUpAt());
     }
 
     private long now() {
@@ -71,24 +70,29 @@ final class ClientProcess extends StoreClient {
 
     @Override
     protected void send(int node) {
+        if (asked.sent().get()) {
+            // An earlier attempt has timed out at a real system, which would not recognise this one as the same.
+            giveUp();
+            return;
+        }
         current.attempts++;
-        KeyValueRequest request = asked;
-        clients.send(number(), node, request, giveUpAt, reply -> handle(node, request, reply));
+        Attempt attempt = asked;
+        clients.send(number(), node, attempt, reply -> handle(node, attempt, reply));
     }
 
     /** Handles a node's reply, which may belong to an earlier operation. */
-    private void handle(int from, KeyValueRequest request, Reply reply) {
-        if (current != null && request.equals(asked)) {
+    private void handle(int from, Attempt attempt, Reply reply) {
+        if (current != null && attempt.equals(asked)) {
             receive(from, reply);
         }
     }
 
     @Override
     protected void completed(Outcome outcome, Optional<String> found) {
-        if (asked.kind() == Kind.READ) {
+        if (current.kind == Kind.READ) {
             current.seen = found.map(value -> clients.learn(current.key, value)).orElse(null);
         } else if (outcome == Outcome.OK) {
-            clients.learn(current.key, asked.value());
+            clients.learn(current.key, asked.request().value());
         }
         over(outcome);
         clients.completed(this);

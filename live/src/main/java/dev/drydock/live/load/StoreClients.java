@@ -1,7 +1,6 @@
 package dev.drydock.live.load;
 
 import dev.drydock.engine.client.LeaderSearch;
-import dev.drydock.live.load.KeyValueWire.KeyValueRequest;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.StoreScript.Kind;
@@ -13,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +26,7 @@ final class StoreClients {
     final Randomness random;
     final MemberLatencies memberLatencies;
     final ClientNetwork network;
+    private final Optional<SystemCalls> system;
     private final Map<Integer, String> known = new HashMap<>();
     private final List<StartedOperation> operations = new ArrayList<>();
     private final Consumer<ClientProcess> answered;
@@ -51,6 +52,7 @@ final class StoreClients {
                 Collections.max(part.nodes().keySet()),
                 part.patience().giveUpNanos());
         this.network = new ClientNetwork(part.sites(), loop.stream("ways"));
+        this.system = part.system().map(plan -> SystemCalls.to(plan, part.nodes()));
     }
 
     /** Returns the number of operations in progress. */
@@ -76,22 +78,28 @@ final class StoreClients {
     }
 
     /** Sends a request to a node and passes on its reply, unless either is lost. */
-    void send(int process, int node, KeyValueRequest asked, long giveUpAt, Consumer<Reply> onReply) {
+    void send(int process, int node, Attempt attempt, Consumer<Reply> onReply) {
         int number = node + 1;
-        Address to = part.nodes().get(number);
+        Consumer<Reply> back = reply -> after(network.back(process, number), () -> onReply.accept(reply));
         after(
                 network.there(process, number),
-                () -> loop.connections.send(to, new KeyValueWire.Request(asked, loop.machineTime(giveUpAt)) {
-                    @Override
-                    void received(Reply reply) {
-                        after(network.back(process, number), () -> onReply.accept(reply));
-                    }
+                () -> system.ifPresentOrElse(
+                        real -> real.send(number, attempt, reply -> loop.soon(() -> back.accept(reply))),
+                        () -> sendToOwn(part.nodes().get(number), attempt, back)));
+    }
 
-                    @Override
-                    public void failed(boolean refused) {
-                        // No reply: the attempt times out.
-                    }
-                }));
+    private void sendToOwn(Address to, Attempt attempt, Consumer<Reply> onReply) {
+        loop.connections.send(to, new KeyValueWire.Request(attempt.request(), loop.machineTime(attempt.giveUpAt())) {
+            @Override
+            void received(Reply reply) {
+                onReply.accept(reply);
+            }
+
+            @Override
+            public void failed(boolean refused) {
+                // No reply: the attempt times out.
+            }
+        });
     }
 
     private void after(long delay, Runnable then) {

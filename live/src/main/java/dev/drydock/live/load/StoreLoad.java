@@ -49,8 +49,9 @@ public final class StoreLoad extends Generator {
 
     @Override
     void start() {
-        ConnectionWarmup rehearsal = new ConnectionWarmup(loop);
-        part.nodes().values().forEach(rehearsal::with);
+        if (part.system().isEmpty()) {
+            part.nodes().values().forEach(new ConnectionWarmup(loop)::with);
+        }
         if (script.isClosed()) {
             for (int client = 0; client < positions.length; client++) {
                 think(newProcess(client), 0);

@@ -111,16 +111,20 @@ public final class LiveOutcome {
         }
         costs.advance(window.endNanos());
         replay.leadership.measure(window.endNanos(), measures);
-        data.lists().ifPresent(lists -> {
-            measures.keySet().retainAll(OF_REAL_NODES);
-            measures.putAll(lists.measures());
-        });
+        keepMeasured(measures);
+        data.lists().ifPresent(lists -> measures.putAll(lists.measures()));
         replay.operations.ifPresent(operations -> operations.measure(window.endNanos(), measures));
         replay.operations
                 .filter(operations -> !data.layout().closedLoop())
                 .ifPresent(operations -> operations.measureOverload(replay.course.bands(window.endNanos()), measures));
         services.forEach(service -> service.measure(measures));
         return measures;
+    }
+
+    private void keepMeasured(Map<String, Double> ofNodes) {
+        if (data.layout().realNodes()) {
+            ofNodes.keySet().retainAll(OF_REAL_NODES);
+        }
     }
 
     private List<TimelineEvent> timeline() {
@@ -135,10 +139,8 @@ public final class LiveOutcome {
     private SortedMap<String, Double> censored(SortedMap<String, Double> measures) {
         SortedMap<String, Double> times = new TreeMap<>();
         replay.leadership.censored(window.endNanos(), measures, times);
-        data.lists().ifPresent(lists -> {
-            times.keySet().retainAll(OF_REAL_NODES);
-            times.putAll(lists.censored());
-        });
+        keepMeasured(times);
+        data.lists().ifPresent(lists -> times.putAll(lists.censored()));
         replay.operations.ifPresent(operations -> operations.censored(window.endNanos(), measures, times));
         return times;
     }

@@ -97,10 +97,11 @@ public record TrialData(
      * @param clientPlaces as in {@link dev.drydock.record.History#places}
      * @param leaders the nodes that are asked to lead; empty if any may
      * @param closedLoop true if clients wait for an answer before their next operation
+     * @param realNodes true if the nodes are those of a real system
      */
-    public record Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop) {
+    public record Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes) {
         /** All clients at one place, and any leader. */
-        public static final Layout NONE = new Layout(List.of(), List.of(), false);
+        public static final Layout NONE = new Layout(List.of(), List.of(), false, false);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.drydock.live.plan;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -19,6 +20,7 @@ import java.util.TreeSet;
  * @param bounds limits of the generator
  * @param firstSession session number of process 0; those of the others follow
  * @param seed for random numbers drawn during the run: delays, losses, pauses before retries
+ * @param system the real system whose nodes these are; empty for Drydock's own
  */
 public record StoreLoadPart(
         StoreScript script,
@@ -31,7 +33,8 @@ public record StoreLoadPart(
         Patience patience,
         LoadBounds bounds,
         long firstSession,
-        long seed)
+        long seed,
+        Optional<StorePlan> system)
         implements ProcessPart {
     private static final int LONGEST_VALUE = 1 << 20;
 
@@ -58,6 +61,34 @@ public record StoreLoadPart(
         if (firstSession < 0) {
             throw new IllegalArgumentException("firstSession must not be negative, not " + firstSession);
         }
+    }
+
+    /** Creates the clients of Drydock's own nodes. */
+    public StoreLoadPart(
+            StoreScript script,
+            long untilNanos,
+            int valueBytes,
+            SortedMap<Integer, Address> nodes,
+            List<Integer> members,
+            List<Site> sites,
+            Contact contact,
+            Patience patience,
+            LoadBounds bounds,
+            long firstSession,
+            long seed) {
+        this(
+                script,
+                untilNanos,
+                valueBytes,
+                nodes,
+                members,
+                sites,
+                contact,
+                patience,
+                bounds,
+                firstSession,
+                seed,
+                Optional.empty());
     }
 
     /**

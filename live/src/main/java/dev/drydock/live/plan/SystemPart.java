@@ -2,6 +2,7 @@ package dev.drydock.live.plan;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A program of a real system: one of its nodes, or an agent beside a server or a balancer.
@@ -12,9 +13,17 @@ import java.util.List;
  * @param nodes where the system's nodes listen, ordered by number
  * @param folder for its data, which survives restarts
  * @param heapBytes for a program in Java
+ * @param links through which it reaches the other nodes; empty if it reaches them directly
  */
 public record SystemPart(
-        SystemPlan system, int number, String name, Ports at, List<Ports> nodes, String folder, long heapBytes)
+        SystemPlan system,
+        int number,
+        String name,
+        Ports at,
+        List<Ports> nodes,
+        String folder,
+        long heapBytes,
+        Optional<StreamLinks> links)
         implements ProcessPart {
     /** The number of every agent. */
     public static final int AGENT = 0;
@@ -24,7 +33,7 @@ public record SystemPart(
     }
 
     /**
-     * The addresses of a program, all on one host.
+     * The addresses of a program; {@code peer} and {@code other} are on one host.
      *
      * @param other for a system that needs a third: ZooKeeper's elections, the calls of a Consul server, the DNS of a
      *     Consul agent

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = ZooKeeperPlan.class, name = "zookeeper"),
     @JsonSubTypes.Type(value = EtcdPlan.class, name = "etcd"),
-    @JsonSubTypes.Type(value = ConsulPlan.class, name = "consul")
+    @JsonSubTypes.Type(value = ConsulPlan.class, name = "consul"),
+    @JsonSubTypes.Type(value = StorePlan.class, name = "store")
 })
-public sealed interface SystemPlan permits ZooKeeperPlan, EtcdPlan, ConsulPlan {}
+public sealed interface SystemPlan permits ZooKeeperPlan, EtcdPlan, ConsulPlan, StorePlan {}

@@ -1,6 +1,7 @@
 package dev.drydock.live.system;
 
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.ConsulPlan;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.SystemPart;
@@ -84,8 +85,8 @@ record ConsulSystem(ConsulPlan plan) implements RealSystem {
     }
 
     @Override
-    public Standing standing(SystemPart node) throws IOException {
-        JsonNode stats = SystemHttp.request("GET", node.at().client(), "/v1/agent/self", PATIENCE_NANOS)
+    public Standing standing(Address node) throws IOException {
+        JsonNode stats = SystemHttp.request("GET", node, "/v1/agent/self", PATIENCE_NANOS)
                 .json()
                 .path("Stats");
         Role role = stats.at("/raft/state").asString("").equals("Leader")

@@ -1,6 +1,7 @@
 package dev.drydock.live.system;
 
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.EtcdPlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.protocol.Role;
@@ -45,12 +46,21 @@ record EtcdSystem(EtcdPlan plan) implements RealSystem {
                 "--pre-vote=" + plan.preVote());
     }
 
-    /** The gateway writes large numbers as strings, and leaves out those that are 0. */
     @Override
-    public Standing standing(SystemPart node) throws IOException {
-        JsonNode status = SystemHttp.request("POST", node.at().client(), "/v3/maintenance/status", PATIENCE_NANOS)
+    public String version(Address node) throws IOException {
+        return status(node).path("version").asString("");
+    }
+
+    private static JsonNode status(Address node) throws IOException {
+        return SystemHttp.request("POST", node, "/v3/maintenance/status", PATIENCE_NANOS)
                 .send(Map.of())
                 .json();
+    }
+
+    /** The gateway writes large numbers as strings, and leaves out those that are 0. */
+    @Override
+    public Standing standing(Address node) throws IOException {
+        JsonNode status = status(node);
         JsonNode leader = status.path("leader");
         Role role = leader.isMissingNode()
                 ? Role.CANDIDATE

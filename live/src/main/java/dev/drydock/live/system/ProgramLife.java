@@ -148,7 +148,7 @@ final class ProgramLife {
 
     private Optional<RealSystem.Standing> standing() {
         try {
-            return Optional.of(system.standing(part));
+            return Optional.of(system.standing(part.at().client()));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -2,8 +2,10 @@ package dev.drydock.live.system;
 
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.ConsulPlan;
 import dev.drydock.live.plan.EtcdPlan;
+import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.plan.SystemPlan;
 import dev.drydock.live.plan.ZooKeeperPlan;
@@ -24,6 +26,7 @@ public interface RealSystem {
             case ZooKeeperPlan zooKeeper -> new ZooKeeperSystem(zooKeeper);
             case EtcdPlan etcd -> new EtcdSystem(etcd);
             case ConsulPlan consul -> new ConsulSystem(consul);
+            case StorePlan store -> StoreSystems.named(store.name()).nodes(store);
         };
     }
 
@@ -54,10 +57,15 @@ public interface RealSystem {
         }
     }
 
+    /** Asks the node with this address for clients for its version, such as {@code 3.4.23}; empty if it has none. */
+    default String version(Address node) throws IOException {
+        return "";
+    }
+
     /**
-     * Asks a node whether it leads.
+     * Asks the node with this address for clients whether it leads.
      *
      * @throws IOException if it does not answer
      */
-    Standing standing(SystemPart node) throws IOException;
+    Standing standing(Address node) throws IOException;
 }

@@ -4,9 +4,11 @@ import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.ProcessContext;
+import dev.drydock.live.transport.StreamProxy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs the program of a real system as a child process, and gives it what every process of a run has: a control port,
@@ -20,11 +22,15 @@ public final class SystemProcess implements AutoCloseable {
     /** Path that starts the program again. */
     public static final String START = "/control/start";
 
+    /** Path whose answer has the program's {@code version}; empty if it is not known. */
+    public static final String VERSION = "/control/version";
+
     private final ProcessContext context;
     private final SystemPart part;
     private final RealSystem system;
     private final List<String> command;
     private ProgramLife life;
+    private Optional<StreamProxy> links = Optional.empty();
     private boolean closed;
 
     private SystemProcess(ProcessContext context, SystemPart part) throws IOException {
@@ -42,6 +48,10 @@ public final class SystemProcess implements AutoCloseable {
     public static SystemProcess start(ProcessContext context, SystemPart part) throws IOException {
         SystemProcess process = new SystemProcess(context, part);
         Runtime.getRuntime().addShutdownHook(new Thread(process::close));
+        if (part.links().isPresent()) {
+            process.links =
+                    Optional.of(StreamProxy.start(part.number(), part.links().get()));
+        }
         process.startProgram().awaitReady();
         ControlPort control = context.control();
         control.register(KILL, body -> Map.of("at", process.killProgram()));
@@ -53,6 +63,10 @@ public final class SystemProcess implements AutoCloseable {
         control.register("/control/forget", body -> null);
         control.register("/control/measured", body -> null);
         control.register(ControlPort.ALIVE, body -> true);
+        control.register(
+                VERSION,
+                body -> Map.of("version", process.system.version(part.at().client())));
+        process.links.ifPresent(links -> LinkControl.register(control, links));
         return process;
     }
 
@@ -73,5 +87,6 @@ public final class SystemProcess implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         killProgram();
+        links.ifPresent(StreamProxy::close);
     }
 }

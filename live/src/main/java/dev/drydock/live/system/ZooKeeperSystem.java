@@ -1,6 +1,7 @@
 package dev.drydock.live.system;
 
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.plan.ZooKeeperPlan;
 import dev.drydock.protocol.Role;
@@ -31,6 +32,7 @@ record ZooKeeperSystem(ZooKeeperPlan plan) implements RealSystem {
             "slf4j-simple",
             "snappy-java");
     private static final Pattern MODE = Pattern.compile("Zxid: 0x(\\p{XDigit}+)\\s+Mode: (\\w+)");
+    private static final Pattern VERSION = Pattern.compile("version: ([\\d.]+)");
     private static final int PATIENCE_MILLIS = 2_000;
 
     @Override
@@ -93,18 +95,28 @@ record ZooKeeperSystem(ZooKeeperPlan plan) implements RealSystem {
 
     /** The term is the epoch, which is the upper half of a transaction's number. */
     @Override
-    public Standing standing(SystemPart node) throws IOException {
+    public Standing standing(Address node) throws IOException {
+        Matcher mode = MODE.matcher(status(node));
+        if (!mode.find()) {
+            return new Standing(Role.CANDIDATE, 0);
+        }
+        return new Standing(
+                mode.group(2).equals("leader") ? Role.LEADER : Role.FOLLOWER,
+                Long.parseUnsignedLong(mode.group(1), 16) >>> Integer.SIZE);
+    }
+
+    @Override
+    public String version(Address node) throws IOException {
+        Matcher version = VERSION.matcher(status(node));
+        return version.find() ? version.group(1) : "";
+    }
+
+    private static String status(Address node) throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(node.at().client().socketAddress(), PATIENCE_MILLIS);
+            socket.connect(node.socketAddress(), PATIENCE_MILLIS);
             socket.setSoTimeout(PATIENCE_MILLIS);
             socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            Matcher mode = MODE.matcher(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
-            if (!mode.find()) {
-                return new Standing(Role.CANDIDATE, 0);
-            }
-            return new Standing(
-                    mode.group(2).equals("leader") ? Role.LEADER : Role.FOLLOWER,
-                    Long.parseUnsignedLong(mode.group(1), 16) >>> Integer.SIZE);
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
 }

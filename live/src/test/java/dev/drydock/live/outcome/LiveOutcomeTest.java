@@ -72,7 +72,7 @@ class LiveOutcomeTest {
                 List.of(),
                 data.operationsOffered(),
                 Optional.empty(),
-                new TrialData.Layout(List.of("eu", "us"), List.of(new NodeId(leader)), false));
+                new TrialData.Layout(List.of("eu", "us"), List.of(new NodeId(leader)), false, false));
     }
 
     @Test

@@ -53,6 +53,11 @@ public record Protocols(
     /** The name of the class loader of plug-ins, by which stack traces show whose code failed. */
     public static final String PLUG_INS = "plug-ins";
 
+    /** The lists of providers that only live runs read. */
+    private static final List<String> SYSTEMS = List.of(
+            "META-INF/services/dev.drydock.live.system.StoreSystem",
+            "META-INF/services/dev.drydock.live.proxy.ProxySystem");
+
     /** Creates a set of providers without further parts or measures. */
     public Protocols(
             SortedMap<String, ProtocolProvider<?, ?, ?>> byName,
@@ -102,12 +107,12 @@ public record Protocols(
         int before = builtIn().size();
         try {
             Protocols all = of(loader, jars);
-            if (all.size() == before) {
+            if (all.size() == before && SYSTEMS.stream().noneMatch(list -> loader.getResource(list) != null)) {
                 throw new InputException(jars.get(0) + " contains no plugin: it has no META-INF/services/"
                         + ProtocolProvider.class.getName() + " and no META-INF/services/"
                         + PolicyProvider.class.getName()
-                        + " with a new provider, nor one for a placement policy, an orchestrator, a part, a measure"
-                        + " or a section");
+                        + " with a new provider, nor one for a placement policy, an orchestrator, a part, a measure,"
+                        + " a section or a real system");
             }
             return all;
         } catch (ServiceConfigurationError | LinkageError e) {

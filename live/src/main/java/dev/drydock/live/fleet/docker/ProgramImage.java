@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
-/** The image of a run with a real system: the files of an installed program on top of the {@link LiveImage}. */
+/** The image of a run with a real system: the files of its program on top of the {@link LiveImage}. */
 final class ProgramImage {
     /** The folder of the program's files in the image. */
     static final String FOLDER = "/drydock/programs";
@@ -27,6 +27,10 @@ final class ProgramImage {
     static String of(DockerEngine engine, LiveImage parent, Installation program, DockerFleet.Options options) {
         try {
             ContentDigest digest = new ContentDigest().add(parent.reference());
+            program.image()
+                    .ifPresent(image -> digest.add(LiveImage.idOf(engine, image)
+                            .orElseThrow(() -> new FleetException(
+                                    "the engine has no image " + image + "; run 'docker pull' first"))));
             for (Path file : program.files()) {
                 digest.add(file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file));
             }
@@ -58,9 +62,12 @@ final class ProgramImage {
         ShutdownGuard guard = new ShutdownGuard(() -> TemporaryFolders.remove(folder), 0);
         guard.watch();
         try {
+            List<Path> files = program.image().isEmpty()
+                    ? program.files()
+                    : ImageFiles.copy(engine, program, Files.createDirectory(folder.resolve("files")));
             Path archive = folder.resolve("layer.tar");
             try (Tarball tar = new Tarball(new BufferedOutputStream(Files.newOutputStream(archive), 1 << 16))) {
-                for (Path file : program.files()) {
+                for (Path file : files) {
                     tar.copy(FOLDER.substring(1) + "/" + file.getFileName(), file);
                 }
                 for (Path library : libraries) {

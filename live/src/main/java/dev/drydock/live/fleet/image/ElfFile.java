@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param interpreter path of the program's loader; empty for libraries
  * @param needed names of libraries, such as {@code libc.so.6}
  */
-record ElfFile(Optional<String> interpreter, List<String> needed) {
+public record ElfFile(Optional<String> interpreter, List<String> needed) {
     private static final int MAGIC = 0x464c457f;
     private static final byte CLASS_64 = 2;
     private static final byte LITTLE_ENDIAN = 1;
@@ -37,7 +37,7 @@ record ElfFile(Optional<String> interpreter, List<String> needed) {
      *
      * @throws IOException when it cannot be read or is damaged
      */
-    static Optional<ElfFile> read(Path file) throws IOException {
+    public static Optional<ElfFile> read(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             if (channel.size() < HEADER_BYTES || channel.size() > Integer.MAX_VALUE) {
                 return Optional.empty();

@@ -101,7 +101,8 @@ public final class NativeLibraries {
                 .orElseThrow(() -> new FleetException(missing.apply(name)));
     }
 
-    private static Stream<Path> folders() {
+    /** Returns the folders in which the loader searches for libraries. */
+    public static Stream<Path> folders() {
         String processor = System.getProperty("os.arch").equals("amd64") ? "x86_64" : System.getProperty("os.arch");
         return Stream.concat(
                         Stream.of("/lib/" + processor + "-linux-gnu", "/usr/lib/" + processor + "-linux-gnu"),

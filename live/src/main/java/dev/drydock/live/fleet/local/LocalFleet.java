@@ -130,6 +130,9 @@ public final class LocalFleet implements ProcessFleet {
 
     /** Returns a new folder with links to the files of a program. */
     private static Path link(Installation program, Path parent) {
+        if (program.image().isPresent()) {
+            throw new FleetException("a program in an image needs Docker");
+        }
         try {
             Path links = Files.createDirectory(parent.resolve("programs"));
             for (Path file : program.files()) {

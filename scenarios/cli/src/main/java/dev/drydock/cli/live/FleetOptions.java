@@ -54,6 +54,10 @@ final class FleetOptions {
                     + " scenario's.")
     private Integer memoryMebibytes;
 
+    boolean isDocker() {
+        return kind == Kind.docker;
+    }
+
     /** Resource limits of each process of a live run. */
     Limits limits(Scenario scenario) {
         ContainerLimits configured = scenario.live().orElse(ContainerLimits.DEFAULTS);

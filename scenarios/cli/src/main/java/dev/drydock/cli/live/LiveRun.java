@@ -70,7 +70,8 @@ record LiveRun(
         }
         MonitorOutput.checkFree(place.home());
         LiveMonitor monitor = new LiveMonitor(new MonitorFiles(place.home()), sides.live(), file, results::note);
-        LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario()), monitor, results::note);
+        LiveTrials live = new LiveTrials(
+                this::open, options.live(loaded.scenario(), sides.live().protocols()), monitor, results::note);
         loaded.variants()
                 .forEach(variant ->
                         live.require(variant.scenario().trial(sides.live().protocols())));

@@ -3,11 +3,13 @@ package dev.drydock.cli.live;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
 import dev.drydock.scenario.live.SystemChoice;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,23 +90,49 @@ final class LiveRunOptions {
             throw new InputException((image != null ? "--image" : "--system-option")
                     + " needs a real system: add --system, such as --system etcd");
         }
+        if (image != null && !fleets.isDocker()) {
+            throw new InputException("--image needs Docker: remove it or --fleet local");
+        }
+        if (system != null && plain) {
+            throw new InputException("--plain concerns Drydock's own nodes, which --system replaces: remove it");
+        }
     }
 
-    /** The real system of the run, if one was named. */
-    Optional<SystemChoice> system() {
-        return Optional.ofNullable(system)
-                .map(name -> new SystemChoice(name, Optional.ofNullable(image), systemOptions));
+    /**
+     * The real system of the run, if one was named.
+     *
+     * @throws InputException if there is none of that name
+     */
+    Optional<SystemChoice> system(Protocols protocols) {
+        if (system == null) {
+            return Optional.empty();
+        }
+        SystemChoice choice = new SystemChoice(
+                system,
+                Optional.ofNullable(image),
+                systemOptions,
+                Protocols.loader(protocols.jars()),
+                fleets.isDocker());
+        try {
+            if (!choice.names().contains(system)) {
+                throw new InputException("--system must be one of " + String.join(", ", choice.names()) + ", not '"
+                        + system + "'; a system of your own needs --plugin");
+            }
+        } catch (ServiceConfigurationError | LinkageError e) {
+            throw new InputException("a system of a plug-in cannot be used: " + e.getMessage(), e);
+        }
+        return Optional.of(choice);
     }
 
     /** Settings for the live trials of a scenario. */
-    LiveOptions live(Scenario scenario) {
+    LiveOptions live(Scenario scenario, Protocols protocols) {
         return new LiveOptions(
                 plain ? Security.Mode.PLAIN : Security.Mode.MAC,
                 trace,
                 proof,
                 spin ? ServerPart.Manner.SPIN : ServerPart.Manner.SLEEP,
                 fleets.limits(scenario),
-                system());
+                system(protocols));
     }
 
     /** Number of simulated trials per variant. */

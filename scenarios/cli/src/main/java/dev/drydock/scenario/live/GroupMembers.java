@@ -121,7 +121,8 @@ final class GroupMembers {
                 group.leaders().isEmpty() ? 0 : group.leaders().getFirst().number());
     }
 
-    private SortedMap<Integer, LinkPlan> links(NodeId node) {
+    /** The conditions from a node to each other one, by its number. */
+    SortedMap<Integer, LinkPlan> links(NodeId node) {
         NetworkSpec network = spec.network();
         Endpoints endpoints = new Endpoints(spec.group().places(), List.of(), Optional.empty());
         SortedMap<Integer, LinkPlan> links = new TreeMap<>();

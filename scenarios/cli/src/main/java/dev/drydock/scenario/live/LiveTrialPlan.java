@@ -15,6 +15,7 @@ import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.system.RealSystem;
+import dev.drydock.live.system.StoreSystem;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
@@ -44,6 +45,7 @@ final class LiveTrialPlan {
     private final LiveOptions options;
     private final Optional<GroupMembers> group;
     private final Optional<RegistryMembers> registry;
+    private final Optional<StoreMembers> store;
     private final Optional<StoreLoadPlan> load;
     private final List<ServiceMembers> services = new ArrayList<>();
 
@@ -70,9 +72,10 @@ final class LiveTrialPlan {
                 .flatMap(balancer -> balancer.discovery().map(each -> SystemPlans.of(each, balancer.count())).stream())
                 .findFirst()
                 .map(system -> new RegistryMembers(spec.cluster().orElseThrow(), system, options.limits()));
+        this.store = options.system().flatMap(SystemChoice::store).map(this::store);
         this.load = spec.cluster()
                 .filter(cluster -> cluster.workload().isPresent())
-                .map(cluster -> new StoreLoadPlan(cluster, seed, options.limits()));
+                .map(cluster -> new StoreLoadPlan(cluster, seed, options.limits(), store));
         spec.services()
                 .ifPresent(all -> all.services()
                         .forEach(service ->
@@ -83,6 +86,19 @@ final class LiveTrialPlan {
         if (measure().untilLeader()) {
             throw new InputException("live runs do not support measure.until: remove it");
         }
+    }
+
+    private StoreMembers store(StoreSystem system) {
+        if (registry.isPresent()) {
+            throw new InputException("the nodes of this scenario are already those of the real registry that"
+                    + " balancer.discovery names: remove --system");
+        }
+        ClusterSpec cluster = spec.cluster()
+                .orElseThrow(
+                        () -> new InputException(
+                                "--system " + system.id()
+                                        + " takes the place of a group's nodes, but the scenario has none: add nodes.group, or name a proxy"));
+        return new StoreMembers(cluster, system, options);
     }
 
     /**
@@ -99,7 +115,8 @@ final class LiveTrialPlan {
      * @throws FleetException if they are not installed
      */
     Optional<Installation> programs() {
-        return registry.map(each -> RealSystem.of(each.system()).installation());
+        return registry.map(each -> RealSystem.of(each.system()).installation())
+                .or(() -> store.map(StoreMembers::programs));
     }
 
     /** Number of processes. */
@@ -113,6 +130,7 @@ final class LiveTrialPlan {
     RunPlan plan(List<ProcessAddress> addresses) {
         List<Member> members = new ArrayList<>();
         group.ifPresent(nodes -> members.addAll(registry.map(real -> real.nodes(addresses))
+                .or(() -> store.map(real -> real.at(addresses, nodes)))
                 .orElseGet(() -> nodes.at(addresses, Security.of(options.security())))));
         load.ifPresent(clients -> members.add(clients.at(addresses, addresses.get(members.size()))));
         services.forEach(service -> members.addAll(service.at(addresses, members.size())));
@@ -154,6 +172,7 @@ final class LiveTrialPlan {
         LiveRecord live = collected.live();
         List<String> notes = new ArrayList<>(live.notes());
         registry.ifPresent(each -> notes.add(each.note()));
+        store.ifPresent(each -> notes.addAll(each.notes()));
         List<LiveRecord.Sampled> sampled = new ArrayList<>(live.sampled());
         collected.results().forEach((name, lines) -> {
             LoadResults results = LoadResults.parse(lines);
@@ -202,7 +221,8 @@ final class LiveTrialPlan {
                                 cluster.group().leaders(),
                                 cluster.workload()
                                         .filter(load -> load.arrivals() instanceof ArrivalSpec.Closed)
-                                        .isPresent()))
+                                        .isPresent(),
+                                registry.isPresent() || store.isPresent()))
                         .orElse(TrialData.Layout.NONE));
     }
 

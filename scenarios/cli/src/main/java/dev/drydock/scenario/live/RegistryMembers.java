@@ -9,27 +9,12 @@ import dev.drydock.live.plan.SystemPlan;
 import dev.drydock.live.system.RealSystem;
 import dev.drydock.protocol.InputException;
 import dev.drydock.sim.cluster.ClusterSpec;
-import dev.drydock.sim.fault.Fault;
-import dev.drydock.sim.fault.FaultSpec;
-import dev.drydock.sim.fault.RandomFault;
-import dev.drydock.sim.network.NetworkSpec;
-import dev.drydock.sim.network.Topology;
-import dev.drydock.sim.node.ClockSpec;
-import dev.drydock.sim.random.Distribution;
 import java.util.List;
 import java.util.Optional;
 
 /** A scenario's group as the nodes of a real ZooKeeper, etcd or Consul, and the agents that belong to them. */
 final class RegistryMembers {
-    /** For the Java machine that runs a program; the rest of the container's memory is the program's. */
-    private static final long SUPERVISOR_HEAP_BYTES = 32L << 20;
-
-    /** Up to this mean latency, the real network between the processes takes the place of the scenario's. */
-    private static final long LOCAL_NANOS = 1_000_000;
-
     private static final String AGENT = "-agent";
-    private static final List<RandomFault> RANDOM_FAULTS =
-            List.of(RandomFault.CRASH, RandomFault.PAUSE, RandomFault.SLOW);
 
     private final ClusterSpec cluster;
     private final SystemPlan system;
@@ -40,53 +25,9 @@ final class RegistryMembers {
         this.cluster = cluster;
         this.system = system;
         this.limits = limits;
-        refuseIf(cluster.workload().isPresent(), "a workload", "remove workload");
-        refuseIf(
-                !cluster.operator().isEmpty() || !cluster.group().spares().isEmpty(),
-                "changes of members",
-                "remove operator and nodes.group.spares");
-        refuseIf(!cluster.group().initialLog().isEmpty(), "initial logs", "remove nodes.group.initialLog");
-        refuseIf(!cluster.clock().equals(ClockSpec.TRUE), "wrong clocks", "remove nodes.clock");
-        refuseIf(!isPlain(cluster.network()), "losses or delays above 1ms", "remove network");
-        cluster.faults().forEach(this::requirePossible);
-    }
-
-    private static boolean isPlain(NetworkSpec network) {
-        return network.topology() instanceof Topology.Anywhere(Distribution latency)
-                && latency.mean() <= LOCAL_NANOS
-                && network.links().isEmpty()
-                && network.jitter().isEmpty()
-                && network.loss() + network.duplicate() + network.reorder() == 0;
-    }
-
-    private void requirePossible(FaultSpec spec) {
-        switch (spec) {
-            case FaultSpec.Once once -> require(once.fault());
-            case FaultSpec.Repeated repeated -> require(repeated.fault());
-            case FaultSpec.RollingRestart rolling -> {}
-            case FaultSpec.RandomFaults random ->
-                random.kinds()
-                        .forEach(kind -> refuseIf(
-                                !RANDOM_FAULTS.contains(kind),
-                                "random faults of the kind " + kind.text(),
-                                "use crash, pause or slow"));
-        }
-    }
-
-    private void require(Fault fault) {
-        refuseIf(fault instanceof Fault.Crash crash && crash.torn(), "torn writes", "remove torn");
-        boolean possible = fault instanceof Fault.Crash
-                || fault instanceof Fault.Restart
-                || fault instanceof Fault.Pause
-                || fault instanceof Fault.Slow;
-        refuseIf(!possible, "the fault '" + fault.text() + "'", "use crash, restart, rollingRestart, pause or slow");
-    }
-
-    private void refuseIf(boolean asked, String what, String remedy) {
-        if (asked) {
-            throw new InputException("live runs do not support " + what + " on the nodes of a real "
-                    + RealSystem.of(system).name() + ": " + remedy);
-        }
+        RealNodes real = new RealNodes(RealSystem.of(system).name(), false, "");
+        real.refuseIf(cluster.workload().isPresent(), "a workload", "remove workload");
+        real.require(cluster);
     }
 
     SystemPlan system() {
@@ -122,14 +63,16 @@ final class RegistryMembers {
     }
 
     private Member member(String process, int number, String name, ProcessAddress at, List<ProcessAddress> all) {
-        SystemPart part =
-                new SystemPart(system, number, name, ports(at), nodePorts(all), at.folder(), limits.heapBytes());
-        return new Member(
-                process,
-                part.isNode() ? Member.Kind.NODE : Member.Kind.AGENT,
-                part,
-                at,
-                new Member.Limits(limits.processors(), limits.memoryBytes(), SUPERVISOR_HEAP_BYTES));
+        SystemPart part = new SystemPart(
+                system,
+                number,
+                name,
+                RealNodes.ports(at),
+                nodePorts(all),
+                at.folder(),
+                limits.heapBytes(),
+                Optional.empty());
+        return RealNodes.member(process, part, at, limits);
     }
 
     /** Returns how a server or balancer reaches the registry: through its agent if it has one. */
@@ -147,11 +90,7 @@ final class RegistryMembers {
 
     private List<SystemPart.Ports> nodePorts(List<ProcessAddress> all) {
         return all.subList(0, cluster.group().count()).stream()
-                .map(RegistryMembers::ports)
+                .map(RealNodes::ports)
                 .toList();
-    }
-
-    private static SystemPart.Ports ports(ProcessAddress at) {
-        return new SystemPart.Ports(at.client(), at.peer(), at.other());
     }
 }

@@ -22,6 +22,7 @@ import dev.drydock.sim.workload.Operations;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,8 +39,10 @@ final class StoreLoadPlan {
     private final WorkloadSpec workload;
     private final long seed;
     private final Member.Limits limits;
+    private final Optional<StoreMembers> store;
 
-    StoreLoadPlan(ClusterSpec spec, long seed, Member.Limits limits) {
+    StoreLoadPlan(ClusterSpec spec, long seed, Member.Limits limits, Optional<StoreMembers> store) {
+        this.store = store;
         this.spec = spec;
         this.workload = spec.workload().orElseThrow();
         this.seed = seed;
@@ -64,7 +67,8 @@ final class StoreLoadPlan {
                 new StoreLoadPart.Patience(workload.timeoutNanos(), workload.giveUpNanos(), PROOF_NANOS),
                 LoadBounds.DEFAULT,
                 0,
-                seed);
+                seed,
+                store.map(StoreMembers::plan));
         return new Member(NAME, Member.Kind.LOAD, part, own, limits);
     }
 
@@ -106,7 +110,8 @@ final class StoreLoadPlan {
         ClientSpec clients =
                 workload.clients().resolved(spec.group().protocol().provider().servesAnywhere());
         return new StoreLoadPart.Contact(
-                clients.reads().orElseThrow() == Contact.NEAREST,
+                clients.reads().orElseThrow() == Contact.NEAREST
+                        || store.filter(StoreMembers::readsLocally).isPresent(),
                 clients.contact().orElseThrow() == Contact.NEAREST);
     }
 

@@ -1,10 +1,14 @@
 package dev.drydock.scenario.live;
 
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.system.StoreSystem;
+import dev.drydock.live.system.StoreSystems;
+import dev.drydock.protocol.InputException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -14,15 +18,52 @@ import java.util.function.Supplier;
  * @param name such as {@code etcd}
  * @param image that has its program; empty for the program that is installed on this machine
  * @param options of the system that a scenario has no keys for
+ * @param plugins finds further systems
+ * @param ownNetworks true if each process has a network of its own, as in containers
  */
-public record SystemChoice(String name, Optional<String> image, Map<String, String> options) {
+public record SystemChoice(
+        String name, Optional<String> image, Map<String, String> options, ClassLoader plugins, boolean ownNetworks) {
     public SystemChoice {
         options = Collections.unmodifiableMap(new TreeMap<>(options));
     }
 
+    /** Chooses a built-in system, to be run in containers. */
+    public SystemChoice(String name, Optional<String> image, Map<String, String> options) {
+        this(name, image, options, SystemChoice.class.getClassLoader(), true);
+    }
+
     /** Returns the names of all systems. */
-    public static List<String> names() {
-        return List.of();
+    public List<String> names() {
+        return List.copyOf(StoreSystems.all(plugins).keySet());
+    }
+
+    /** Returns the system if it is a store, which takes the place of a group. */
+    public Optional<StoreSystem> store() {
+        return Optional.ofNullable(StoreSystems.all(plugins).get(name));
+    }
+
+    /**
+     * Returns a value for each option of a system.
+     *
+     * @param possible the values of each of its options, the default first
+     * @throws InputException if another option or value was given
+     */
+    SortedMap<String, String> optionsOf(Map<String, List<String>> possible) {
+        SortedMap<String, String> all = new TreeMap<>();
+        possible.forEach((key, values) -> all.put(key, values.getFirst()));
+        options.forEach((key, value) -> {
+            if (!possible.containsKey(key)) {
+                throw new InputException(name + " has no option '" + key + "': "
+                        + (all.isEmpty()
+                                ? "remove --system-option"
+                                : "its options are " + String.join(", ", all.keySet())));
+            } else if (!possible.get(key).contains(value)) {
+                throw new InputException("the option " + key + " of " + name + " must be "
+                        + String.join(" or ", possible.get(key)) + ", not '" + value + "'");
+            }
+            all.put(key, value);
+        });
+        return all;
     }
 
     /** Returns the files of the system: those in the image if one is named, else those on this machine. */
