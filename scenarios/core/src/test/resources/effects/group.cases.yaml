@@ -51,6 +51,10 @@
     - disk: { write: -> 1ms, sync: -> 1ms, bandwidth: -> 10KB/s, capacity: -> 10B }
     - cpu: { perMessage: -> 1ms, perRequest: -> 1ms }
     - clock: { offset: -> -50ms..50ms, drift: -> 50000ppm }
+- given: { nodes.disk.sync: 80ms }
+  needs: [nodes.disk.sync]
+  cases:
+    - nodes.disk.blocking: -> true
 - given: { faults: [{ at: 500ms, crash: n1, for: 200ms }] }
   cases:
     - nodes.cpu.start: -> 300ms

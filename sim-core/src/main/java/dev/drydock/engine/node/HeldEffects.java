@@ -3,9 +3,9 @@ package dev.drydock.engine.node;
 import java.util.Arrays;
 
 /**
- * Effects of a node that are held back until its journal is durable up to a certain write. First in, first out, because
- * no effect waits for an earlier write than the effects before it. Stored in a ring buffer, so that no memory is
- * allocated for an effect.
+ * Effects of a node that are held back until its journal is durable up to a certain write. They leave in the order of
+ * their writes, and first in, first out for the same write. Stored in a ring buffer, so that no memory is allocated for
+ * an effect.
  */
 final class HeldEffects {
     private long[] writes = new long[16];
@@ -21,7 +21,15 @@ final class HeldEffects {
         if (size == writes.length) {
             grow();
         }
-        int at = (head + size) & (writes.length - 1);
+        int mask = writes.length - 1;
+        int at = (head + size) & mask;
+        // Only behind a blocking disk does an effect wait for an earlier write than those before it.
+        while (at != head && writes[(at - 1) & mask] > write) {
+            int before = (at - 1) & mask;
+            writes[at] = writes[before];
+            System.arraycopy(pairs, 2 * before, pairs, 2 * at, 2);
+            at = before;
+        }
         writes[at] = write;
         pairs[2 * at] = receiver;
         pairs[2 * at + 1] = content;

@@ -92,6 +92,11 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
         return haltReason != null;
     }
 
+    /** Holds back the messages and answers of the next step until this write is durable; with 0, none. */
+    public void holdUntil(long write) {
+        awaited = write;
+    }
+
     /** Ends a step. Returns the reason if the node must halt, otherwise null. */
     public String endStep() {
         String reason = haltReason;

@@ -50,6 +50,9 @@ public final class Disk extends Entity {
     private int durable;
     private int underWay;
 
+    /** When the current write began. */
+    private long writingSince;
+
     /** When the current write will be done. */
     private long writtenAt;
 
@@ -128,7 +131,16 @@ public final class Disk extends Entity {
             return;
         }
         underWay = appended();
+        writingSince = simulation.now();
         completeIn(batchNanos());
+    }
+
+    /**
+     * Returns the number of records that must be durable before the node may send anything; 0 if it need not wait. What
+     * a node sends at the instant at which a write begins leaves beside that write.
+     */
+    public int blocksUntil() {
+        return spec.blocking() && writingSince < simulation.now() ? underWay : 0;
     }
 
     /** True if appended records are durable at once. */

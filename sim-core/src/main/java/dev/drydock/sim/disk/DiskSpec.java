@@ -37,14 +37,29 @@ public record DiskSpec(
                 example = "10GiB",
                 unit = Unit.BYTES)
         @Range(min = 1)
-        OptionalLong capacityBytes) {
+        OptionalLong capacityBytes,
+
+        @About(
+                value = "Whether a node sends nothing while its disk writes, not even heartbeats, as in etcd. A leader"
+                        + " whose disk stalls is then replaced.",
+                byDefault = "false")
+        boolean blocking) {
 
     /** Every write is durable at once. */
     public static final DiskSpec INSTANT =
             new DiskSpec(Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
 
     public DiskSpec {
-        Bounds.check(DiskSpec.class, write, sync, bytesPerSecond, capacityBytes);
+        Bounds.check(DiskSpec.class, write, sync, bytesPerSecond, capacityBytes, blocking);
+    }
+
+    /** Creates a disk that does not block its node. */
+    public DiskSpec(
+            Optional<Distribution> write,
+            Optional<Distribution> sync,
+            OptionalLong bytesPerSecond,
+            OptionalLong capacityBytes) {
+        this(write, sync, bytesPerSecond, capacityBytes, false);
     }
 
     /** True if writes take no time. */

@@ -253,7 +253,12 @@ public sealed interface Fault {
     }
 
     record SlowDisk(
-            @About(value = "Slows disks.", key = "slowDisk", example = "n2")
+            @About(
+                    value =
+                            "Slows disks. Heartbeats do not wait for a disk, so a leader stays in office however slow its"
+                                    + " disk is, unless nodes.disk.blocking is set.",
+                    key = "slowDisk",
+                    example = "n2")
             NodeSelector nodes,
 
             @About(value = "How many times slower.", byDefault = "10") @Range(min = 1, max = SLOWEST)

@@ -417,6 +417,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     private void step(Input<M> input) {
         S before = state;
+        effects.holdUntil(disk.blocksUntil());
         state = protocol.step(before, input, effects);
         String reason = endStep();
         // Also if the node halts in this step: the effects before the halt are on their way.

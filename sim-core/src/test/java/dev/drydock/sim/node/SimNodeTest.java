@@ -13,6 +13,7 @@ import dev.drydock.sim.node.Script.Line;
 import dev.drydock.sim.node.Script.Text;
 import dev.drydock.sim.node.Script.Timer;
 import dev.drydock.sim.random.Distribution;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,32 @@ class SimNodeTest {
         script.simulation.runUntil(2_000_000 * MICRO);
         // 10,000 timers of 200 us on average; the deviation of their sum is 100 * 200 us / sqrt(12) = 5.8 ms.
         assertThat(script.inputs.size()).isBetween(9_850, 10_150);
+    }
+
+    @Test
+    void behindABlockingDiskMessagesWaitForTheWriteUnderWayButNotForTheNext() {
+        assertThat(sentBesideWrites(false))
+                .containsExactly("0 us: a", "10 us: b", "20 us: c", "50 us: a is durable", "100 us: b is durable");
+        assertThat(sentBesideWrites(true))
+                .containsExactly("0 us: a", "50 us: a is durable", "50 us: b", "50 us: c", "100 us: b is durable");
+    }
+
+    private static List<String> sentBesideWrites(boolean blocking) {
+        DiskSpec disk = new DiskSpec(SYNC.write(), SYNC.sync(), SYNC.bytesPerSecond(), SYNC.capacityBytes(), blocking);
+        Script script = started(disk, CpuSpec.INSTANT, ClockSpec.TRUE);
+        script.onInput = (input, effects) -> {
+            Text text = ((Input.Receive<Text>) input).message();
+            effects.send(Script.OTHER, text);
+            if (!text.text().equals("c")) {
+                effects.persist(new Line(text.text()));
+                effects.send(Script.OTHER, new Text(text.text() + " is durable"));
+            }
+        };
+        script.receive(0, "a");
+        script.receive(10 * MICRO, "b");
+        script.receive(20 * MICRO, "c");
+        script.simulation.run();
+        return script.heard;
     }
 
     @Test

@@ -24,6 +24,11 @@ final class GroupNeeds implements RemarkRule {
                     "there are no clients that send requests",
                     "add a workload"),
             Need.of(
+                    "nodes.disk.blocking",
+                    view -> IdleFaults.diskTakesTime(cluster(view).disk()),
+                    "disks take no time, so no node ever waits for one",
+                    "set nodes.disk.sync, such as 1ms"),
+            Need.of(
                     "nodes.raft.membership nodes.raft.catchUpRounds nodes.raft.catchUpTimeout",
                     view -> !cluster(view).operator().isEmpty(),
                     "no operator changes the members",

@@ -153,7 +153,7 @@ final class IdleFaults implements RemarkRule {
                 || isAboveZero(cluster.cpu().perRequest());
     }
 
-    private static boolean diskTakesTime(DiskSpec disk) {
+    static boolean diskTakesTime(DiskSpec disk) {
         return disk.bytesPerSecond().isPresent() || isAboveZero(disk.write()) || isAboveZero(disk.sync());
     }
 
