@@ -49,6 +49,7 @@
 - under: nodes
   cases:
     - disk: { write: -> 1ms, sync: -> 1ms, bandwidth: -> 10KB/s, capacity: -> 10B }
+    - like: -> etcd
     - cpu: { perMessage: -> 1ms, perRequest: -> 1ms }
     - clock: { offset: -> -50ms..50ms, drift: -> 50000ppm }
 - given: { nodes.disk.sync: 80ms }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param group empty without a consensus group
  * @param options of each protocol by its name, defaults filled in
  * @param deployed containers that an orchestrator runs on the machines of the scenario; empty without containers
+ * @param like the system whose defaults were filled in; empty for those of Drydock
  */
 public record Nodes(
         Optional<NodeGroup> group,
@@ -21,7 +22,8 @@ public record Nodes(
         CpuSpec cpu,
         ClockSpec clock,
         SortedMap<String, Record> options,
-        Optional<Deployed> deployed) {
+        Optional<Deployed> deployed,
+        Optional<Preset> like) {
     public Nodes {
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }

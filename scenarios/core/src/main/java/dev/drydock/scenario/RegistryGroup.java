@@ -47,6 +47,7 @@ public final class RegistryGroup {
                 CpuSpec.INSTANT,
                 ClockSpec.TRUE,
                 new TreeMap<>(),
+                Optional.empty(),
                 Optional.empty()));
         SortedMap<String, Record> options = new TreeMap<>(nodes.options());
         RaftOptions raft = (RaftOptions) options.getOrDefault(RAFT, RaftOptions.DEFAULTS);
@@ -57,7 +58,8 @@ public final class RegistryGroup {
                 nodes.cpu(),
                 nodes.clock(),
                 options,
-                nodes.deployed()));
+                nodes.deployed(),
+                nodes.like()));
     }
 
     /** An option that the scenario has changed stays as it is. */

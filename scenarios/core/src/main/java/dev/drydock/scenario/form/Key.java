@@ -1,5 +1,6 @@
 package dev.drydock.scenario.form;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -27,6 +28,16 @@ public record Key<R, T>(
     @SuppressWarnings("unchecked") // Both forms are of the key's values.
     Key<R, T> with(Form<?> other) {
         return new Key<>(name, (Form<T>) other, presence, whenAbsent, about, example, part);
+    }
+
+    /** Returns the key with another default or, if its value is a map, with other defaults of some keys in that. */
+    @SuppressWarnings("unchecked") // The caller knows the type of the key's values.
+    Key<R, T> defaulting(Object value) {
+        if (form instanceof RecordForm<T> map && value instanceof Map<?, ?> defaults) {
+            RecordForm<T> other = map.defaulting(defaults);
+            return new Key<>(name, other, presence, Optional.of(other.byDefault()), about, example, part);
+        }
+        return new Key<>(name, form, presence, Optional.of((T) value), about, example, part);
     }
 
     /** Whether a key can be left out. */

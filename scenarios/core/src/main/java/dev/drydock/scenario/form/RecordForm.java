@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -16,12 +17,26 @@ import java.util.function.Function;
  * @param keys in the order in which they are printed
  * @param build may throw an IllegalArgumentException, whose message is shown to the user
  * @param misnomers returns the error about a key that it lacks but recognises, such as the name of a setting in another system
+ * @param presets returns for a map the defaults that it chooses instead of the usual ones, as {@link #defaulting} takes them
  */
 public record RecordForm<R>(
-        String expected, List<Key<R, ?>> keys, Function<MapOf, R> build, Function<String, Optional<String>> misnomers)
+        String expected,
+        List<Key<R, ?>> keys,
+        Function<MapOf, R> build,
+        Function<String, Optional<String>> misnomers,
+        Function<YamlValue, Map<String, ?>> presets)
         implements Form<R> {
     public RecordForm {
         keys = List.copyOf(keys);
+    }
+
+    /** Creates a form whose defaults are always the same. */
+    public RecordForm(
+            String expected,
+            List<Key<R, ?>> keys,
+            Function<MapOf, R> build,
+            Function<String, Optional<String>> misnomers) {
+        this(expected, keys, build, misnomers, map -> Map.of());
     }
 
     /** Creates a form that recognises no other keys. */
@@ -31,7 +46,33 @@ public record RecordForm<R>(
 
     /** Returns the same form with errors of its own about some unknown keys. */
     public RecordForm<R> recognising(Function<String, Optional<String>> errors) {
-        return new RecordForm<>(expected, keys, build, errors);
+        return new RecordForm<>(expected, keys, build, errors, presets);
+    }
+
+    /** Returns the same form, in which a map can choose other defaults. */
+    public RecordForm<R> presetting(Function<YamlValue, Map<String, ?>> chosen) {
+        return new RecordForm<>(expected, keys, build, misnomers, chosen);
+    }
+
+    /**
+     * Returns the same form with other defaults.
+     *
+     * @param defaults by key; for a key whose value is a map, the defaults of its keys
+     */
+    RecordForm<R> defaulting(Map<?, ?> defaults) {
+        return new RecordForm<>(
+                expected,
+                keys.stream()
+                        .<Key<R, ?>>map(key ->
+                                defaults.containsKey(key.name()) ? key.defaulting(defaults.get(key.name())) : key)
+                        .toList(),
+                build,
+                misnomers);
+    }
+
+    /** Returns the value of a map in which nothing is written. */
+    R byDefault() {
+        return build.apply(new MapOf(Map.of(), Set.of()).withDefaults(keys));
     }
 
     /** Returns the same form without some keys, which then have their defaults. */
@@ -80,7 +121,8 @@ public record RecordForm<R>(
             }
         }
         Map<String, Object> values = new LinkedHashMap<>();
-        for (Key<R, ?> key : keys) {
+        Map<String, ?> preset = presets.apply(value);
+        for (Key<R, ?> key : preset.isEmpty() ? keys : defaulting(preset).keys()) {
             wrong |= !read(value, Optional.ofNullable(entries.get(key.name())), key, values);
         }
         if (wrong) {

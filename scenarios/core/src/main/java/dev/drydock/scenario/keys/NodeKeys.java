@@ -7,21 +7,25 @@ import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.NodeGroup;
 import dev.drydock.scenario.Nodes;
+import dev.drydock.scenario.Preset;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.ListForm;
 import dev.drydock.scenario.form.MapOf;
 import dev.drydock.scenario.form.OneOrMoreForm;
 import dev.drydock.scenario.form.RecordForm;
+import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.cluster.ContainerNodes;
 import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.node.ClockSpec;
 import dev.drydock.sim.node.CpuSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The keys under {@code nodes}. A group's keys depend on each other and on the protocols, so its form is written out.
@@ -40,7 +44,14 @@ final class NodeKeys {
                         group(protocols),
                         "The group of nodes and its protocol. Default: none.",
                         "{ protocol: raft, count: 5 }",
-                        Nodes::group);
+                        Nodes::group)
+                .optional(
+                        "like",
+                        Forms.constant("a system", Preset.class),
+                        "A real system that the group behaves like. It sets options of Raft and of the disk, and that"
+                                + " system's defaults; keys that you write win. Default: none.",
+                        "etcd",
+                        Nodes::like);
         DeployedKeys.addTo(form, protocols);
         for (ProtocolProvider<?, ?, ?> provider : protocols.byName().values()) {
             form.key(
@@ -63,7 +74,17 @@ final class NodeKeys {
                         "Each node's processor. Default: everything takes no time.",
                         Nodes::cpu)
                 .key("clock", CLOCK, ClockSpec.TRUE, "Each node's clock.", Nodes::clock)
-                .build(map -> nodes(map, protocols));
+                .build(map -> nodes(map, protocols))
+                .presetting(NodeKeys::preset);
+    }
+
+    private static Map<String, ?> preset(YamlValue nodes) {
+        Optional<String> like = nodes.under("like").flatMap(YamlValue::text);
+        return Stream.of(Preset.values())
+                .filter(preset -> like.equals(Optional.of(preset.word())))
+                .findFirst()
+                .map(Preset::defaults)
+                .orElse(Map.of());
     }
 
     private static Nodes nodes(MapOf map, Protocols protocols) {
@@ -74,7 +95,14 @@ final class NodeKeys {
                     "has no nodes: add a group, such as group: { protocol: raft, count: 5 }, or containers, such as"
                             + " compose: docker-compose.yml");
         }
-        return new Nodes(group, map.the("disk"), map.the("cpu"), map.the("clock"), options(map, protocols), deployed);
+        return new Nodes(
+                group,
+                map.the("disk"),
+                map.the("cpu"),
+                map.the("clock"),
+                options(map, protocols),
+                deployed,
+                map.maybe("like"));
     }
 
     private static SortedMap<String, Record> options(MapOf map, Protocols protocols) {

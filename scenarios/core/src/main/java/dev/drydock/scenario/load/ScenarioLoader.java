@@ -168,6 +168,7 @@ public final class ScenarioLoader {
         Optional<Scenario> scenario = form.read(document.root());
         References.check(document);
         scenario.ifPresent(read -> checkAdministrable(read, document));
+        scenario.flatMap(Scenario::nodes).ifPresent(nodes -> checkPreset(nodes, document));
         scenario.ifPresent(read -> LeaderCheck.check(read, document));
         scenario.ifPresent(read -> checkInterval(read, document));
         if (scenario.isPresent() && !document.isWrong()) {
@@ -225,6 +226,22 @@ public final class ScenarioLoader {
                         document.at("nodes.group.spares").mistake(why + ": remove spares");
                     }
                 });
+    }
+
+    private static void checkPreset(Nodes nodes, Document document) {
+        if (nodes.like().isEmpty()) {
+            return;
+        }
+        String needs = nodes.like().get().word() + " is modelled by a group of the protocol raft, but ";
+        if (nodes.group().isEmpty()) {
+            document.at("nodes.like").mistake(needs + "there is no group: add nodes.group, or remove the key");
+        } else if (!nodes.group().get().protocols().contains("raft")
+                || nodes.group().get().protocols().size() > 1) {
+            document.at("nodes.like")
+                    .mistake(needs + "the group uses "
+                            + String.join(", ", nodes.group().get().protocols())
+                            + ": set nodes.group.protocol to raft, or remove the key");
+        }
     }
 
     private static void checkInterval(Scenario scenario, Document document) {
