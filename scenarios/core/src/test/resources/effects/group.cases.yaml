@@ -50,8 +50,11 @@
   cases:
     - disk: { write: -> 1ms, sync: -> 1ms, bandwidth: -> 10KB/s, capacity: -> 10B }
     - like: -> etcd
-    - cpu: { perMessage: -> 1ms, perRequest: -> 1ms }
+    - cpu: { perMessage: -> 1ms, perRequest: -> 1ms, perApply: -> 50ms }
     - clock: { offset: -> -50ms..50ms, drift: -> 50000ppm }
+- given: { nodes.raft.snapshotEvery: 1, faults: [{ at: 1s, restart: [n1, n2, n3] }] }
+  cases:
+    - nodes.cpu: { perSnapshot: -> 400ms, perRestore: -> 400ms, snapshotBandwidth: -> 2B/s }
 - given: { nodes.disk.sync: 80ms }
   needs: [nodes.disk.sync]
   cases:
@@ -170,9 +173,13 @@
   under: faults
   cases:
     - [{ every: 330ms, crash: all, torn: -> true, for: 10ms }]
+- under: faults
+  cases:
+    - [{ at: 1s, crash: all, for: 10ms, wipe: -> true }]
 - needs: [faults.1]
   under: faults
   cases:
+    - [{ at: 0s, lyingDisk: n1 -> all }, { at: 1s, crash: all, for: 10ms }]
     - [{ at: 700ms, corrupt: n1 -> n2 }, { at: 1s, restart: [n1, n2] }]
 
 - given: { nodes.group.count: 4, nodes.group.spares: [n4], nodes.containers.web.replicas?: 4 }

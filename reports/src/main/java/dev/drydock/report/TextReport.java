@@ -276,7 +276,7 @@ public final class TextReport {
             }
         }
         String held = verdicts.stream()
-                .filter(verdict -> verdict.status() == Verdict.Status.HELD)
+                .filter(verdict -> verdict.status() == Verdict.Status.HELD && !verdict.failedAsExpected())
                 .map(Verdict::name)
                 .collect(Collectors.joining(", "));
         if (!held.isEmpty()) {

@@ -270,6 +270,7 @@ public final class SampleRuns {
     static List<Measure> measuresOfGroups() {
         return Measures.all().stream()
                 .filter(measure -> !measure.traits().ownable() && !measure.is(Traits.Kind.LOSS))
+                .filter(measure -> !measure.traits().group().equals("Replication"))
                 .filter(measure -> !List.of(Measures.OUTAGE, Measures.OPERATIONS_REFUSED, Measures.LEADER_ELSEWHERE)
                         .contains(measure.name()))
                 .toList();

@@ -40,6 +40,10 @@ public final class Measures {
     public static final String TERMS = "terms";
     public static final String JOURNAL_BYTES = "journal.bytes";
     public static final String CHECKPOINT_BYTES = "checkpoint.bytes";
+    public static final String FOLLOWER_LAG = "follower.lag";
+    public static final String FOLLOWER_LAG_AT_END = "follower.lagAtEnd";
+    public static final String SNAPSHOTS_TAKEN = "snapshots.taken";
+    public static final String SNAPSHOTS_SENT = "snapshots.sent";
 
     public static final String ARRIVALS = "arrivals";
     public static final String GOODPUT = "goodput";

@@ -94,6 +94,19 @@ final class LiveNodes implements NodeMeans {
     }
 
     @Override
+    public void wipe(List<NodeId> nodes) {
+        readCounters.run();
+        processes.inParallel(names(nodes), node -> {
+            processes.unpause(node);
+            if (processes.state(node) == State.STARTING) {
+                processes.missed(node + " was still starting, so its disk was not wiped");
+            }
+            processes.inject(node, "/control/wipe", Map.of());
+            processes.kill(node, "");
+        });
+    }
+
+    @Override
     public void start(List<NodeId> nodes) {
         // The process of a halted node still exists.
         processes.inParallel(names(nodes), node -> {

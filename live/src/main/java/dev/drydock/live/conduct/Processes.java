@@ -385,6 +385,11 @@ final class Processes {
         }
     }
 
+    /** Records a fault that could not be injected. */
+    void missed(String what) {
+        runLog.addMissing(what);
+    }
+
     /** Sends a setting to a process, and again after every restart or pause. */
     void set(String name, String path, Object body) {
         send(name, settings -> {

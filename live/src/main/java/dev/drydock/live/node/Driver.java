@@ -49,6 +49,12 @@ final class Driver<S, M extends Message> {
     /** Number of the last durable write. */
     private long durable;
 
+    private long appended;
+
+    /** The last record of the write for which messages wait; no more than {@link #durable} if they do not. */
+    private long blockedUntil;
+
+    private boolean blocking;
     private S state;
     private boolean running;
     private String halted;
@@ -69,6 +75,11 @@ final class Driver<S, M extends Message> {
         this.components = components;
         this.events = components.events();
         this.times = times;
+    }
+
+    /** Sets whether the node sends nothing while its journal is being written. */
+    void blockBehindDisk(boolean blocks) {
+        blocking = blocks;
     }
 
     /** Starts or recovers the protocol. */
@@ -167,9 +178,13 @@ final class Driver<S, M extends Message> {
         for (Input<M> next = following.poll(); next != null; next = following.poll()) {
             take(next);
         }
+        if (blocking && blockedUntil <= durable) {
+            blockedUntil = appended;
+        }
     }
 
     private void take(Input<M> input) {
+        effects.holdUntil(blockedUntil > durable ? blockedUntil : 0);
         state = protocol.step(state, input, effects);
         finish();
     }
@@ -187,6 +202,7 @@ final class Driver<S, M extends Message> {
         public long append(JournalRecord record) {
             long number = components.journal().append(components.records().encode(record));
             events.trace(What.PERSIST, null, record);
+            appended = number;
             return number;
         }
 
@@ -197,6 +213,7 @@ final class Driver<S, M extends Message> {
                     .checkpoint(
                             records.stream().map(components.records()::encode).toList());
             events.trace(What.PERSIST, null, records);
+            appended = number;
             return number;
         }
 

@@ -55,7 +55,9 @@ final class LiveEnvironment implements NodeEnvironment {
 
     @Override
     public NodeJournal open(NodeJournal.Listener listener) throws IOException {
-        journal = SegmentedJournal.open(Path.of(part.folder()).resolve("journal"), listener, JournalOptions.DEFAULT);
+        Path folder = Path.of(part.folder());
+        JournalWipe.carryOut(folder, folder.resolve("journal"));
+        journal = SegmentedJournal.open(folder.resolve("journal"), listener, JournalOptions.DEFAULT);
         return journal;
     }
 

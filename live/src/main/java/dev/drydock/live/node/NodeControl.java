@@ -7,6 +7,7 @@ import dev.drydock.live.transport.Transport.Impairment;
 import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.Fault;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,10 @@ final class NodeControl<M> {
         control.register("/control/impair", this::impair);
         control.register("/control/tear", body -> {
             environment.tear();
+            return null;
+        });
+        control.register("/control/wipe", body -> {
+            JournalWipe.order(Path.of(node.part().folder()));
             return null;
         });
         for (Damage damage : Damage.values()) {
@@ -85,6 +90,7 @@ final class NodeControl<M> {
                 throw new IllegalArgumentException("a node cannot slow its processor; limit its container instead");
             case SLOW_DISK -> environment.slow(factor(amount));
             case FULL_DISK -> environment.full(amount > 0);
+            case LYING_DISK -> throw new IllegalArgumentException("a live node's disk cannot lie about syncs");
             case CLOCK_DRIFT -> {
                 double drift = Double.isNaN(amount) ? node.part().clock().driftPpm() : amount;
                 Fault.Clock.requireDrift(drift);

@@ -111,6 +111,7 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
                 headStart ? new HeadStart<>(selected.protocol(), new NodeId(part.firstLeader())) : selected.protocol(),
                 new Components<>(journal, codecs.records(), transport, clock, requests, status, nodeEvents, counters),
                 times);
+        driver.blockBehindDisk(part.blockingDisk());
         restartState.load().ifPresent(saved -> {
             clock.set(saved.clock());
             beganAt = saved.beganAt();

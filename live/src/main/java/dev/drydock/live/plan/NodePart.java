@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
  * @param clock the node's own clock
  * @param trace true to emit every message, timer and write as an event
  * @param firstLeader number of the node that is to win the first election; 0 for any
+ * @param blockingDisk true to send nothing while the journal is being written
  */
 public record NodePart(
         int self,
@@ -34,7 +35,8 @@ public record NodePart(
         int initialLog,
         ClockPlan clock,
         boolean trace,
-        int firstLeader)
+        int firstLeader,
+        boolean blockingDisk)
         implements ProcessPart {
 
     /** Creates a node of a group in which any node may win the first election. */
@@ -51,7 +53,21 @@ public record NodePart(
             int initialLog,
             ClockPlan clock,
             boolean trace) {
-        this(self, protocol, options, members, peers, clients, links, security, folder, initialLog, clock, trace, 0);
+        this(
+                self,
+                protocol,
+                options,
+                members,
+                peers,
+                clients,
+                links,
+                security,
+                folder,
+                initialLog,
+                clock,
+                trace,
+                0,
+                false);
     }
 
     /**

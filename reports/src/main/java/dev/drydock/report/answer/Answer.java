@@ -51,7 +51,10 @@ public final class Answer {
         }
         List<Failure> failures = Failure.of(run);
         if (!failures.isEmpty()) {
-            String failed = withLosses(run, run.variants(), FailureAnswer.of(run, failures));
+            String failed = withLosses(
+                    run,
+                    run.variants(),
+                    followed(FailureAnswer.of(run, failures), DiskLossAnswer.of(failures.getFirst()).stream()));
             return Optional.of(followed(
                     failed,
                     Stream.concat(
@@ -69,6 +72,7 @@ public final class Answer {
                 ? isOfOutages(measures(run))
                 : OF_OUTAGES.contains(run.comparing().measure());
         Stream<String> caveats = Stream.of(
+                        DiskLossAnswer.ofExpected(run).stream(),
                         Caveats.otherLosses(run, answer),
                         Caveats.causes(run, answer),
                         Caveats.leaderElsewhere(run, answer).stream(),

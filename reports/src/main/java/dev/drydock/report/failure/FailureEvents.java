@@ -5,6 +5,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.course.DiskLoss;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Places;
 import java.util.ArrayList;
@@ -110,6 +111,7 @@ final class FailureEvents {
             case HALTED -> Optional.of("halted");
             case PAUSED -> Optional.of("was paused");
             case RESUMED -> Optional.of("continued");
+            case REMARK -> Optional.of(event.text()).filter(DiskLoss.LIED::equals);
             case MEMBERS -> Optional.of("learned the members " + event.text());
             default -> Optional.empty();
         };

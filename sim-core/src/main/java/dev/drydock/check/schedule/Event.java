@@ -26,6 +26,34 @@ public interface Event {
         }
     }
 
+    /** Crashes a node if it is up, and empties its disk. Its next start looks like its first. */
+    record Wipe(int node) implements Event {
+        @Override
+        public boolean perform(Group<?, ?> group) {
+            group.crash(node);
+            group.wipe(node);
+            return true;
+        }
+
+        @Override
+        public String toString() {
+            return "wipe n" + node;
+        }
+    }
+
+    /** Makes a disk confirm writes that a crash loses, or makes it write them and be honest again. */
+    record LyingDisk(int node, boolean lies) implements Event {
+        @Override
+        public boolean perform(Group<?, ?> group) {
+            return group.node(node).journal.lie(lies);
+        }
+
+        @Override
+        public String toString() {
+            return (lies ? "lying-disk n" : "honest-disk n") + node;
+        }
+    }
+
     /** Loses all messages in flight. */
     record DropAll() implements Event {
         @Override

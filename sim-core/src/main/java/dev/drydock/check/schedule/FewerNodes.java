@@ -42,6 +42,8 @@ record FewerNodes(int one, int other) {
         return switch (event) {
             case Action action -> action(action);
             case Event.Corrupt it -> node(it.node()).map(node -> new Event.Corrupt(node, it.keptRecords()));
+            case Event.Wipe it -> node(it.node()).map(Event.Wipe::new);
+            case Event.LyingDisk it -> node(it.node()).map(node -> new Event.LyingDisk(node, it.lies()));
             case Event.Cut it -> node(it.from()).flatMap(from -> node(it.to()).map(to -> new Event.Cut(from, to)));
             case Event.DropAll it -> Optional.of(it);
             case Event.SlowWrites it -> Optional.of(it);

@@ -208,6 +208,12 @@ public final class Group<S, M extends Message> {
         reportDisk(node(number));
     }
 
+    /** Empties the disk of a node that is down. */
+    void wipe(int number) {
+        node(number).journal.wipe();
+        reportDisk(node(number));
+    }
+
     /** Fires a timer, even if it is not set. */
     public void timeout(int number, TimerName timer) {
         node(number).due.cancel(timer);

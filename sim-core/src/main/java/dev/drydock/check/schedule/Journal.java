@@ -19,6 +19,10 @@ final class Journal {
     private List<JournalRecord> durable = new ArrayList<>();
     private Condition condition = Condition.INTACT;
     private long written;
+
+    /** The records that were durable when the disk began to lie; null while it is honest. */
+    private List<JournalRecord> beforeLies;
+
     private long done;
 
     /** The records that the next start finds. */
@@ -51,6 +55,22 @@ final class Journal {
     void corrupt(int kept) {
         durable.subList(Math.min(kept, durable.size()), durable.size()).clear();
         condition = Condition.CORRUPT;
+    }
+
+    /** Loses all records, without a trace. */
+    void wipe() {
+        durable = new ArrayList<>();
+        beforeLies = beforeLies == null ? null : List.of();
+        condition = Condition.INTACT;
+    }
+
+    /** Begins or stops to confirm writes that a crash loses. Returns false if that changes nothing. */
+    boolean lie(boolean lies) {
+        if (lies == (beforeLies != null)) {
+            return false;
+        }
+        beforeLies = lies ? List.copyOf(durable) : null;
+        return true;
     }
 
     void append(JournalRecord record, Origin origin) {
@@ -95,8 +115,11 @@ final class Journal {
         }
     }
 
-    /** Loses all unfinished writes. */
+    /** Loses all unfinished writes, and those about which the disk has lied. */
     void crash() {
+        if (beforeLies != null) {
+            durable = new ArrayList<>(beforeLies);
+        }
         underWay.clear();
         done = written;
     }

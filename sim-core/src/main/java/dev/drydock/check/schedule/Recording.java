@@ -151,6 +151,11 @@ public final class Recording {
         add(new Action.Crash(number));
     }
 
+    /** Records a fault of a disk. */
+    public void happened(Event event) {
+        add(event);
+    }
+
     /** Records that the network will deliver a message once more. */
     public void duplicated(int from, int to, Object message) {
         flight(from, to, message).ifPresent(flight -> flight.copies++);

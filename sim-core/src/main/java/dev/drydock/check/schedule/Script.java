@@ -25,6 +25,8 @@ import java.util.Optional;
  * $ start [n1]                                starts a node, or all
  * $ crash n1
  * $ corrupt n1 3                              while it is down: keeps only 3 records of its journal
+ * $ wipe n1                                   crashes it, and empties its disk
+ * $ lying-disk n1 / $ honest-disk n1          in between, a crash loses writes that were confirmed
  * $ timeout n1 election                       fires a timer, even if it is not set
  * $ next-timer                                fires the timer that is due first
  * $ write n1 x / $ write n1 k:x               a new client writes, to part k
@@ -161,6 +163,9 @@ public final class Script<S, M extends Message> {
             case "spare" -> group().addSpare();
             case "crash" -> group().crash(node(command, 1));
             case "corrupt" -> group().corrupt(node(command, 1), count(command, 2));
+            case "wipe" -> new Event.Wipe(node(command, 1)).perform(group());
+            case "lying-disk" -> new Event.LyingDisk(node(command, 1), true).perform(group());
+            case "honest-disk" -> new Event.LyingDisk(node(command, 1), false).perform(group());
             case "timeout" -> group().timeout(node(command, 1), timer(word(command, 2)));
             case "next-timer" -> group().fireNext();
             case "slow-disks" -> group().slowDisks();

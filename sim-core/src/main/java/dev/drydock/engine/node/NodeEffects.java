@@ -226,7 +226,9 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     @Override
     public void takeSnapshot(long token) {
         if (haltReason == null) {
-            world.follow(new Input.SnapshotTaken<>(token, sessions.snapshot()));
+            Bytes snapshot = sessions.snapshot();
+            world.took(snapshot);
+            world.follow(new Input.SnapshotTaken<>(token, snapshot));
         }
     }
 
@@ -234,6 +236,7 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     public void restore(Bytes snapshot) {
         if (haltReason == null) {
             sessions.restore(snapshot);
+            world.restored(snapshot);
         }
     }
 

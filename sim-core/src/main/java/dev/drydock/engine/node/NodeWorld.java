@@ -1,5 +1,6 @@
 package dev.drydock.engine.node;
 
+import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.JournalRecord;
@@ -63,6 +64,12 @@ public interface NodeWorld<M extends Message> {
 
     /** Called just before the node applies a committed request. */
     void applying(long index, ClientRequest request);
+
+    /** Called when the node has taken a snapshot. */
+    default void took(Bytes snapshot) {}
+
+    /** Called when the node has restored a snapshot. */
+    default void restored(Bytes snapshot) {}
 
     /** Records a note of the protocol. */
     void note(Note note);

@@ -45,6 +45,9 @@ public interface Witness {
      */
     default void timers(long now, NodeId node, List<NodeMoment.Due> timers) {}
 
+    /** The disk of a node that is down was emptied. Only simulated trials report it, before what is {@link #stored}. */
+    default void wiped(long now, NodeId node) {}
+
     /** A node has reported something about itself. */
     void noted(long now, NodeId node, Note note);
 

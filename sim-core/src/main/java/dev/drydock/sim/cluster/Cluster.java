@@ -11,6 +11,7 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.node.NodeObserver;
+import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
@@ -34,6 +35,7 @@ final class Cluster<S, M extends Message> {
     final FaultPlan faults;
     final Operator operator;
     final Membership membership;
+    final Replicas replicas;
     private final SimulatedNodes means;
     /** Null if the nodes do not run in containers. */
     final GroupNodes containers;
@@ -53,11 +55,12 @@ final class Cluster<S, M extends Message> {
         GroupSpec group = spec.group();
         network = new Network(simulation, spec.network(), endpoints(spec, resident != null), tracing);
         membership = new Membership(group.members(), spec.leastMembers());
+        replicas = new Replicas(group.count());
         Surroundings plain = new Surroundings(
                 simulation, network, group.nodes(), membership, spec.disk(), spec.cpu(), spec.clock(), tracing);
         Surroundings around = resident == null ? plain : plain.replicating(resident::machine);
         InvariantChecks<S> invariants =
-                new InvariantChecks<>(protocol.provider().invariants(), around.nodes(), tracing.witness());
+                new InvariantChecks<>(protocol.provider().invariants(), around.nodes(), tracing.witness(), replicas);
         recorder = new Recorder<>(spec, invariants, around, this::lastDisturbance);
         addNodes(group, protocol, around, resident == null ? recorder : resident.hearing(recorder));
         if (resident != null) {
@@ -95,6 +98,11 @@ final class Cluster<S, M extends Message> {
         disturbedAt = simulation.now();
     }
 
+    /** True if the node with this index may be a member, and is up. */
+    boolean isMemberAndUp(int index) {
+        return nodes.get(index).isUp() && membership.includes(new NodeId(index + 1));
+    }
+
     /** True if a majority runs in every membership that may be in effect. */
     boolean majorityRuns() {
         return membership.majority(member -> nodes.get(member.number() - 1).isRunning());
@@ -128,7 +136,7 @@ final class Cluster<S, M extends Message> {
             Protocol<S, M> own = group.leaders().isEmpty()
                     ? shared
                     : new HeadStart<>(shared, group.leaders().getFirst());
-            SimNode<S, M> node = new SimNode<>(number, own, around, observer);
+            SimNode<S, M> node = new SimNode<>(number, own, around, observer, replicas);
             if (!group.initialLog().isEmpty()) {
                 node.disk()
                         .preload(protocol.provider()

@@ -18,6 +18,7 @@ import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.trace.Tracing;
@@ -123,6 +124,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
     @Override
     public void markWarmup() {
         before = ResourceUse.of(cluster);
+        cluster.replicas.markWarmup();
     }
 
     /** Marks the end of the load: clients start no more operations. */
@@ -133,6 +135,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
         if (before != null) {
             OperationStats operations = cluster.recorder.operations;
             ResourceUse.of(cluster).measure(before, operations == null ? 0 : operations.succeeded(), cost);
+            cluster.replicas.measure(cluster.recorder.leadership.firstLeader() >= 0, cluster::isMemberAndUp, cost);
         }
     }
 
@@ -305,7 +308,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
 
     /** Declares the measures of a group and its clients. */
     public static List<Measure> measures() {
-        return Stream.of(OperationMeasures.all(), Leadership.measures(), Cost.measures())
+        return Stream.of(OperationMeasures.all(), Leadership.measures(), Cost.measures(), Replicas.measures())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -6,6 +6,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Watchers;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
+import dev.drydock.sim.node.Replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,11 @@ final class InvariantChecks<S> {
     private final Witness witness;
     private final List<Checked<S>> all = new ArrayList<>();
     private final Watchers<S> watchers;
+    private final Replicas replicas;
     private long steps;
+
+    /** Whether a law has failed to judge a state that only a loss of confirmed writes made possible. */
+    private boolean abandoned;
 
     /** The time of the state that is being checked, in nanoseconds. */
     private long now;
@@ -34,7 +39,8 @@ final class InvariantChecks<S> {
     }
 
     /** @param witness receives the first violation of each law; or null */
-    InvariantChecks(List<Invariant<S>> invariants, List<NodeId> nodes, Witness witness) {
+    InvariantChecks(List<Invariant<S>> invariants, List<NodeId> nodes, Witness witness, Replicas replicas) {
+        this.replicas = replicas;
         this.nodes = nodes;
         this.witness = witness;
         invariants.forEach(invariant -> all.add(new Checked<>(invariant)));
@@ -43,13 +49,32 @@ final class InvariantChecks<S> {
 
     void started(long nanos, int node, S state) {
         now = nanos;
-        watchers.started(nodes.get(node), state);
+        try {
+            if (!abandoned) {
+                watchers.started(nodes.get(node), state);
+            }
+        } catch (RuntimeException thrown) {
+            abandon(thrown);
+        }
     }
 
     void stepped(long nanos, int node, S before, S after) {
         steps++;
         now = nanos;
-        watchers.stepped(nodes.get(node), before, after);
+        try {
+            if (!abandoned) {
+                watchers.stepped(nodes.get(node), before, after);
+            }
+        } catch (RuntimeException thrown) {
+            abandon(thrown);
+        }
+    }
+
+    private void abandon(RuntimeException thrown) {
+        if (!replicas.hasForgotten()) {
+            throw thrown;
+        }
+        abandoned = true;
     }
 
     /** Returns the invariants that no node has violated yet. */
@@ -64,6 +89,11 @@ final class InvariantChecks<S> {
         List<Verdict> verdicts = new ArrayList<>();
         for (Checked<S> each : all) {
             String name = each.invariant.name();
+            if (abandoned && each.violation == null) {
+                verdicts.add(Verdict.notChecked(
+                        name, "the laws could not judge the nodes after a disk lost confirmed writes"));
+                continue;
+            }
             verdicts.add(
                     each.violation == null
                             ? Verdict.held(name, new Evidence(steps, "step"), "checked after %s")

@@ -100,6 +100,11 @@ public final class SimulatedNodes implements NodeMeans {
     }
 
     @Override
+    public void wipe(List<NodeId> hit) {
+        hit.forEach(node -> node(node).wipe());
+    }
+
+    @Override
     public void start(List<NodeId> hit) {
         hit.forEach(node -> node(node).start());
     }
@@ -132,6 +137,7 @@ public final class SimulatedNodes implements NodeMeans {
             case SLOW_PROCESSOR -> node.slow(amount);
             case SLOW_DISK -> node.disk().slow(amount);
             case FULL_DISK -> node.disk().full(amount > 0);
+            case LYING_DISK -> node.disk().lie(amount > 0);
             case CLOCK_DRIFT -> {
                 if (Double.isNaN(amount)) {
                     node.restoreDrift();

@@ -69,6 +69,11 @@ public final class Disk extends Entity {
     /** Number of kept records when the journal was last found damaged. */
     private int cutAt;
 
+    /** The journal as it was when the disk began to lie; null while it is honest. */
+    private Written written;
+
+    private record Written(int dropped, List<JournalRecord> records) {}
+
     /** Creates an empty disk that draws its latencies from this stream. */
     public Disk(Simulation simulation, DiskSpec spec, RandomStream random) {
         super(simulation);
@@ -214,6 +219,9 @@ public final class Disk extends Entity {
             durable = appended();
             condition = Condition.CORRUPT;
             cutAt = corruptAt;
+            if (written != null && written.dropped() + written.records().size() > durable) {
+                written = new Written(dropped, List.copyOf(journal));
+            }
         }
         corruptAt = Integer.MAX_VALUE;
         return unpacked(journal);
@@ -272,6 +280,49 @@ public final class Disk extends Entity {
         if (durable > dropped) {
             corruptAt = Math.min(corruptAt, dropped + random.nextInt(durable - dropped));
         }
+    }
+
+    /** Makes the disk confirm writes that it only keeps in its cache; or write them all, and be honest again. */
+    public void lie(boolean lies) {
+        if (!lies) {
+            written = null;
+        } else if (written == null) {
+            written = new Written(dropped, List.copyOf(journal.subList(0, durable - dropped)));
+        }
+    }
+
+    /** True if the disk confirms writes that a crash would lose. */
+    public boolean isLying() {
+        return written != null;
+    }
+
+    /** Loses, after a {@link #crash}, what the disk has only pretended to write. Returns true if there was any. */
+    public boolean loseUnwritten() {
+        if (written == null || written.dropped() + written.records().size() >= durable) {
+            return false;
+        }
+        revertTo(written);
+        return true;
+    }
+
+    /** Empties the disk of a node that is down. */
+    public void wipe() {
+        Written empty = new Written(0, List.of());
+        written = written == null ? null : empty;
+        revertTo(empty);
+        corruptAt = Integer.MAX_VALUE;
+        condition = Condition.INTACT;
+    }
+
+    private void revertTo(Written earlier) {
+        truncate(dropped);
+        dropped = earlier.dropped();
+        preload(earlier.records());
+        if (!journal.isEmpty() && journal.getFirst() instanceof CheckpointRecord) {
+            checkpoints.addLast(dropped);
+        }
+        corruptAt = corruptAt < durable ? corruptAt : Integer.MAX_VALUE;
+        cutAt = Math.min(cutAt, durable);
     }
 
     /** Makes every write fail from this moment, or lets writes succeed again. */

@@ -11,6 +11,8 @@ public enum Damage {
     SLOW_DISK(1, (a, b) -> a * b),
     /** Writes fail because there is no space, if this is above 0. */
     FULL_DISK(0, Math::max),
+    /** The disk confirms writes that a crash loses, if this is above 0. */
+    LYING_DISK(0, Math::max),
     /** The clock drifts by this many parts per million; with {@code NaN}, as it did at the start. */
     CLOCK_DRIFT(Double.NaN, (a, b) -> b),
     /** The clock jumps by this number of nanoseconds, permanently. */

@@ -9,6 +9,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Range;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.record.TraceEvent.What;
+import dev.drydock.record.course.DiskLoss;
 import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,7 @@ public sealed interface Fault {
             case Slow slow -> "slow processor";
             case SlowDisk slowDisk -> "slow disk";
             case FullDisk fullDisk -> "full disk";
+            case LyingDisk lyingDisk -> "lying disk";
             case Corrupt corrupt -> "corruption";
             case Clock clock -> "clock fault";
             case Network network -> "network fault";
@@ -91,14 +93,38 @@ public sealed interface Fault {
             NodeSelector nodes,
 
             @About(value = "Whether the write in progress is cut in the middle.", byDefault = "false")
-            boolean torn)
+            boolean torn,
+
+            @About(
+                    value = "Whether the nodes return with empty disks, under their old names. They do not know that"
+                            + " they forgot, so acknowledged writes can be lost.",
+                    byDefault = "false")
+            boolean wipe)
             implements OfNodes {
+        public Crash {
+            if (torn && wipe) {
+                throw new IllegalArgumentException("an empty disk cannot have a torn write; remove torn or wipe");
+            }
+        }
+
+        /** Creates a crash that disks survive. */
+        public Crash(NodeSelector nodes, boolean torn) {
+            this(nodes, torn, false);
+        }
+
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             NodeMeans group = faults.group();
             List<NodeId> up = faults.matching(nodes, state -> state.isUp() || state == State.STARTING);
             faults.trace(What.FAULT, torn ? "crash with a torn write" : "crash", up);
-            group.crash(up, torn);
+            if (!wipe) {
+                group.crash(up, torn);
+            } else if (up.isEmpty()) {
+                faults.missed();
+            } else {
+                faults.began(DiskLoss.WIPE + names(up), ActiveFaults.NOTHING).run();
+                group.wipe(up);
+            }
             SortedMap<NodeId, Integer> downs = new TreeMap<>();
             up.forEach(node -> downs.put(node, group.downs(node)));
             return () -> {
@@ -288,6 +314,20 @@ public sealed interface Fault {
                 freed.run();
                 faults.group().start(faults.matching(nodes, State.HALTED::equals));
             });
+        }
+    }
+
+    record LyingDisk(
+            @About(
+                    value = "Disks confirm syncs without writing. A node that goes down before the fault ends loses"
+                            + " everything since it began, and does not notice.",
+                    key = "lyingDisk",
+                    example = "all")
+            NodeSelector nodes)
+            implements OfNodes {
+        @Override
+        public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
+            return faults.began("lying disk " + names(nodes), faults.damage(nodes, Damage.LYING_DISK, 1));
         }
     }
 

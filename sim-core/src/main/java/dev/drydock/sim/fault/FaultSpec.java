@@ -9,6 +9,12 @@ import java.util.OptionalLong;
 /** Faults and when they happen. All times are from the start of the run. */
 public sealed interface FaultSpec {
 
+    /** True if the fault makes disks lose writes that they confirmed, unnoticed by their nodes. */
+    default boolean losesConfirmedWrites() {
+        Fault fault = this instanceof Once once ? once.fault() : this instanceof Repeated each ? each.fault() : null;
+        return fault instanceof Fault.LyingDisk || (fault instanceof Fault.Crash crash && crash.wipe());
+    }
+
     /**
      * A fault that happens once.
      *

@@ -56,6 +56,9 @@ public interface NodeMeans {
      */
     void crash(List<NodeId> nodes, boolean torn);
 
+    /** Stops nodes at once, and empties their disks. */
+    void wipe(List<NodeId> nodes);
+
     /** Starts the given nodes that are down. */
     void start(List<NodeId> nodes);
 

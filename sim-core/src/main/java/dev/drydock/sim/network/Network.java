@@ -127,6 +127,11 @@ public final class Network extends Entity {
      * @param size of the message in bytes
      */
     public void send(int from, int to, int size, Object message) {
+        send(from, to, size, message, 0);
+    }
+
+    /** Sends a message that its sender needs this further time to finish. */
+    public void send(int from, int to, int size, Object message, long delayNanos) {
         if (from == to) {
             throw new IllegalArgumentException("a node does not send messages to itself: " + name(from));
         }
@@ -141,7 +146,7 @@ public final class Network extends Entity {
             witness.sent(simulation.now(), number(from), number(to), message);
         }
         tracing.hash().fold(((long) size << 32) | (from * count + to));
-        long left = link.leaves(leavesCard(from, size), size);
+        long left = link.leaves(leavesCard(from, size), size) + delayNanos;
         if (link.cuts > 0 || chance(link.loss) || chance(now.loss())) {
             drop(link, message);
             return;

@@ -78,6 +78,12 @@ final class NodeEvents<S> {
         }
     }
 
+    void wiped() {
+        if (witness != null) {
+            witness.wiped(simulation.now(), id);
+        }
+    }
+
     void noted(Note note) {
         if (witness != null) {
             witness.noted(simulation.now(), id, note);

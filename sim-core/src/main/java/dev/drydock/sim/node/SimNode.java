@@ -5,9 +5,11 @@ import dev.drydock.engine.node.NodeEffects;
 import dev.drydock.engine.node.NodeMoment;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Input;
+import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateMachine;
@@ -15,6 +17,7 @@ import dev.drydock.protocol.TimerName;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.Counts;
+import dev.drydock.record.course.DiskLoss;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.disk.Disk;
@@ -22,9 +25,10 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.trace.Tracing;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -34,7 +38,7 @@ import java.util.function.ToLongFunction;
  *
  * <p>A node is down, up, or up and paused; a node that halted is down until it is started again. When it goes down, it
  * loses its timers, the queue of its processor, and the effects it holds back. While it is paused, everything waits and
- * is handled in order when it resumes; only its disk continues to work.
+ * is handled in order when it resumes; only its disk continues to work. The same holds while its state machine blocks it.
  *
  * @param <S> the state of the protocol
  * @param <M> the protocol's messages
@@ -46,6 +50,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private static final int ARRIVAL = 3;
     private static final int DURABLE = 4;
     private static final int BOOT = 5;
+    private static final int UNBLOCK = 6;
 
     private record Waiting(int kind, long argument, Object payload) {}
 
@@ -67,12 +72,19 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private final Distribution perRequest;
     private final Distribution startTime;
     private final RandomStream random;
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final Replicas replicas;
+    private final Queue<Waiting> waiting = new ArrayDeque<>(0);
     private S state;
     private boolean up;
     private boolean starting;
     private boolean paused;
     private boolean halted;
+    private boolean booting;
+
+    /** Whether the state machine is at work, which it is until {@link #blockedUntil}. */
+    private boolean blocked;
+
+    private long blockedUntil;
 
     /** Number of times the node has gone down. Events that were scheduled in an earlier epoch are ignored. */
     private int epoch;
@@ -92,7 +104,14 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
      * @param number from 1
      */
     public SimNode(int number, Protocol<S, M> protocol, Surroundings around, NodeObserver<S> observer) {
+        this(number, protocol, around, observer, new Replicas(around.nodes().size()));
+    }
+
+    /** Creates a node that is down, and shares with the others of its group what they have applied. */
+    public SimNode(
+            int number, Protocol<S, M> protocol, Surroundings around, NodeObserver<S> observer, Replicas replicas) {
         super(around.simulation());
+        this.replicas = replicas;
         this.simulation = around.simulation();
         this.id = around.nodes().get(number - 1);
         this.name = id.toString();
@@ -108,7 +127,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         this.clock = new NodeClock(random.nextBetween(clocks.offsetMinNanos(), clocks.offsetMaxNanos()), driftPpm);
         this.timers = new NodeTimers<>(simulation, this, TIMER, clock, random);
         this.events = new NodeEvents<>(id, around, observer, timers);
-        this.effects = new NodeEffects<>(new SimNodeWorld<>(this, around, timers));
+        this.effects = new NodeEffects<>(new SimNodeWorld<>(this, around, timers, replicas));
         this.machines = around.machines();
         this.perMessage = around.cpu().perMessage().orElse(null);
         this.perRequest = around.cpu().perRequest().orElse(null);
@@ -194,7 +213,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         List<JournalRecord> journal = disk.read();
         events.became(Kind.STARTED, "");
         Start start = new Start(id, membership.initial(), journal, disk.condition());
+        booting = true;
         state = protocol.start(start, effects);
+        booting = false;
         String reason = endStep();
         events.booted(start, state, reason != null);
         haltIf(reason);
@@ -208,8 +229,26 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         } else if (up) {
             goDown(torn);
             events.became(Kind.CRASHED, torn ? "with a torn write" : "");
-            events.stored(disk, membership);
+            settleDisk();
         }
+    }
+
+    /** Takes the node down, and gives it an empty disk; its next start looks like its first. */
+    public void wipe() {
+        crash(false);
+        disk.wipe();
+        events.wiped();
+        replicas.forgets(index());
+        events.stored(disk, membership);
+    }
+
+    /** Reports what the disk holds after the node went down. */
+    private void settleDisk() {
+        if (disk.loseUnwritten()) {
+            replicas.forgets(index());
+            events.noted(new Note.Remark(DiskLoss.LIED));
+        }
+        events.stored(disk, membership);
     }
 
     /** Pauses the node. Does nothing if it is down or paused. */
@@ -228,16 +267,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         paused = false;
         processorFreeAt = Math.max(processorFreeAt, simulation.now());
         events.became(Kind.RESUMED, "");
-        List<Waiting> missed = new ArrayList<>(waiting);
-        waiting.clear();
-        int life = epoch;
-        for (Waiting event : missed) {
-            if (life == epoch) {
-                handle(event.kind(), event.argument(), event.payload());
-            } else {
-                lose(event);
-            }
-        }
+        handleWaiting();
     }
 
     /** Flips bits of a random durable record; the next start finds that. */
@@ -301,11 +331,18 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     @Override
     protected void handle(int kind, long argument, Object payload) {
-        if (paused) {
+        // What follows a step belongs to it: a late reading of the clock would lengthen a lease.
+        if (kind == UNBLOCK) {
+            unblock(argument);
+        } else if (paused || (blocked && kind != FOLLOW)) {
             boolean timer = kind == TIMER;
             waiting.add(new Waiting(kind, timer ? withStamp((int) argument) : argument, payload));
-            return;
+        } else {
+            dispatch(kind, argument, payload);
         }
+    }
+
+    private void dispatch(int kind, long argument, Object payload) {
         switch (kind) {
             case TIMER -> timeout(argument);
             case PROCESS -> {
@@ -336,6 +373,47 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
             }
             default -> throw new IllegalArgumentException("a node knows no event of kind " + kind);
         }
+    }
+
+    /** Blocks the node for a drawn time and further nanoseconds, after the work that blocks it already. */
+    void block(Optional<Distribution> time, double moreNanos) {
+        if (time.isEmpty() && moreNanos == 0) {
+            return;
+        }
+        long now = simulation.now();
+        double work = ((time.isPresent() ? time.get().sample(random) : 0) + moreNanos) * slowness;
+        blockedUntil = now + (long) Math.min(blockedFor() + work, (double) Distribution.LONGEST);
+        processorFreeAt =
+                now + (long) Math.min(Math.max(0, processorFreeAt - now) + work, (double) Distribution.LONGEST);
+        if (!blocked) {
+            blocked = true;
+            simulation.schedule(this, blockedUntil - now, UNBLOCK, epoch);
+        }
+    }
+
+    /** Returns the time until the state machine has done its work. */
+    long blockedFor() {
+        return blocked ? blockedUntil - simulation.now() : 0;
+    }
+
+    private void unblock(long life) {
+        if (life == epoch && blockedFor() > 0) {
+            simulation.schedule(this, blockedFor(), UNBLOCK, epoch);
+        } else if (life == epoch) {
+            blocked = false;
+            handleWaiting();
+        }
+    }
+
+    private void handleWaiting() {
+        while (!paused && !blocked && !waiting.isEmpty()) {
+            Waiting event = waiting.remove();
+            dispatch(event.kind(), event.argument(), event.payload());
+        }
+    }
+
+    boolean isBooting() {
+        return booting;
     }
 
     /** Schedules an input for after the current event. */
@@ -418,7 +496,15 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private void step(Input<M> input) {
         S before = state;
         effects.holdUntil(disk.blocksUntil());
-        state = protocol.step(before, input, effects);
+        try {
+            state = protocol.step(before, input, effects);
+        } catch (RuntimeException thrown) {
+            if (!replicas.hasForgotten() || thrown instanceof InputException) {
+                throw thrown;
+            }
+            // The protocol has met a state that it may take for impossible; a real process would panic.
+            effects.halt("its protocol cannot go on after a disk lost confirmed writes: " + thrown.getMessage());
+        }
         String reason = endStep();
         // Also if the node halts in this step: the effects before the halt are on their way.
         events.stepped(input, before, state);
@@ -435,13 +521,14 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
             goDown(false);
             halted = true;
             events.became(Kind.HALTED, reason);
-            events.stored(disk, membership);
+            settleDisk();
         }
     }
 
     private void goDown(boolean torn) {
         up = false;
         paused = false;
+        blocked = false;
         epoch++;
         following = 0;
         waiting.forEach(this::lose);

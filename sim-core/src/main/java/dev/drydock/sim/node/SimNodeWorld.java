@@ -2,6 +2,7 @@ package dev.drydock.sim.node;
 
 import dev.drydock.engine.node.ClientReply;
 import dev.drydock.engine.node.NodeWorld;
+import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.JournalRecord;
@@ -26,14 +27,18 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     private final Disk disk;
     private final NodeTimers<M> timers;
     private final Tracing tracing;
+    private final CpuSpec cpu;
+    private final Replicas replicas;
 
-    SimNodeWorld(SimNode<?, M> node, Surroundings around, NodeTimers<M> timers) {
+    SimNodeWorld(SimNode<?, M> node, Surroundings around, NodeTimers<M> timers, Replicas replicas) {
         this.node = node;
         this.index = node.index();
         this.network = around.network();
         this.disk = node.disk();
         this.timers = timers;
         this.tracing = around.tracing();
+        this.cpu = around.cpu();
+        this.replicas = replicas;
     }
 
     @Override
@@ -63,7 +68,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     @Override
     public void reply(RequestId request, Reply reply) {
         ClientReply message = new ClientReply(request, reply);
-        network.send(index, network.site(request.session()), message.bytes(), message);
+        network.send(index, network.site(request.session()), message.bytes(), message, node.blockedFor());
     }
 
     @Override
@@ -92,6 +97,26 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
             tracing.tell(What.APPLY, node.name(), "-", "#" + index + " " + request);
         }
         node.events().applying(index, request);
+        replicas.applies(this.index, index);
+        node.block(cpu.perApply(), 0);
+    }
+
+    @Override
+    public void took(Bytes snapshot) {
+        replicas.takes(index, snapshot);
+        node.block(cpu.perSnapshot(), nanosFor(snapshot));
+    }
+
+    @Override
+    public void restored(Bytes snapshot) {
+        replicas.restores(index, snapshot, !node.isBooting());
+        node.block(cpu.perRestore(), nanosFor(snapshot));
+    }
+
+    private double nanosFor(Bytes snapshot) {
+        return cpu.snapshotBytesPerSecond().isPresent()
+                ? snapshot.size() * 1e9 / cpu.snapshotBytesPerSecond().getAsLong()
+                : 0;
     }
 
     @Override

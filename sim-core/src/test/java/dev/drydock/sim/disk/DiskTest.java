@@ -43,6 +43,28 @@ class DiskTest {
     }
 
     @Test
+    void aLyingDiskLosesWhatItConfirmedEvenACheckpointUnlessItBecameHonest() {
+        Disk disk = disk(SPEC, 1);
+        append(disk, 1);
+        simulation.run();
+        disk.lie(true);
+        assertThat(disk.loseUnwritten()).isFalse();
+        disk.append(new CheckpointRecord(List.of(new Bytes(2, 1_000))));
+        append(disk, 3);
+        simulation.run();
+        assertThat(disk.durable()).isEqualTo(3);
+        disk.crash(false);
+        assertThat(disk.loseUnwritten()).isTrue();
+        assertThat(disk.read()).containsExactly(new Bytes(1, 1_000));
+        append(disk, 4);
+        simulation.run();
+        disk.lie(false);
+        disk.crash(false);
+        assertThat(disk.loseUnwritten()).isFalse();
+        assertThat(disk.read()).containsExactly(new Bytes(1, 1_000), new Bytes(4, 1_000));
+    }
+
+    @Test
     void whatOneStepAppendsIsOneWrite() {
         Disk disk = disk(SPEC, 1);
         disk.append(new Bytes(1, 1_000));

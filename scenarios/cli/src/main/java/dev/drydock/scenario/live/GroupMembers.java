@@ -13,7 +13,9 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
+import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultPlan;
+import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.node.ClockSpec;
@@ -54,10 +56,23 @@ final class GroupMembers {
                     "live runs do not support network.bandwidth, the bandwidth of a whole node: set that of"
                             + " network.links instead");
         }
+        if (spec.cpu().stateMachineTakesTime()) {
+            throw new InputException("live runs do not support times of the state machine: remove perApply,"
+                    + " perSnapshot, perRestore and snapshotBandwidth from nodes.cpu");
+        }
+        if (spec.faults().stream().anyMatch(GroupMembers::isLyingDisk)) {
+            throw new InputException("live runs do not support disks that lie about syncs: remove lyingDisk, or"
+                    + " use a crash with wipe: true");
+        }
         if (!spec.group().down().isEmpty()) {
             throw new InputException(
                     "live runs do not support nodes that are never started: remove" + " nodes.group.down");
         }
+    }
+
+    private static boolean isLyingDisk(FaultSpec spec) {
+        return (spec instanceof FaultSpec.Once once && once.fault() instanceof Fault.LyingDisk)
+                || (spec instanceof FaultSpec.Repeated each && each.fault() instanceof Fault.LyingDisk);
     }
 
     /** Names of the nodes, in the order of their numbers. */
@@ -118,7 +133,8 @@ final class GroupMembers {
                 group.initialLog().isEmpty() ? 0 : group.initialLog().get(node.number() - 1),
                 clock(),
                 trace,
-                group.leaders().isEmpty() ? 0 : group.leaders().getFirst().number());
+                group.leaders().isEmpty() ? 0 : group.leaders().getFirst().number(),
+                spec.disk().blocking());
     }
 
     /** The conditions from a node to each other one, by its number. */

@@ -89,6 +89,7 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
 
     private void require(Fault fault) {
         refuseIf(fault instanceof Fault.Crash crash && crash.torn(), "torn writes", "remove torn");
+        refuseIf(fault instanceof Fault.Crash crash && crash.wipe(), "empty disks", "remove wipe");
         boolean ofNodes = fault instanceof Fault.Crash
                 || fault instanceof Fault.Restart
                 || fault instanceof Fault.Pause

@@ -6,9 +6,11 @@ import dev.drydock.cli.Done;
 import dev.drydock.cli.Drydock;
 import dev.drydock.cli.terminal.Exit;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +54,37 @@ class PlayCommandTest {
                   n3    follower      0
                   cut links: n1<->n3, n2<->n3
                 """, ""));
+    }
+
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource(delimiter = '|', textBlock = """
+            raft        | { at: 2s, crash: all, for: 100ms, wipe: true }                  | wipe n
+            epaxos      | { at: 2s, crash: all, for: 100ms, wipe: true }                  | wipe n
+            multi-paxos | { at: 1s, lyingDisk: all }, { at: 2s, crash: all, for: 100ms } | lying-disk n
+            fast-paxos  | { at: 1s, lyingDisk: all }, { at: 2s, crash: all, for: 100ms } | lying-disk n
+            synod       | { at: 1s, lyingDisk: all }, { at: 2s, crash: all, for: 100ms } | lying-disk n
+            """)
+    void aDiskThatForgetsIsNamedAsTheCauseAndItsTrialAndStoryPlay(String protocol, String faults, String step)
+            throws IOException {
+        Path file = Files.writeString(folder.resolve("forgets.yaml"), """
+                scenario: Disks forget
+                duration: 3s
+                nodes: { group: { protocol: %s }, disk: { sync: 1ms, blocking: true }, cpu: { perApply: 1ms } }
+                workload: { arrivals: { poisson: 20/s }, keys: { uniform: 3 }, timeout: 200ms, giveUp: 1s }
+                faults: [%s]
+                measure: { trials: 1 }
+                """.formatted(protocol, faults));
+        Path story = folder.resolve("out/failure.txt");
+
+        Done run = Done.of(Drydock.commandLine(), "run", file, "--out", story.getParent());
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.out().replace('\n', ' '))
+                .contains("Before the failure in trial 1, n1", "no evidence of a bug", "A disk in it loses writes");
+        assertThat(story).content().contains(step);
+        assertThat(play("", story).err()).isEmpty();
+        assertThat(play("", file, "--at", "2900ms").out()).contains("n3");
     }
 
     @Test

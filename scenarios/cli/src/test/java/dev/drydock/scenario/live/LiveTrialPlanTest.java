@@ -139,5 +139,12 @@ class LiveTrialPlanTest {
                         "nodes: { group: { protocol: raft, count: 3 } }")))
                 .isInstanceOf(InputException.class)
                 .hasMessageContaining("network.bandwidth");
+        assertThatThrownBy(() ->
+                        planned(LiveTrialPlans.spec("nodes: { group: { protocol: raft }, cpu: { perApply: 1ms } }")))
+                .hasMessageContaining("remove perApply");
+        assertThatThrownBy(() -> planned(LiveTrialPlans.spec(
+                        "nodes: { group: { protocol: raft } }",
+                        "faults: [{ at: 1s, lyingDisk: n1 }, { at: 1s, restart: n1 }]")))
+                .hasMessageContaining("remove lyingDisk");
     }
 }

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /** Follows a student on the way to a goal, and refuses the commands that it does not allow. */
 final class Pursuit {
     /** They break what protocols assume, or change the task. */
-    private static final List<String> UNUSUAL = List.of("corrupt", "jump-clock", "spare", "log", "term", "expect");
+    private static final List<String> UNUSUAL =
+            List.of("corrupt", "wipe", "lying-disk", "jump-clock", "spare", "log", "term", "expect");
 
     private final Goal goal;
     private final Stages<Condition> stages;

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.failure;
 
+import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Recording;
 import dev.drydock.check.schedule.Reducer;
 import dev.drydock.engine.node.Witness;
@@ -37,6 +38,9 @@ final class RecordedTrial implements Witness {
     /** For each node, the writes that its disk had before the current event. */
     private final int[] written;
 
+    /** For each node, whether its disk lied before the current event. */
+    private final boolean[] lying;
+
     private TrialRun run;
     private String broken;
 
@@ -45,6 +49,7 @@ final class RecordedTrial implements Witness {
         ClusterSpec cluster = trial.cluster().orElseThrow();
         recording = new Recording(!cluster.disk().instant(), () -> run.now());
         written = new int[cluster.group().count()];
+        lying = new boolean[written.length];
         try {
             run = Trials.of(watched(trial), seed, null, this);
             simulate();
@@ -77,6 +82,11 @@ final class RecordedTrial implements Witness {
         do {
             for (SimNode<?, ?> node : nodes) {
                 written[node.index()] = node.disk().appended();
+                if (lying[node.index()] != node.disk().isLying()) {
+                    lying[node.index()] = node.disk().isLying();
+                    recording.happened(
+                            new Event.LyingDisk(node.index() + 1, node.disk().isLying()));
+                }
             }
         } while (broken == null && !isCutOff() && run.step());
     }
@@ -147,6 +157,11 @@ final class RecordedTrial implements Witness {
         if (kind == Kind.CRASHED || kind == Kind.HALTED) {
             recording.crashed(node.number());
         }
+    }
+
+    @Override
+    public void wiped(long now, NodeId node) {
+        recording.happened(new Event.Wipe(node.number()));
     }
 
     @Override

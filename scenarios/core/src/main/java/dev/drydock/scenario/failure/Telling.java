@@ -112,6 +112,10 @@ public final class Telling<M extends Message> {
             case Action.JumpClock it ->
                 "The clock of n" + it.node() + (it.nanos() < 0 ? " loses " : " gains ") + time(Math.abs(it.nanos()));
             case Event.Corrupt it -> "The journal of n" + it.node() + " is damaged after record " + it.keptRecords();
+            case Event.Wipe it -> "n" + it.node() + " goes down and loses its whole disk";
+            case Event.LyingDisk it ->
+                "The disk of n" + it.node()
+                        + (it.lies() ? " begins to confirm writes that a crash will lose" : " stops lying");
             case Event.Cut it -> "The link from n" + it.from() + " to n" + it.to() + " is cut";
             case Event.DropAll it -> "All messages in flight are lost";
             default -> command.replaceFirst("^timeout (\\S+) (\\S+)$", "The $2 timer of $1 fires");

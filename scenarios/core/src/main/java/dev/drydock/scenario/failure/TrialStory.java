@@ -1,5 +1,6 @@
 package dev.drydock.scenario.failure;
 
+import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Reduction;
@@ -8,6 +9,7 @@ import dev.drydock.record.ShortStory;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Words;
 import dev.drydock.sim.cluster.GroupSpec;
+import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,6 +39,7 @@ final class TrialStory {
     private final GroupSpec group;
     private final int members;
     private final int spares;
+    private final boolean losesWrites;
     private final RecordedTrial trial;
     private final String name;
     private final List<Found> found = new ArrayList<>();
@@ -50,6 +53,7 @@ final class TrialStory {
         this.members = group.members().size();
         this.spares = group.spares().size();
         this.trial = new RecordedTrial(spec, seed);
+        this.losesWrites = spec.cluster().orElseThrow().faults().stream().anyMatch(FaultSpec::losesConfirmedWrites);
         this.name = name;
     }
 
@@ -78,8 +82,8 @@ final class TrialStory {
         String reason = laws.isEmpty()
                 ? whyNotRepeated()
                 : "reducing " + name + " left " + steps(found.getFirst().steps());
-        // Clocks must keep the readings of the trial, or a correct lease fails too.
-        boolean searches = !isShort() && !trial.recording().readsClocks();
+        // Clocks must keep the readings of the trial, or a correct lease fails too. Random schedules have honest disks.
+        boolean searches = !isShort() && !trial.recording().readsClocks() && !losesWrites;
         if (searches) {
             search(early.isPresent() ? early.get() : own, reason);
         }
@@ -145,8 +149,13 @@ final class TrialStory {
         Failure failure = best.reduction().failure();
         StoryGroups<?, ?, ?> groups = best.groups();
         String size = steps(best.steps()) + " with " + Words.counted(failure.members() + failure.spares(), "node");
+        boolean forgets = failure.events().stream()
+                .anyMatch(event -> event instanceof Event.Wipe || event instanceof Event.LyingDisk);
         return new ShortStory(
-                best.summary().replace("%s", size),
+                best.summary().replace("%s", size)
+                        + (forgets
+                                ? " A disk in it loses writes that it had confirmed, which protocols assume never happens."
+                                : ""),
                 Telling.of(failure, groups.open(failure.members(), failure.spares())),
                 failure.violation(),
                 best.reduction().minimal(),

@@ -17,12 +17,17 @@ final class GroupNeeds implements RemarkRule {
             leases("raft"),
             leases("multi-paxos"),
             Need.of(
-                    "nodes.cpu.perRequest",
+                    "nodes.cpu.perRequest nodes.cpu.perApply",
                     view -> cluster(view).workload().isPresent()
                             || !cluster(view).operator().isEmpty()
                             || isUsedByOthers(view),
                     "there are no clients that send requests",
                     "add a workload"),
+            Need.of(
+                    "nodes.cpu.perSnapshot nodes.cpu.perRestore nodes.cpu.snapshotBandwidth",
+                    view -> takesSnapshots(cluster(view)),
+                    "the nodes take no snapshots",
+                    "set snapshotEvery above 0 in the options of the protocol"),
             Need.of(
                     "nodes.disk.blocking",
                     view -> IdleFaults.diskTakesTime(cluster(view).disk()),
@@ -52,6 +57,7 @@ final class GroupNeeds implements RemarkRule {
         if (view.trial().cluster().isPresent()) {
             NEEDS.forEach(need -> need.check(view, "", view));
             requirePreferredLeaders(view, cluster(view));
+            requireHonestDisks(view, cluster(view));
         }
     }
 
@@ -84,6 +90,26 @@ final class GroupNeeds implements RemarkRule {
                         "there is no node " + name + "; the nodes are n1 to " + nodes.getLast());
             }
         }
+    }
+
+    /** The models of registries and of Swarm's managers rely on a store that never goes back. */
+    private static void requireHonestDisks(VariantView view, ClusterSpec cluster) {
+        for (int i = 0; i < cluster.faults().size(); i++) {
+            if (cluster.faults().get(i).losesConfirmedWrites() && isUsedByOthers(view)) {
+                view.refuse(
+                        "faults[" + i + "]",
+                        "wipe and lyingDisk need a group that is neither a registry nor an"
+                                + " orchestrator's store; remove the fault, or use corrupt");
+            }
+        }
+    }
+
+    private static boolean takesSnapshots(ClusterSpec cluster) {
+        return switch (cluster.group().protocol().options()) {
+            case RaftOptions raft -> raft.snapshotEvery() > 0;
+            case MultiPaxosOptions paxos -> paxos.snapshotEvery() > 0;
+            default -> true;
+        };
     }
 
     private static boolean readsClocks(ClusterSpec cluster) {

@@ -70,6 +70,12 @@ final class IdleFaults implements RemarkRule {
                         key,
                         "a node only reads its journal when it starts, and no fault restarts a node",
                         "add a later fault that restarts the node");
+            case Fault.LyingDisk lying
+            when !restarts(cluster) ->
+                view.remark(
+                        key,
+                        "only a crash shows that a disk lied, and no fault stops a node",
+                        "add a crash while the disk lies");
             default -> {}
         }
         if (cutsNoLink(fault, cluster)) {
@@ -150,7 +156,8 @@ final class IdleFaults implements RemarkRule {
 
     private static boolean processorTakesTime(ClusterSpec cluster) {
         return isAboveZero(cluster.cpu().perMessage())
-                || isAboveZero(cluster.cpu().perRequest());
+                || isAboveZero(cluster.cpu().perRequest())
+                || cluster.cpu().stateMachineTakesTime();
     }
 
     static boolean diskTakesTime(DiskSpec disk) {

@@ -160,7 +160,7 @@ class ReferenceTest {
 
     @Test
     void everyExampleOfAFaultIsCorrect() throws IOException {
-        assertThat(examplesTried("faults: []", "operator: []")).isEqualTo(16);
+        assertThat(examplesTried("faults: []", "operator: []")).isEqualTo(17);
     }
 
     @Test
