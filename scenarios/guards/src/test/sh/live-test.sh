@@ -155,6 +155,25 @@ fi
 [ ! -e broken/run.json ] || fail "a run with an internal error must leave no record"
 [ ! -e broken/monitor ] || fail "a run with an internal error must leave no token and no targets"
 
+cat >proxied.yaml <<'YAML'
+scenario: A real proxy drains one server, and retries what another fails
+duration: 6s
+services:
+  api:
+    traffic: { arrivals: { constant: 20/s } }
+    work: 1ms
+    servers: { count: 3, faults: [ { at: 0s, drain: s3 }, { at: 0s, sinkhole: s2 } ] }
+    balancer: { policy: round-robin }
+    caller: { retries: { most: 1 } }
+measure: { warmup: 3s }
+YAML
+for proxy in nginx haproxy; do
+  # Only s1 works, so it has three times the mean load.
+  lives "($service_worked)"' and (.variants[0].measures | .extraAttempts.min > 0.25 and .imbalance.min > 2.5 and .ejections == null)' \
+    drydock live proxied.yaml --system $proxy --fleet "$fleet" --no-compare --no-report --out $proxy
+  grep -q 'for the policy round-robin' $proxy/proxy/v1-b1-$proxy.* || fail "the run's folder must have the configuration of $proxy"
+done
+
 cat >placed.yaml <<'YAML'
 scenario: A database starts before its client
 duration: 1m

@@ -3,6 +3,7 @@ package dev.drydock.live.conduct;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.live.plan.BalancerPart;
+import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.ServerPart;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -37,9 +38,13 @@ final class LiveServers implements ServerMeans {
                 .sorted(Comparator.comparingInt(member -> ((ServerPart) member.part()).number()))
                 .toList();
         this.balancers = members.stream()
-                .filter(member -> member.part() instanceof BalancerPart balancer
-                        && balancer.service().equals(service)
-                        && balancer.registry().isEmpty())
+                .filter(member -> switch (member.part()) {
+                    case BalancerPart balancer ->
+                        balancer.service().equals(service)
+                                && balancer.registry().isEmpty();
+                    case ProxyPart proxy -> proxy.service().equals(service);
+                    default -> false;
+                })
                 .map(Member::name)
                 .toList();
         this.processes = processes;

@@ -46,6 +46,17 @@ public record Installation(String name, List<Path> files, Optional<String> image
         return onPath(program, Objects.requireNonNullElse(System.getenv("PATH"), ""), remedy);
     }
 
+    /**
+     * Finds a program on the {@code PATH}, or in the folders of servers, which only root has on it.
+     *
+     * @param remedy how to install it; completes the message
+     * @throws FleetException if it is missing
+     */
+    public static Installation ofServer(String program, String remedy) {
+        String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
+        return onPath(program, String.join(File.pathSeparator, path, "/usr/local/sbin", "/usr/sbin"), remedy);
+    }
+
     static Installation onPath(String program, String path, String remedy) {
         return Arrays.stream(path.split(File.pathSeparator, -1))
                 .filter(folder -> !folder.isEmpty())

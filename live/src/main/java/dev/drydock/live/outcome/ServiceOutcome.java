@@ -103,6 +103,9 @@ final class ServiceOutcome {
         if (!counts.knows(this::isServer, CounterReading.WASTED)) {
             measures.remove(prefix + Measures.WASTED_WORK);
         }
+        if (!counts.knows(this::isBalancer, CounterReading.BREAKER_OPENINGS)) {
+            measures.remove(prefix + Measures.BREAKER_OPENINGS);
+        }
         if (counts.knows(this::isServer, CounterReading.BUSY)) {
             Utilisation busyness = busyness();
             measures.put(prefix + Measures.UTILISATION, busyness.utilisation());

@@ -65,6 +65,7 @@ final class DrydockFiles {
         return switch (name.substring(0, slash)) {
             case RunFolder.FIGURES -> FIGURE.matcher(below).matches();
             case InputIndex.FOLDER -> InputIndex.isName(below);
+            case LiveFiles.PROXY -> below.matches("v\\d+-b\\d+-[^/]+");
             case LiveFiles.SIMULATED -> isName(below);
             case MonitorFiles.MONITOR -> MonitorFiles.NAMES.contains(below);
             default -> false;

@@ -6,6 +6,7 @@ import dev.drydock.record.LiveRecord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,6 +31,7 @@ import tools.jackson.databind.JsonNode;
  * <tr><td>{@value #LIVE}</td><td>the {@link LiveRecord}</td></tr>
  * <tr><td>{@value #BLOCKS}</td><td>latencies of parts of trials, in HdrHistogram's log format, tagged
  * {@code v1/t1/write} and so on</td></tr>
+ * <tr><td>{@value #PROXY}</td><td>a folder with the configurations of real proxies</td></tr>
  * <tr><td>{@value #SIMULATED}</td><td>the folder of the same scenario's simulated run</td></tr>
  * <tr><td>{@value #COMPARISON}</td><td>the {@link LiveComparison} of both</td></tr>
  * </table>
@@ -37,6 +39,7 @@ import tools.jackson.databind.JsonNode;
 public record LiveFiles(RunFolder folder) {
     public static final String LIVE = "live.json";
     public static final String BLOCKS = "blocks.hlog";
+    public static final String PROXY = "proxy";
     public static final String SIMULATED = "simulated";
     public static final String COMPARISON = "comparison.json";
 
@@ -73,6 +76,21 @@ public record LiveFiles(RunFolder folder) {
      */
     public void write(List<LatencyBlock> blocks) {
         write(blocks, 0, (long) (parts(blocks) * NANOS_PER_SECOND));
+    }
+
+    /**
+     * Writes the configuration of a real proxy into the folder {@value #PROXY}.
+     *
+     * @param variant from 0
+     * @param balancer from 0
+     * @param name of the file for the proxy, such as {@code nginx.conf}
+     * @throws RecordFileException if it cannot be written
+     */
+    public void writeConfiguration(int variant, int balancer, String name, String text) {
+        RunFolder.create(folder.file(PROXY))
+                .write(
+                        "v" + (variant + 1) + "-b" + (balancer + 1) + "-" + name,
+                        out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static int parts(List<LatencyBlock> blocks) {

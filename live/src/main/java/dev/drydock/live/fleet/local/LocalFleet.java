@@ -13,6 +13,7 @@ import dev.drydock.live.fleet.TemporaryFolders;
 import dev.drydock.live.fleet.image.ProcessClassPath;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Plans;
+import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.program.Main;
 import java.io.File;
@@ -122,8 +123,11 @@ public final class LocalFleet implements ProcessFleet {
         spec.programs()
                 .ifPresent(programs -> command.addAll(
                         1, Installation.javaOptions(link(programs, own).toString())));
-        LocalProcess process =
-                new LocalProcess(spec.name(), command, own, spec.plan().part() instanceof SystemPart);
+        LocalProcess process = new LocalProcess(
+                spec.name(),
+                command,
+                own,
+                spec.plan().part() instanceof SystemPart || spec.plan().part() instanceof ProxyPart);
         processes.add(process);
         return process;
     }

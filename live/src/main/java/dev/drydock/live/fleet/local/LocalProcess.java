@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A child process of this program. It can be restarted in the same folder. */
 final class LocalProcess implements FleetProcess {
@@ -88,10 +89,17 @@ final class LocalProcess implements FleetProcess {
             }
             process.destroyForcibly();
         }
-        child.ifPresent(ProcessHandle::destroyForcibly);
+        family().forEach(ProcessHandle::destroyForcibly);
         if (isRunning()) {
             await(TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS));
         }
+    }
+
+    /** Returns the program that it runs, and then the workers of that program. */
+    private List<ProcessHandle> family() {
+        return child.filter(ProcessHandle::isAlive).stream()
+                .flatMap(program -> Stream.concat(Stream.of(program), program.descendants()))
+                .toList();
     }
 
     private void findChild() {
@@ -142,7 +150,7 @@ final class LocalProcess implements FleetProcess {
             throw new FleetException("cannot " + what + " " + name + ": it is not running or refuses signals");
         }
         findChild();
-        child.ifPresent(program -> signal(signal, program.pid()));
+        family().forEach(program -> signal(signal, program.pid()));
     }
 
     /** Sends a signal through the shell, whose built-in kill works even where the program is missing. */
@@ -195,8 +203,12 @@ final class LocalProcess implements FleetProcess {
     @Override
     public synchronized ResourceSample sample() {
         findChild();
-        return usage.add(
-                !isRunning() ? 0 : isParent ? child.map(ProcessHandle::pid).orElse(0L) : process.pid());
+        if (!isRunning() || !isParent) {
+            return usage.add(isRunning() ? process.pid() : 0);
+        }
+        // A program with a worker, such as nginx, does nothing itself.
+        List<ProcessHandle> family = family();
+        return usage.add(family.isEmpty() ? 0 : family.getLast().pid());
     }
 
     @Override

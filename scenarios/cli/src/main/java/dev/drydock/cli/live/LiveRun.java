@@ -172,6 +172,7 @@ record LiveRun(
         PendingRun files = place.begin();
         LiveFiles live = new LiveFiles(files.files());
         seen.record().ifPresent(live::write);
+        seen.writeConfigurations(live);
         live.write(seen.blocks(), record.warmupNanos(), record.durationNanos());
         Records.write(record, place.fingerprint(), runner.firstHistory(), files.files());
         sides.inputs().keepIn(files.files());

@@ -4,14 +4,18 @@ import dev.drydock.live.comparison.BusyMachine;
 import dev.drydock.live.outcome.LiveRecords;
 import dev.drydock.live.outcome.LiveTrace;
 import dev.drydock.live.outcome.TrialData;
+import dev.drydock.live.proxy.ProxySystem.Configuration;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TraceEvent;
+import dev.drydock.record.files.LiveFiles;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Host measurements of the live trials of a run. */
 public final class HostMeasurements {
@@ -19,6 +23,7 @@ public final class HostMeasurements {
     private final List<LiveRecord> records = new ArrayList<>();
     private final List<BusyMachine> machines = new ArrayList<>();
     private final List<LatencyBlock> blocks = new ArrayList<>();
+    private final Map<Integer, List<Configuration>> configurations = new TreeMap<>();
     private List<TraceEvent> trace = List.of();
 
     /** Index of the variant with this specification. The first trials of variants run in the order of the variants. */
@@ -30,6 +35,21 @@ public final class HostMeasurements {
         machines.add(machine);
         records.add(record);
         blocks.addAll(latencies);
+    }
+
+    /** Keeps the configurations of a trial's real proxies if it is the first of its variant. */
+    synchronized void configured(TrialSpec spec, List<Configuration> ofTrial) {
+        configurations.putIfAbsent(variant(spec), ofTrial);
+    }
+
+    /** Writes the configurations of real proxies into the folder of a run. */
+    public synchronized void writeConfigurations(LiveFiles files) {
+        configurations.forEach((variant, all) -> {
+            for (int i = 0; i < all.size(); i++) {
+                files.writeConfiguration(
+                        variant, i, all.get(i).file(), all.get(i).text());
+            }
+        });
     }
 
     /** Keeps every event of a trial if it is the first. */

@@ -3,6 +3,7 @@ package dev.drydock.scenario.live;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.Scraper;
 import dev.drydock.live.plan.NodePart;
+import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.plan.TrafficPart;
@@ -67,7 +68,7 @@ public final class LiveMonitor implements AutoCloseable {
         }
         // The process of a real system only supervises its program: it has no metrics, and is up when that is not.
         List<Member> scraped = members.stream()
-                .filter(member -> !(member.part() instanceof SystemPart))
+                .filter(member -> !(member.part() instanceof SystemPart || member.part() instanceof ProxyPart))
                 .toList();
         scraped.forEach(member -> metrics.addAll(served(member)));
         if (options.write().contains(Output.DASHBOARD)) {

@@ -14,6 +14,7 @@ import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.process.LiveEvent;
+import dev.drydock.live.proxy.ProxySystem;
 import dev.drydock.live.system.RealSystem;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.protocol.InputException;
@@ -83,6 +84,12 @@ final class LiveTrialPlan {
         if (services.size() > 1) {
             throw new InputException("live runs support only one service: remove the others");
         }
+        options.system().flatMap(SystemChoice::proxy).ifPresent(proxy -> {
+            if (services.isEmpty()) {
+                throw new InputException(proxy.name() + " takes the place of balancers, so the scenario must have a"
+                        + " service: add one, or remove --system");
+            }
+        });
         if (measure().untilLeader()) {
             throw new InputException("live runs do not support measure.until: remove it");
         }
@@ -116,7 +123,17 @@ final class LiveTrialPlan {
      */
     Optional<Installation> programs() {
         return registry.map(each -> RealSystem.of(each.system()).installation())
-                .or(() -> store.map(StoreMembers::programs));
+                .or(() -> store.map(StoreMembers::programs))
+                .or(() -> proxy().map(ProxyMembers::installation));
+    }
+
+    private Optional<ProxyMembers> proxy() {
+        return services.stream().findFirst().flatMap(ServiceMembers::proxy);
+    }
+
+    /** Returns the configurations of the real proxies among these processes, ordered by number. */
+    List<ProxySystem.Configuration> configurations(RunPlan plan) {
+        return proxy().map(each -> each.configurations(plan.members())).orElse(List.of());
     }
 
     /** Number of processes. */
@@ -173,6 +190,7 @@ final class LiveTrialPlan {
         List<String> notes = new ArrayList<>(live.notes());
         registry.ifPresent(each -> notes.add(each.note()));
         store.ifPresent(each -> notes.addAll(each.notes()));
+        proxy().ifPresent(each -> notes.addAll(each.notes()));
         List<LiveRecord.Sampled> sampled = new ArrayList<>(live.sampled());
         collected.results().forEach((name, lines) -> {
             LoadResults results = LoadResults.parse(lines);

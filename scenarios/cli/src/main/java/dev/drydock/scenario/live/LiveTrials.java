@@ -3,6 +3,7 @@ package dev.drydock.scenario.live;
 import dev.drydock.live.comparison.BusyMachine;
 import dev.drydock.live.conduct.Conductor;
 import dev.drydock.live.conduct.Member;
+import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.live.conduct.RunResults;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.ProcessFleet;
@@ -134,9 +135,9 @@ public final class LiveTrials implements TrialRunner {
         try (ProcessFleet fleet = fleets.get()) {
             Conductor conductor = new Conductor(fleet, progress);
             conducts(conductor, number);
-            RunResults collected = conductor.run(
-                    plan.plan(conductor.open(plan.processes())).with(plan.programs()),
-                    monitor.of(seen.variant(spec), number));
+            RunPlan placed = plan.plan(conductor.open(plan.processes())).with(plan.programs());
+            RunResults collected = conductor.run(placed, monitor.of(seen.variant(spec), number));
+            seen.configured(spec, plan.configurations(placed));
             boolean isCut = isCut(number, plan, collected);
             TrialData material = plan.material(number, collected);
             if (options.trace()) {

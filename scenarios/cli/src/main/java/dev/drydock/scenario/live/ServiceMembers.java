@@ -37,6 +37,7 @@ import dev.drydock.sim.service.spec.ProbeSpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.WorkPer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,6 +56,7 @@ final class ServiceMembers {
     private final Zones zones;
     private final MeasureSpec measure;
     private final Optional<RegistryMembers> registry;
+    private final Optional<ProxyMembers> proxy;
 
     ServiceMembers(
             ServiceSpec spec,
@@ -70,7 +72,21 @@ final class ServiceMembers {
         this.manner = options.manner();
         this.zones = new Zones(spec);
         require();
-        this.load = new ServiceLoad(spec, measure, seed);
+        this.proxy = options.system()
+                .flatMap(choice -> choice.proxy()
+                        .map(system -> new ProxyMembers(
+                                spec,
+                                choice,
+                                system,
+                                caller().orElse(CallerOptions.NONE),
+                                health().orElse(HealthOptions.NONE))));
+        if (proxy.isEmpty() && spec.balancer().connections().isPresent()) {
+            throw new InputException("live runs do not support connections, because a live balancer chooses for each"
+                    + " request: remove balancer.connections from " + spec.name() + ", or use a real proxy with"
+                    + " --system");
+        }
+        // A real proxy sends every attempt with the headers of the first.
+        this.load = new ServiceLoad(proxy.isPresent() ? spec.withWorkPer(WorkPer.REQUEST) : spec, measure, seed);
     }
 
     private void require() {
@@ -82,11 +98,6 @@ final class ServiceMembers {
         if (spec.broker().isPresent()) {
             throw new InputException("live runs do not support queues, and " + spec.name() + " uses "
                     + spec.broker().get().system() + "; simulate it with drydock run");
-        }
-        if (spec.balancer().connections().isPresent()) {
-            throw new InputException(
-                    "live runs do not support connections, because a live balancer chooses for each request: remove balancer.connections from "
-                            + spec.name());
         }
         if (spec.servers().containers().isPresent()) {
             throw new InputException(
@@ -169,7 +180,9 @@ final class ServiceMembers {
             Optional<RegistryLink> link = registry.map(each -> each.link(kind, agent, all));
             ProcessPart part = kind == Member.Kind.SERVER
                     ? server(i, at.client(), entrances, link)
-                    : balancer(i - servers.size(), at.client(), servers, link);
+                    : proxy.isPresent()
+                            ? proxy.get().part(i - servers.size(), at, servers)
+                            : balancer(i - servers.size(), at.client(), servers, link);
             members.add(new Member(names.get(i), kind, part, at, limits, agent.map(Member::name)));
         }
         members.add(new Member(
@@ -212,8 +225,8 @@ final class ServiceMembers {
                 policy().provider().name(),
                 Plans.json().valueToTree(policy().options()),
                 places(number, servers),
-                spec.caller().map(caller -> options(caller, CallerOptions.class, "caller")),
-                balancer.health().map(health -> options(health, HealthOptions.class, "health")),
+                caller(),
+                health(),
                 board(),
                 probes(balancer.signals().probes()),
                 HttpLimits.DEFAULT,
@@ -266,6 +279,14 @@ final class ServiceMembers {
         return spec.balancer().policies().getFirst();
     }
 
+    private Optional<CallerOptions> caller() {
+        return spec.caller().map(caller -> options(caller, CallerOptions.class, "caller"));
+    }
+
+    private Optional<HealthOptions> health() {
+        return spec.balancer().health().map(health -> options(health, HealthOptions.class, "health"));
+    }
+
     private <T> T options(Object factory, Class<T> type, String what) {
         if (!type.isInstance(factory)) {
             throw new InputException("live runs do not support this " + what + " of " + spec.name());
@@ -275,6 +296,11 @@ final class ServiceMembers {
 
     String name() {
         return spec.name();
+    }
+
+    /** The real proxy that takes the place of its balancers, if there is one. */
+    Optional<ProxyMembers> proxy() {
+        return proxy;
     }
 
     /** The faults of its servers, which are those of a simulated trial with the same seed. */

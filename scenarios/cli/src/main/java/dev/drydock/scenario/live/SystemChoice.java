@@ -1,6 +1,7 @@
 package dev.drydock.scenario.live;
 
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.proxy.ProxySystem;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.live.system.StoreSystems;
 import dev.drydock.protocol.InputException;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The real system that takes the place of Drydock's nodes or balancers in a live run.
@@ -34,7 +36,8 @@ public record SystemChoice(
 
     /** Returns the names of all systems. */
     public List<String> names() {
-        return List.copyOf(StoreSystems.all(plugins).keySet());
+        return Stream.concat(StoreSystems.all(plugins).keySet().stream(), ProxySystem.names(plugins).stream())
+                .toList();
     }
 
     /** Returns the system if it is a store, which takes the place of a group. */
@@ -64,6 +67,11 @@ public record SystemChoice(
             all.put(key, value);
         });
         return all;
+    }
+
+    /** Returns the system if it is a proxy. */
+    Optional<ProxySystem> proxy() {
+        return ProxySystem.named(name, plugins);
     }
 
     /** Returns the files of the system: those in the image if one is named, else those on this machine. */

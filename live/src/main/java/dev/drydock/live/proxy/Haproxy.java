@@ -1,0 +1,265 @@
+package dev.drydock.live.proxy;
+
+import dev.drydock.balance.health.CheckOptions;
+import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.plan.HttpLimits;
+import dev.drydock.live.plan.ProxyPart;
+import dev.drydock.live.plan.ProxyPart.Pool;
+import dev.drydock.protocol.balance.Ended;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** HAProxy, with one thread. Servers are drained through a socket in its folder. */
+final class Haproxy implements ProxySystem {
+    private static final String FILE = "haproxy.cfg";
+    private static final String SOCKET = "admin.sock";
+    private static final int RING_POINTS = 16;
+
+    @Override
+    public String name() {
+        return "haproxy";
+    }
+
+    @Override
+    public Installation installation() {
+        return Installation.ofServer("haproxy", "install it with 'apt-get install haproxy'");
+    }
+
+    @Override
+    public Configuration configure(ProxyPart part) {
+        ProxySettings settings = new ProxySettings(part);
+        List<String> backend = new ArrayList<>();
+        List<Integer> weights = balance(part, settings, backend);
+        retries(settings, backend);
+        if (settings.hasBackups()) {
+            backend.add("option allbackups");
+        }
+        String health = health(part.health(), settings, backend);
+        backend.add("default-server" + health + pool(part, settings));
+        for (int i = 0; i < weights.size(); i++) {
+            ProxyPart.Server server = part.servers().get(i);
+            backend.add("server " + server.name() + " " + server.address() + " weight " + weights.get(i)
+                    + (server.backup() ? " backup" : "") + (server.drained() ? " disabled" : ""));
+        }
+        return settings.configuration(FILE, text(part, settings, backend));
+    }
+
+    private static String text(ProxyPart part, ProxySettings settings, List<String> backend) {
+        return """
+                # Written by Drydock for the policy %s.
+                global
+                  nbthread 1
+                  maxconn %d
+                  no strict-limits
+                  noreuseport
+                  stats socket unix@%s mode 600 level admin
+
+                defaults
+                  mode http
+                  option abortonclose
+                  timeout client 1h
+                  timeout connect %dms
+                  timeout server %dms
+                  timeout queue %<dms
+
+                frontend clients
+                  bind %s
+                  monitor-uri /healthz
+                  default_backend servers
+                  # What the load generator learns about each request.
+                  http-after-response set-var-fmt(txn.retries) %%rc
+                  http-after-response set-var-fmt(txn.state) %%ts
+                  http-after-response set-header x-drydock-attempts %%[var(txn.retries),add(1)]
+                  http-after-response set-header x-drydock-server %%[srv_name] if { srv_name -m found }
+                  http-after-response set-header x-drydock-ended UNROUTED if { status 503 } !{ srv_name -m found }
+                  http-after-response set-header x-drydock-ended TIMED_OUT if { var(txn.state) -m beg s }
+
+                backend servers
+                  http-reuse always
+                  %s
+                """.formatted(
+                        part.policy(),
+                        HttpLimits.DEFAULT.connections(),
+                        SOCKET,
+                        settings.connectMillis(),
+                        settings.timeoutMillis(),
+                        part.address(),
+                        String.join("\n  ", backend));
+    }
+
+    /** Adds the lines of the policy, and returns the weights of the servers. */
+    private static List<Integer> balance(ProxyPart part, ProxySettings settings, List<String> backend) {
+        JsonNode options = part.policyOptions();
+        switch (part.policy()) {
+            case "round-robin" -> backend.add("balance roundrobin");
+            case "weighted-round-robin" -> {
+                settings.note("gives servers the same shares as weighted-round-robin, but in another order");
+                backend.add("balance roundrobin");
+            }
+            case "haproxy-leastconn" -> backend.add("balance leastconn");
+            case "least-outstanding", "least" -> {
+                settings.requireOutstanding();
+                settings.note("lets equally loaded servers take turns, as the policy haproxy-leastconn does");
+                backend.add("balance leastconn");
+            }
+            case "random", "weighted-random" -> {
+                return random(1, settings, backend);
+            }
+            case "two-choices", "power-of-d" -> {
+                settings.requireOutstanding();
+                int draws = options.path("d").asInt(2);
+                if (draws > 1 && !options.path("replacement").asBoolean(false)) {
+                    settings.note("may draw a server twice, as the policy power-of-d does with replacement: true");
+                }
+                return random(draws, settings, backend);
+            }
+            case "ring-hash", "bounded-ring-hash" -> {
+                backend.addAll(List.of("balance hdr(x-drydock-key)", "hash-type consistent"));
+                if (options.has("balanceFactor")) {
+                    double percent = 100 * options.path("balanceFactor").asDouble();
+                    settings.refuseIf(
+                            Math.abs(percent - Math.rint(percent)) > 1e-6 || percent > 1e6,
+                            "use a balanceFactor with more than two decimals, or above 10000",
+                            "round it");
+                    backend.add("hash-balance-factor " + Math.round(percent));
+                }
+                return settings.ringWeights(RING_POINTS);
+            }
+            default ->
+                throw settings.lacksPolicy(
+                        "round-robin",
+                        "weighted-round-robin",
+                        "random",
+                        "weighted-random",
+                        "least-outstanding",
+                        "least",
+                        "haproxy-leastconn",
+                        "two-choices",
+                        "power-of-d",
+                        "ring-hash",
+                        "bounded-ring-hash");
+        }
+        return settings.weights();
+    }
+
+    /** A draw is a random place on the ring of consistent hashing, whose shares are even only with large weights. */
+    private static List<Integer> random(int draws, ProxySettings settings, List<String> backend) {
+        backend.add("balance random(" + draws + ")");
+        List<Integer> weights = settings.weights();
+        int factor = ProxySettings.HEAVIEST / Collections.max(weights);
+        return weights.stream().map(weight -> weight * factor).toList();
+    }
+
+    private static void retries(ProxySettings settings, List<String> backend) {
+        backend.add("retries " + settings.retries());
+        if (settings.retries() == 0) {
+            return;
+        }
+        backend.add("option redispatch 1");
+        backend.add("retry-on"
+                + (settings.retries(Ended.FAILED) ? " empty-response junk-response 500" : "")
+                + (settings.retries(Ended.REJECTED) ? " conn-failure 503" : "")
+                + (settings.retries(Ended.TIMED_OUT) ? " response-timeout" : ""));
+        if (settings.retries(Ended.TIMED_OUT) != settings.retries(Ended.REJECTED)) {
+            settings.note("treats a timeout while it connects as a rejection when it decides on a retry");
+        }
+        if (settings.hasBackups()) {
+            settings.note("sends no retry to a backup while it considers another server healthy");
+        }
+    }
+
+    /** Adds the lines of health checks, and returns the options of servers. */
+    private static String health(HealthOptions health, ProxySettings settings, List<String> backend) {
+        StringBuilder options = new StringBuilder();
+        health.active().ifPresent(checks -> options.append(checks(checks, settings, backend)));
+        health.outliers().ifPresent(outliers -> {
+            settings.refuseIf(
+                    health.active().isEmpty() || !outliers.checkUnejects(),
+                    "return an ejected server except by health checks",
+                    "add balancer.health.active, and leave outliers.checkUnejects on");
+            settings.note("returns an ejected server after healthyThreshold checks, whatever the ejection times");
+            options.append(" observe layer7 on-error mark-down error-limit ")
+                    .append(outliers.rules().consecutiveErrors());
+        });
+        health.slowStart().ifPresent(start -> {
+            settings.refuseIf(
+                    start.aggression() != 1,
+                    "raise a weight other than linearly",
+                    "remove balancer.health.slowStart.aggression");
+            settings.note("starts a server slowly from almost no weight, whatever minimumWeight is");
+            options.append(" slowstart ")
+                    .append(settings.millis(start.window().toNanos(), "balancer.health.slowStart.window"))
+                    .append("ms");
+        });
+        return options.toString();
+    }
+
+    /** Checks ask {@code /healthz}, where they wait in the server's queue as the simulated ones do. */
+    private static String checks(CheckOptions checks, ProxySettings settings, List<String> backend) {
+        backend.add("option httpchk");
+        backend.add("http-check send meth GET uri /healthz hdr x-drydock-work " + checks.costNanos());
+        backend.add("http-check expect status " + (checks.deep() ? "200" : "200,500"));
+        backend.add("timeout check " + settings.millis(checks.timeout().toNanos(), "balancer.health.active.timeout")
+                + "ms");
+        if (checks.unhealthyThreshold() > 1) {
+            settings.note("takes a server out after unhealthyThreshold failed checks; the simulation does so at"
+                    + " the first that is refused or answered with an error");
+        }
+        return " check inter " + settings.millis(checks.interval().toNanos(), "balancer.health.active.interval")
+                + "ms fall " + checks.unhealthyThreshold() + " rise " + checks.healthyThreshold();
+    }
+
+    /** Returns the options of servers for their connections. */
+    private static String pool(ProxyPart part, ProxySettings settings) {
+        StringBuilder options = new StringBuilder();
+        part.pool().ifPresent(pool -> {
+            settings.refuseIf(
+                    pool.maxAgeNanos().isPresent(),
+                    "close connections at an age",
+                    "replace balancer.connections.maxAge by maxRequests");
+            pool.size().ifPresent(size -> {
+                settings.note("passes over servers whose connections are all busy, and keeps one queue for all");
+                options.append(" maxconn ").append(size);
+            });
+            pool.maxIdle().ifPresent(most -> options.append(" pool-max-conn ").append(most));
+            pool.maxRequests().ifPresent(most -> options.append(" max-reuse ").append(most - 1));
+        });
+        if (part.pool().flatMap(Pool::idleTimeoutNanos).isPresent()) {
+            settings.note("closes only half of the idle connections in each idleTimeout");
+            options.append(" pool-purge-delay ").append(settings.idleMillis()).append("ms");
+        }
+        return options.toString();
+    }
+
+    @Override
+    public List<String> command(ProxyPart part, Path programs) {
+        return List.of(programs.resolve("haproxy").toString(), "-db", "-f", FILE);
+    }
+
+    @Override
+    public void update(ProxyPart part, Path programs) throws IOException {
+        // The address of a socket may have only about a hundred characters.
+        Path socket = Path.of("")
+                .toRealPath()
+                .relativize(Path.of(part.folder(), SOCKET).toRealPath());
+        for (ProxyPart.Server server : part.servers()) {
+            String command = "set server servers/" + server.name() + " state " + (server.drained() ? "maint" : "ready");
+            try (SocketChannel admin = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+                Channels.newOutputStream(admin).write((command + "\n").getBytes(StandardCharsets.US_ASCII));
+                String answer = new String(Channels.newInputStream(admin).readAllBytes(), StandardCharsets.UTF_8);
+                if (!answer.isBlank()) {
+                    throw new IOException("haproxy did not accept '" + command + "': " + answer.strip());
+                }
+            }
+        }
+    }
+}

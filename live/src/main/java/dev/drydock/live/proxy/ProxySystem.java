@@ -1,0 +1,87 @@
+package dev.drydock.live.proxy;
+
+import dev.drydock.live.fleet.FleetException;
+import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.plan.ProxyPart;
+import dev.drydock.protocol.InputException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/**
+ * A real HTTP proxy that can take the place of a balancer. Those of plug-ins are found through {@link ServiceLoader}.
+ *
+ * <p>The proxy passes {@code POST /work} on with its headers, and answers {@code GET /healthz} itself. If it retries, it
+ * adds {@link dev.drydock.live.http.WorkHeaders#ATTEMPTS} to its answers. A request counts as rejected with status 503
+ * and as timed out with 504, unless {@link dev.drydock.live.http.WorkHeaders#ENDED} says otherwise.
+ */
+public interface ProxySystem {
+    /**
+     * The configuration of one proxy.
+     *
+     * @param file its name, such as {@code nginx.conf}
+     * @param notes whole sentences on where the proxy differs from the scenario
+     */
+    record Configuration(String file, String text, List<String> notes) {
+        public Configuration {
+            notes = List.copyOf(notes);
+        }
+    }
+
+    /** Returns the built-in proxies, and then those that a class loader finds. */
+    static List<ProxySystem> all(ClassLoader plugins) {
+        List<ProxySystem> all = new ArrayList<>(List.of(new Nginx(), new Haproxy()));
+        ServiceLoader.load(ProxySystem.class, plugins).forEach(all::add);
+        return List.copyOf(all);
+    }
+
+    /** Returns the names of {@link #all} proxies. */
+    static List<String> names(ClassLoader plugins) {
+        return all(plugins).stream().map(ProxySystem::name).distinct().toList();
+    }
+
+    /** Returns the proxy with this name. */
+    static Optional<ProxySystem> named(String name, ClassLoader plugins) {
+        return all(plugins).stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** Returns its name for {@code --system}, a word in lower case. */
+    String name();
+
+    /** Returns the values of each key of {@code --system-option}, the default first. */
+    default Map<String, List<String>> options() {
+        return Map.of();
+    }
+
+    /**
+     * Finds its files on this machine.
+     *
+     * @throws FleetException if they are missing; the message has the command that installs them
+     */
+    Installation installation();
+
+    /**
+     * Translates the settings of a scenario. {@link ProxySettings} refuses those that a plain proxy lacks.
+     *
+     * @throws InputException if the proxy cannot honour one of them
+     */
+    Configuration configure(ProxyPart part);
+
+    /**
+     * Returns the command that runs the proxy in the foreground, in the folder with its configuration.
+     *
+     * @param programs the folder with the files of the {@link #installation}
+     */
+    List<String> command(ProxyPart part, Path programs);
+
+    /**
+     * Tells the running proxy that other servers are drained now. Its configuration has already been written again.
+     *
+     * @throws IOException if it does not accept that
+     */
+    void update(ProxyPart part, Path programs) throws IOException;
+}
