@@ -72,9 +72,13 @@
 - given: { <<: *busy, workload.clients.reads?: nearest, nodes.group.place: [a, b, c] }
   cases:
     - nodes.raft.followerReads: -> true
+- given: { <<: *busy, faults: [{ at: 800ms, crash: leader, for: 800ms }] }
+  cases:
+    - nodes.raft.watchConnections: -> true
 - given: &lagging { <<: *busy, faults: [{ at: 800ms, isolate: leader, for: 800ms }] }
   under: nodes.raft
   cases:
+    - { ticks: -> true, electionDelay: -> 50ms }
     - { checkQuorum: -> false, maxEntriesPerAppend: -> 1, maxBytesPerAppend: -> 1 }
     - { snapshotEvery: 1, snapshotTrailing: -> 0 }
     - { snapshotEvery: 1, snapshotTrailing: 0, snapshotChunk: -> 16 }

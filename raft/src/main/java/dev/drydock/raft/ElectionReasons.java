@@ -130,6 +130,7 @@ final class ElectionReasons {
                 yield "it has voted for " + (vote.equals(voter.self()) ? "itself" : vote) + " in term " + term
                         + " (Raft §5.2)";
             }
+            case OUTRANKED -> "it has the same log as " + candidate + " and a higher number, so it stands itself";
             case OLD_LOG -> logs(voter, candidate, last) + " (Raft §5.4.1)";
         };
     }

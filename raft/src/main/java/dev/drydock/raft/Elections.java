@@ -36,7 +36,9 @@ final class Elections {
             return Rejoining.waitForLeader(
                     transitions.toFollower(state, state.currentTerm(), Optional.empty(), effects), effects);
         }
-        return options.preVote() ? startPreVote(state, effects) : startElection(state, false, effects);
+        return options.preVote() || options.ranked()
+                ? startPreVote(state, effects)
+                : startElection(state, false, effects);
     }
 
     /**

@@ -44,6 +44,11 @@ import java.time.Duration;
  * @param preferredLeaders names of nodes, the most preferred first, such as {@code n1 n3}: any other leader, or one
  *     further down the list, transfers its leadership to a preferred node that has caught up (dissertation §3.10);
  *     empty for no preference
+ * @param ticks whether timeouts count heartbeat intervals, as in etcd: an election timeout is E to 2E - 1 ticks, where E
+ *     is the number of whole intervals in the shortest one, and starts again in every new term
+ * @param watchConnections whether a follower gives up its leader as soon as their connection closes, as in ZooKeeper
+ * @param electionDelay if above 0, elections are ranked, as in ZooKeeper: a node asks for pre-votes this long after it
+ *     has lost its leader, and gets them only from nodes with a worse log, or with the same log and a lower number
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -105,30 +110,39 @@ public record RaftOptions(
         Duration catchUpTimeout,
 
         @About("Nodes that should lead if possible, the most preferred first, such as n1 n3; empty for none.")
-        String preferredLeaders) {
+        String preferredLeaders,
+
+        @About("Whether timeouts count heartbeat intervals, as in etcd; they then reach up to twice the shortest.")
+        boolean ticks,
+
+        @About("Whether followers notice a crash of their leader at once, by the closed connection, as in ZooKeeper.")
+        boolean watchConnections,
+
+        @About(
+                "Time from losing a leader to electing the node with the best log, as in ZooKeeper; 0s for random timeouts.")
+        Duration electionDelay) {
 
     /** For a local network: the paper's election timeouts of 150-300 ms (§9.3). */
-    public static final RaftOptions DEFAULTS = RaftOptionsBuilder.builder()
-            .electionTimeout(TimeRange.millis(150, 300))
-            .heartbeat(Duration.ofMillis(50))
-            .preVote(true)
-            .checkQuorum(true)
-            .maxEntriesPerAppend(1_024)
-            .maxBytesPerAppend(256 * 1_024)
-            .maxInflightAppends(128)
-            .maxPending(16_384)
-            .maxInflightBytes(32 * 1_024 * 1_024)
-            .snapshotEvery(10_000)
-            .snapshotTrailing(5_000)
-            .snapshotChunk(64 * 1_024)
-            .reads(ReadMode.READ_INDEX)
-            .clockErrorBound(Duration.ofMillis(15))
-            .followerReads(false)
-            .membership(MembershipChange.SINGLE)
-            .catchUpRounds(10)
-            .catchUpTimeout(Duration.ofSeconds(10))
-            .preferredLeaders("")
-            .build();
+    public static final RaftOptions DEFAULTS = new RaftOptions(
+            /* electionTimeout= */ TimeRange.millis(150, 300),
+            /* heartbeat= */ Duration.ofMillis(50),
+            /* preVote= */ true,
+            /* checkQuorum= */ true,
+            /* maxEntriesPerAppend= */ 1_024,
+            /* maxBytesPerAppend= */ 256 * 1_024,
+            /* maxInflightAppends= */ 128,
+            /* maxPending= */ 16_384,
+            /* maxInflightBytes= */ 32 * 1_024 * 1_024,
+            /* snapshotEvery= */ 10_000,
+            /* snapshotTrailing= */ 5_000,
+            /* snapshotChunk= */ 64 * 1_024,
+            /* reads= */ ReadMode.READ_INDEX,
+            /* clockErrorBound= */ Duration.ofMillis(15),
+            /* followerReads= */ false,
+            /* membership= */ MembershipChange.SINGLE,
+            /* catchUpRounds= */ 10,
+            /* catchUpTimeout= */ Duration.ofSeconds(10),
+            /* preferredLeaders= */ "");
 
     /** @throws IllegalArgumentException if the options contradict each other; the message is for the user */
     public RaftOptions {
@@ -164,11 +178,90 @@ public record RaftOptions(
                 "clockErrorBound must be shorter than the shortest electionTimeout, or leases would never be valid; it is "
                         + millis(clockErrorBound.toNanos()) + ", and the shortest electionTimeout is "
                         + millis(electionTimeout.minNanos()));
+        requireAtLeast(0, electionDelay.toNanos(), "electionDelay");
+        require(
+                !ticks || electionDelay.isZero(),
+                "ticks and electionDelay are two ways to time elections: set ticks to false, or electionDelay to 0s");
+        long silence = silenceNanos(electionTimeout, heartbeat, ticks);
+        require(
+                !ticks || silence > 0,
+                "with ticks, the shortest electionTimeout must be at least two heartbeats, "
+                        + millis(2 * heartbeatNanos) + ", not " + millis(electionTimeout.minNanos()));
+        require(
+                reads != ReadMode.LEASE || clockErrorBound.toNanos() < silence,
+                "with ticks, a timeout can end after " + millis(silence)
+                        + ", so clockErrorBound must be shorter than that, not " + millis(clockErrorBound.toNanos()));
+    }
+
+    /** Creates options with the paper's random election timeouts. */
+    public RaftOptions(
+            TimeRange electionTimeout,
+            Duration heartbeat,
+            boolean preVote,
+            boolean checkQuorum,
+            int maxEntriesPerAppend,
+            int maxBytesPerAppend,
+            int maxInflightAppends,
+            int maxPending,
+            int maxInflightBytes,
+            int snapshotEvery,
+            int snapshotTrailing,
+            int snapshotChunk,
+            ReadMode reads,
+            Duration clockErrorBound,
+            boolean followerReads,
+            MembershipChange membership,
+            int catchUpRounds,
+            Duration catchUpTimeout,
+            String preferredLeaders) {
+        this(
+                electionTimeout,
+                heartbeat,
+                preVote,
+                checkQuorum,
+                maxEntriesPerAppend,
+                maxBytesPerAppend,
+                maxInflightAppends,
+                maxPending,
+                maxInflightBytes,
+                snapshotEvery,
+                snapshotTrailing,
+                snapshotChunk,
+                reads,
+                clockErrorBound,
+                followerReads,
+                membership,
+                catchUpRounds,
+                catchUpTimeout,
+                preferredLeaders,
+                false,
+                false,
+                Duration.ZERO);
+    }
+
+    /** The shortest silence that ends a timeout; the first tick may follow a message at once. */
+    private static long silenceNanos(TimeRange timeout, Duration heartbeat, boolean ticks) {
+        long tick = heartbeat.toNanos();
+        return ticks ? (timeout.minNanos() / tick - 1) * tick : timeout.minNanos();
     }
 
     /** The length of a lease (dissertation §6.4.1), in nanoseconds. */
     long leaseNanos() {
-        return electionTimeout.minNanos() - clockErrorBound.toNanos();
+        return silenceNanos(electionTimeout, heartbeat, ticks) - clockErrorBound.toNanos();
+    }
+
+    /** Returns the range from which election timeouts are drawn, before a driver rounds them down to ticks. */
+    TimeRange timeouts() {
+        if (!ticks) {
+            return electionTimeout;
+        }
+        long whole = electionTimeout.minNanos() - electionTimeout.minNanos() % heartbeat.toNanos();
+        return new TimeRange(whole, 2 * whole - 1);
+    }
+
+    /** Whether the best node is elected, rather than the first to time out. */
+    boolean ranked() {
+        return !electionDelay.isZero();
     }
 
     /** Returns these options with another range of election timeouts and another heartbeat interval. */
@@ -272,8 +365,8 @@ public record RaftOptions(
         return RaftOptionsBuilder.builder(this);
     }
 
-    /** Whether followers must track if they hear from their leader, which both pre-vote and check-quorum need. */
+    /** Whether followers must track if they hear from their leader, as pre-vote and check-quorum need. */
     boolean followersTrackLeader() {
-        return preVote || checkQuorum;
+        return preVote || checkQuorum || watchConnections || ranked();
     }
 }

@@ -7,6 +7,7 @@ import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
+import dev.drydock.protocol.TimerName;
 import dev.drydock.raft.invariant.ElectionSafety;
 import dev.drydock.raft.invariant.LeaderAppendOnly;
 import dev.drydock.raft.invariant.LeaderCompleteness;
@@ -39,6 +40,16 @@ public final class RaftProvider implements ProtocolProvider<RaftState, RaftMessa
     @Override
     public Duration clockErrorBound(RaftOptions options) {
         return options.clockErrorBound();
+    }
+
+    @Override
+    public Duration tick(RaftOptions options) {
+        return options.ticks() ? options.heartbeat() : Duration.ZERO;
+    }
+
+    @Override
+    public Optional<TimerName> leaderTimer(RaftOptions options) {
+        return options.watchConnections() ? Optional.of(RaftTimer.ELECTION) : Optional.empty();
     }
 
     @Override

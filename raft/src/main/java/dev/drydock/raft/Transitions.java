@@ -4,6 +4,7 @@ import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Reply;
+import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.WriteToken;
 import dev.drydock.raft.RaftRecord.TermAndVote;
 import dev.drydock.raft.role.Candidate;
@@ -34,9 +35,11 @@ import java.util.TreeSet;
  */
 final class Transitions {
     private final RaftOptions options;
+    private final TimeRange timeouts;
 
     Transitions(RaftOptions options) {
         this.options = options;
+        this.timeouts = options.timeouts();
     }
 
     /** If a message contains a term higher than the current one: adopt it, convert to follower (§5.1). */
@@ -62,6 +65,8 @@ final class Transitions {
             effects.cancelTimer(RaftTimer.CHECK_QUORUM);
             effects.cancelTimer(RaftTimer.CATCH_UP);
             effects.cancelTimer(RaftTimer.TRANSFER);
+            restartElectionTimer(effects);
+        } else if (options.ticks() && term > state.currentTerm()) {
             restartElectionTimer(effects);
         }
         return following;
@@ -116,7 +121,7 @@ final class Transitions {
         RaftState standing = state.withTermAndVote(state.currentTerm() + 1, Optional.of(state.self()));
         effects.persist(new TermAndVote(standing.currentTerm(), standing.votedFor()));
         effects.notifyPersisted(WriteToken.ofVote(standing.currentTerm()));
-        restartElectionTimer(effects);
+        awaitWinner(effects);
         return become(standing, state, new Candidate(new TreeSet<>()), effects);
     }
 
@@ -132,10 +137,18 @@ final class Transitions {
 
     /** Sets the election timer to a new random timeout from a fixed range (§5.2). */
     void restartElectionTimer(Effects<RaftMessage> effects) {
+        if (options.ranked()) {
+            long delay = options.electionDelay().toNanos();
+            effects.setTimer(RaftTimer.ELECTION, delay, delay);
+        } else {
+            awaitWinner(effects);
+        }
+    }
+
+    /** Restarts the election timer after a vote. Ranked elections need no randomness. */
+    void awaitWinner(Effects<RaftMessage> effects) {
         effects.setTimer(
-                RaftTimer.ELECTION,
-                options.electionTimeout().minNanos(),
-                options.electionTimeout().maxNanos());
+                RaftTimer.ELECTION, timeouts.minNanos(), options.ranked() ? timeouts.minNanos() : timeouts.maxNanos());
     }
 
     /**
@@ -154,11 +167,18 @@ final class Transitions {
 
     /** Accepts candidates again, because the minimum election timeout has passed without a message from the leader. */
     RaftState awaitRandomPart(RaftState state, Follower follower, Effects<RaftMessage> effects) {
-        effects.explain(() -> "has not heard its leader for a while: it listens to candidates again, and starts an"
-                + " election after a random delay (Raft dissertation §4.2.3)");
-        long min = options.electionTimeout().minNanos();
-        effects.setTimer(RaftTimer.ELECTION, 0, options.electionTimeout().maxNanos() - min);
-        return state.withRole(follower.withHearsLeader(false));
+        effects.explain(
+                () -> (options.watchConnections() ? "has lost its leader" : "has not heard its leader for a while")
+                        + ": it listens to candidates again, and starts an election after a "
+                        + (options.ranked() ? "fixed" : "random") + " delay (Raft dissertation §4.2.3)");
+        if (options.ranked()) {
+            restartElectionTimer(effects);
+        } else {
+            effects.setTimer(RaftTimer.ELECTION, 0, timeouts.maxNanos() - timeouts.minNanos());
+        }
+        return options.watchConnections()
+                ? toFollower(state, state.currentTerm(), Optional.empty(), effects)
+                : state.withRole(follower.withHearsLeader(false));
     }
 
     void restartCatchUpTimer(Effects<RaftMessage> effects) {

@@ -10,6 +10,7 @@ import dev.drydock.raft.RaftRecord.TermAndVote;
 import dev.drydock.raft.log.LogPosition;
 import dev.drydock.raft.role.Follower;
 import dev.drydock.raft.role.Leader;
+import dev.drydock.raft.role.PreCandidate;
 import java.util.Optional;
 
 /** Replies to candidates: the receiver's side of RequestVote (Figure 2, §5.2, §5.4.1) and of PreVote. */
@@ -28,7 +29,9 @@ final class Voting {
         /** Each server votes for at most one candidate in a term, first come, first served (§5.2). */
         VOTED,
         /** The candidate's log must be at least as up-to-date as the voter's (§5.4.1). */
-        OLD_LOG
+        OLD_LOG,
+        /** In a ranked election, the higher number wins among nodes with the same log. */
+        OUTRANKED
     }
 
     Voting(RaftOptions options, Transitions transitions) {
@@ -75,7 +78,7 @@ final class Voting {
         }
         effects.send(candidate, new RequestVoteReply(voter.currentTerm(), true));
         // Only granting a vote resets the election timer; a request alone does not (Figure 2, "Rules for Servers").
-        transitions.restartElectionTimer(effects);
+        transitions.awaitWinner(effects);
         return voter.withTermAndVote(voter.currentTerm(), vote);
     }
 
@@ -86,12 +89,25 @@ final class Voting {
         // No pre-vote while heartbeats of a valid leader arrive (dissertation §9.6).
         Optional<Objection> objection = hearsLeader(state)
                 ? Optional.of(Objection.HEARS_LEADER)
-                : objection(state, candidate, request.term(), last);
+                : objection(state, candidate, request.term(), last).or(() -> outranked(state, candidate, last));
         boolean granted = objection.isEmpty();
         effects.explain(() -> ElectionReasons.preVote(objection, state, candidate, request.term(), last));
         long term = granted ? request.term() : state.currentTerm();
         effects.send(candidate, new PreVoteReply(term, granted));
-        return state;
+        // In a ranked election, a node withdraws in favour of a better one.
+        return granted && options.ranked() && state.role() instanceof PreCandidate
+                ? transitions.toFollower(state, state.currentTerm(), Optional.empty(), effects)
+                : state;
+    }
+
+    private Optional<Objection> outranked(RaftState voter, NodeId candidate, LogPosition last) {
+        return options.ranked()
+                        && voter.mayStand()
+                        && voter.self().number() > candidate.number()
+                        && voter.log().lastIndex() == last.index()
+                        && voter.log().lastTerm() == last.term()
+                ? Optional.of(Objection.OUTRANKED)
+                : Optional.empty();
     }
 
     /** Returns the first objection to a vote in this term for a candidate whose log ends at this position. */

@@ -2,6 +2,7 @@ package dev.drydock.protocol;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Makes a protocol available in scenario files. Providers are found through {@link java.util.ServiceLoader}, so that a
@@ -89,6 +90,22 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
      */
     default Duration clockErrorBound(O options) {
         return Duration.ZERO;
+    }
+
+    /**
+     * Returns the interval in which a node's timers count, or zero if they are exact. In a simulated trial each node ticks
+     * with a phase of its own, and a timer of n whole intervals fires at the n-th tick from now.
+     */
+    default Duration tick(O options) {
+        return Duration.ZERO;
+    }
+
+    /**
+     * Returns the timer with which a follower waits for its leader, if a simulated trial is to let it fire as soon as
+     * their connection closes: when the leader crashes, halts or steps down.
+     */
+    default Optional<TimerName> leaderTimer(O options) {
+        return Optional.empty();
     }
 
     /** Returns true if any node can serve any request, so that clients should contact the nearest one. */

@@ -4,6 +4,7 @@ import dev.drydock.engine.node.HeadStart;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
+import dev.drydock.protocol.TimerName;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.FaultPlan;
 import dev.drydock.sim.network.Endpoints;
@@ -129,14 +130,21 @@ final class Cluster<S, M extends Message> {
         return new Endpoints(places, sites, clients.oneWay(), operator, registrySites);
     }
 
-    private void addNodes(
-            GroupSpec group, ProtocolSpec<S, M, ?> protocol, Surroundings around, NodeObserver<S> observer) {
+    private <O extends Record> void addNodes(
+            GroupSpec group, ProtocolSpec<S, M, O> protocol, Surroundings around, NodeObserver<S> listener) {
+        long tick = protocol.provider().tick(protocol.options()).toNanos();
+        Optional<TimerName> watched = protocol.provider().leaderTimer(protocol.options());
+        NodeObserver<S> observer =
+                watched.isPresent() ? new LeaderConnections<>(around, nodes, watched.get(), listener) : listener;
         Protocol<S, M> shared = protocol.create();
         for (int number = 1; number <= group.count(); number++) {
             Protocol<S, M> own = group.leaders().isEmpty()
                     ? shared
                     : new HeadStart<>(shared, group.leaders().getFirst());
             SimNode<S, M> node = new SimNode<>(number, own, around, observer, replicas);
+            if (tick > 0) {
+                node.countTicks(tick);
+            }
             if (!group.initialLog().isEmpty()) {
                 node.disk()
                         .preload(protocol.provider()

@@ -26,6 +26,12 @@ final class NodeTimers<M extends Message> {
     private final RandomStream random;
     private Slot<M>[] slots = newSlots(4);
 
+    /** By the node's clock; 0 if timers are exact. */
+    private long tickNanos;
+
+    /** The time of a tick that is not in the future. */
+    private long tickedAt;
+
     private static final class Slot<M extends Message> {
         private final SimTimer timer;
         private final Input.Timeout<M> input;
@@ -55,7 +61,20 @@ final class NodeTimers<M extends Message> {
         Slot<M> slot = slot(name);
         slot.stamp++;
         slot.due = false;
-        slot.timer.arm(clock.trueNanos(random.nextBetween(minNanos, maxNanos)));
+        long nanos = random.nextBetween(minNanos, maxNanos);
+        slot.timer.arm(tickNanos == 0 ? clock.trueNanos(nanos) : untilTick(nanos / tickNanos));
+    }
+
+    /** Lets timers count ticks of this length, with a random phase. */
+    void countTicks(long nanos) {
+        tickNanos = nanos;
+        tickedAt = simulation.now() - random.nextBetween(0, nanos - 1);
+    }
+
+    private long untilTick(long ticks) {
+        long sinceTick = (simulation.now() - tickedAt) % Math.max(1, clock.trueNanos(tickNanos));
+        tickedAt = simulation.now() - sinceTick;
+        return Math.max(0, ticks * clock.trueNanos(tickNanos) - sinceTick);
     }
 
     /** Returns the timers that are set. */

@@ -298,6 +298,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         timerHold = hold;
     }
 
+    /** Lets timers count ticks of this length: one of n whole ticks fires at the n-th tick of this node. */
+    public void countTicks(long nanos) {
+        timers.countTicks(nanos);
+    }
+
     /** Moves the clock by this time. */
     public void jumpClock(long nanos) {
         clock.jump(simulation.now(), nanos);

@@ -14,6 +14,12 @@ final class GroupNeeds implements RemarkRule {
                     view -> cluster(view).workload().isPresent() || isUsedByOthers(view),
                     "there are no clients that read",
                     "add a workload"),
+            Need.of(
+                    "nodes.raft.preVote",
+                    view -> !(cluster(view).group().protocol().options() instanceof RaftOptions raft)
+                            || raft.electionDelay().isZero(),
+                    "with an electionDelay, nodes always ask first",
+                    "set nodes.raft.electionDelay to 0s"),
             leases("raft"),
             leases("multi-paxos"),
             Need.of(
@@ -58,6 +64,23 @@ final class GroupNeeds implements RemarkRule {
             NEEDS.forEach(need -> need.check(view, "", view));
             requirePreferredLeaders(view, cluster(view));
             requireHonestDisks(view, cluster(view));
+            if (cluster(view).group().protocol().options() instanceof RaftOptions raft) {
+                remarkOnUpperEnd(view, raft);
+            }
+        }
+    }
+
+    private static void remarkOnUpperEnd(VariantView view, RaftOptions raft) {
+        long min = raft.electionTimeout().minNanos();
+        long max = raft.electionTimeout().maxNanos();
+        if (max != min && (raft.ticks() ? max != 2 * min : !raft.electionDelay().isZero())) {
+            view.remark(new Remark(
+                    "nodes.raft.electionTimeout",
+                    "has an upper end that is not used: "
+                            + (raft.ticks()
+                                    ? "with ticks, as in etcd, timeouts reach up to twice the shortest"
+                                    : "with an electionDelay, as in ZooKeeper, no timeout is random"),
+                    "write only the shortest timeout"));
         }
     }
 
