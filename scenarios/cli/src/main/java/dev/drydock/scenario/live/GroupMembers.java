@@ -13,6 +13,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
+import dev.drydock.sim.cluster.ProtocolSpec;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultPlan;
 import dev.drydock.sim.fault.FaultSpec;
@@ -120,6 +121,7 @@ final class GroupMembers {
             Security security,
             String folder) {
         GroupSpec group = spec.group();
+        requireOwnTimers(group.protocol());
         return new NodePart(
                 node.number(),
                 group.protocol().provider().name(),
@@ -135,6 +137,15 @@ final class GroupMembers {
                 trace,
                 group.leaders().isEmpty() ? 0 : group.leaders().getFirst().number(),
                 spec.disk().blocking());
+    }
+
+    private static <O extends Record> void requireOwnTimers(ProtocolSpec<?, ?, O> protocol) {
+        if (!protocol.provider().tick(protocol.options()).isZero()
+                || protocol.provider().leaderTimer(protocol.options()).isPresent()) {
+            throw new InputException(
+                    "live runs of Drydock's own nodes neither count ticks nor watch connections: set"
+                            + " nodes.raft.ticks and nodes.raft.watchConnections to false, or run the real system with --system");
+        }
     }
 
     /** The conditions from a node to each other one, by its number. */

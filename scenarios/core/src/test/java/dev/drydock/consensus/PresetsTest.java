@@ -1,0 +1,111 @@
+package dev.drydock.consensus;
+
+import dev.drydock.sim.cluster.Trial;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drydock.raft.RaftOptions;
+import dev.drydock.record.Measures;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Setting;
+import dev.drydock.sim.cluster.ClusterSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Groups that behave like etcd and ZooKeeper. */
+class PresetsTest {
+    private static final Protocols PROTOCOLS = Protocols.builtIn();
+    private static final String ZOOKEEPER = "nodes.like=zookeeper";
+    private static final String KILL = """
+            scenario: A leader is killed
+            duration: 12s
+            nodes:
+              like: etcd
+              group: { protocol: raft }
+              raft: { heartbeat: 100ms, electionTimeout: 1s..2s }
+            faults: [{ at: 5s, crash: leader }]
+            measure: { warmup: 4s }
+            """;
+
+    @Test
+    void writtenKeysWinOverThePreset() throws Mistakes {
+        RaftOptions options =
+                (RaftOptions) cluster(ZOOKEEPER).group().protocol().options();
+        assertThat(options.heartbeat()).isEqualTo(Duration.ofMillis(100));
+        assertThat(options.watchConnections()).isTrue();
+        assertThat(cluster().disk().blocking()).isTrue();
+        assertThat(cluster("nodes.disk.sync=1ms").disk().blocking()).isTrue();
+        assertThat(cluster("nodes.disk.blocking=false").disk().blocking()).isFalse();
+    }
+
+    @Test
+    void anotherProtocolIsRefused() {
+        assertThatThrownBy(() -> load("nodes.group.protocol=multi-paxos"))
+                .hasMessageContaining("set nodes.group.protocol to raft");
+    }
+
+    @Test
+    void anUnusedUpperEndIsRemarked() throws Mistakes {
+        assertThat(load().remarks()).isEmpty();
+        assertThat(load(ZOOKEEPER).remarks().toString()).contains("upper end");
+        assertThat(load("nodes.raft.electionTimeout=1s..3s").remarks().toString())
+                .contains("upper end");
+    }
+
+    @Test
+    void ticksCauseSecondRoundsUnlessNodesAskFirst() throws Mistakes {
+        assertThat(secondRounds()).isBetween(10L, 35L);
+        assertThat(secondRounds("nodes.raft.preVote=true")).isLessThan(3);
+        assertThat(secondRounds("nodes.raft.ticks=false")).isLessThan(3);
+    }
+
+    @Test
+    void aKillIsNoticedAtOnceAndAFreezeAfterTheTimeout() throws Mistakes {
+        assertThat(leaderless(ZOOKEEPER)).allMatch(seconds -> seconds >= 0.4 && seconds < 0.42);
+        assertThat(leaderless(ZOOKEEPER, "faults=[{ at: 5s, pause: leader, for: 6s }]"))
+                .allMatch(seconds -> seconds >= 1.29 && seconds < 1.42);
+    }
+
+    @Test
+    void rankedElectionsNeedOneRoundAlsoWhenMessagesOvertakeTheNewsOfACrash() throws Mistakes {
+        assertThat(leaderless(ZOOKEEPER, "nodes.group.count=5", "network.latency=1ms..30ms", "faults[0].at=5010ms"))
+                .allMatch(seconds -> seconds < 1);
+    }
+
+    private static long secondRounds(String... settings) throws Mistakes {
+        return measured(Measures.ELECTIONS, 200, settings).stream()
+                .filter(elections -> elections > 1)
+                .count();
+    }
+
+    private static List<Double> leaderless(String... settings) throws Mistakes {
+        return measured(Measures.LEADERLESS_LONGEST, 20, settings).stream()
+                .map(nanos -> nanos / 1e9)
+                .toList();
+    }
+
+    private static List<Double> measured(String measure, int trials, String... settings) throws Mistakes {
+        ClusterSpec spec = cluster(settings);
+        return IntStream.range(0, trials)
+                .mapToObj(seed -> Trial.run(spec, seed, 1).record().measures().get(measure))
+                .toList();
+    }
+
+    private static ClusterSpec cluster(String... settings) throws Mistakes {
+        return load(settings).scenario().trial(PROTOCOLS).cluster().orElseThrow();
+    }
+
+    private static ScenarioLoader.Loaded load(String... settings) throws Mistakes {
+        List<Setting> all = new ArrayList<>();
+        for (String setting : settings) {
+            all.add(Setting.parse(setting));
+        }
+        return new ScenarioLoader(PROTOCOLS).load(new ScenarioText("kill.yaml", KILL), all);
+    }
+}
