@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Checks;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
@@ -73,7 +74,7 @@ record Combination(String template) {
         assertThat(usual.trials()).hasSize(TRIALS);
         assertThat(usual.verdicts())
                 .as("broken laws")
-                .filteredOn(verdict -> verdict.status() == Verdict.Status.BROKEN && !MAY_BREAK.contains(verdict.name()))
+                .filteredOn(verdict -> verdict.status() == Verdict.Status.BROKEN && !mayBreak(verdict.name()))
                 .isEmpty();
 
         Map<String, Double> before = measures(usual, USUAL);
@@ -136,5 +137,11 @@ record Combination(String template) {
                             value));
         }
         return measures;
+    }
+
+    /** No protocol is safe with disks that forget, but every request must still be accounted for. */
+    private boolean mayBreak(String check) {
+        boolean forgets = text().contains("wipe") || text().contains("lyingDisk");
+        return MAY_BREAK.contains(check) || (forgets && !check.equals(Checks.ACCOUNTED));
     }
 }
