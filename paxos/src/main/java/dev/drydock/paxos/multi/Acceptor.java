@@ -213,10 +213,12 @@ final class Acceptor {
             return state;
         }
         long repeatsFrom = Math.max(request.repeatsFrom(), request.firstSlot());
-        if (state.decided() < follower.heardDecided() && state.decided() + 1 < repeatsFrom) {
+        int patience = Math.max(0, follower.patience() - 1);
+        if (patience == 0 && state.decided() < follower.heardDecided() && state.decided() + 1 < repeatsFrom) {
             learner.ask(state, from, effects);
+            patience = learner.patience();
         }
-        return state.withRole(follower.heard(request.decided()));
+        return state.withRole(follower.heard(request.decided()).waiting(patience));
     }
 
     /** Ends the lease that this acceptor granted. */

@@ -7,6 +7,7 @@ import dev.drydock.paxos.multi.MultiPaxosRecord.DecidedSlots;
 import dev.drydock.paxos.multi.log.Log;
 import dev.drydock.paxos.multi.log.Value;
 import dev.drydock.paxos.multi.membership.Configurations;
+import dev.drydock.paxos.multi.role.Follower;
 import dev.drydock.paxos.multi.role.Leader;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.NodeId;
@@ -130,10 +131,25 @@ final class Learner {
     MultiPaxosState onDecided(MultiPaxosState state, NodeId from, Decided message, Effects<MultiPaxosMessage> effects) {
         MultiPaxosState learned = learn(state, message.firstSlot(), message.values(), effects);
         effects.explain(() -> MultiPaxosReasons.learns(state, learned, from));
-        if (learned.decided() > state.decided() && message.decided() > learned.decided()) {
+        if (learned.decided() == state.decided()) {
+            return learned;
+        }
+        boolean more = message.decided() > learned.decided();
+        if (more) {
             ask(learned, from, effects);
         }
-        return learned;
+        return learned.role() instanceof Follower follower
+                ? learned.withRole(follower.waiting(more ? patience() : 0))
+                : learned;
+    }
+
+    /**
+     * Returns after how many heartbeats a follower takes its request to be lost: those of the shortest leader timeout. If it
+     * asked at each, copies of the answer would fill the leader's link, and delay the answer further.
+     */
+    int patience() {
+        return (int) Math.min(
+                options.leaderTimeout().minNanos() / options.heartbeat().toNanos(), Integer.MAX_VALUE);
     }
 
     /** Requests the values chosen after the slots that this node knows. */

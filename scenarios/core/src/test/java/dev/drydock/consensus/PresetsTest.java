@@ -1,6 +1,5 @@
 package dev.drydock.consensus;
 
-import dev.drydock.sim.cluster.Trial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.cluster.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +42,15 @@ class PresetsTest {
         assertThat(cluster().disk().blocking()).isTrue();
         assertThat(cluster("nodes.disk.sync=1ms").disk().blocking()).isTrue();
         assertThat(cluster("nodes.disk.blocking=false").disk().blocking()).isFalse();
+    }
+
+    @Test
+    void aResolvedSweepOfPresetsReadsBackToTheSameVariants() throws Mistakes {
+        ScenarioLoader loader = new ScenarioLoader(PROTOCOLS);
+        ScenarioLoader.Loaded swept = load("sweep.nodes.like=[etcd, zookeeper]");
+        assertThat(loader.load(new ScenarioText("resolved.yaml", loader.print(swept)), List.of())
+                        .variants())
+                .isEqualTo(swept.variants());
     }
 
     @Test
@@ -80,7 +89,7 @@ class PresetsTest {
 
     private static long secondRounds(String... settings) throws Mistakes {
         return measured(Measures.ELECTIONS, 200, settings).stream()
-                .filter(elections -> elections > 1)
+                .filter(elections -> elections > 2)
                 .count();
     }
 

@@ -67,7 +67,7 @@ public final class ValidateCommand implements Callable<Integer> {
                         given.toRun(scenario.parsed(List.of()), protocols).loaded();
                 Warnings.print(spec.commandLine().getErr(), files.size() > 1 ? text.name() : "", loaded);
                 if (print) {
-                    out.print(new ScenarioLoader(protocols).print(loaded.scenario()));
+                    out.print(new ScenarioLoader(protocols).print(loaded));
                 } else {
                     out.println(text.name() + ": valid" + described(loaded));
                 }

@@ -7,6 +7,7 @@ import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.MeasuredPlaces;
 import dev.drydock.scenario.NodeGroup;
 import dev.drydock.scenario.Nodes;
+import dev.drydock.scenario.Preset;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.SeriesInterval;
@@ -287,6 +288,37 @@ public final class ScenarioLoader {
      */
     public Object tree(ScenarioText text, List<Setting> settings) throws Mistakes {
         return form.print(read(text.document(settings), text, settings));
+    }
+
+    /**
+     * Like {@link #print(Scenario)}, but leaves out the keys that a swept preset sets: if they were written, they would win
+     * over it when the text is read back.
+     */
+    public String print(Loaded loaded) {
+        Object tree = form.print(loaded.scenario());
+        for (Variant variant : loaded.variants()) {
+            if (!like(variant.scenario()).equals(like(loaded.scenario()))) {
+                Object other = form.print(variant.scenario());
+                for (Preset preset : Preset.values()) {
+                    preset.defaults().forEach((part, defaults) -> {
+                        Map<?, ?> own = under(under(tree, "nodes"), part);
+                        Map<?, ?> swept = under(under(other, "nodes"), part);
+                        own.keySet()
+                                .removeIf(key -> defaults.containsKey(key)
+                                        && !own.get(key).equals(swept.get(key)));
+                    });
+                }
+            }
+        }
+        return YamlPrinter.print(tree);
+    }
+
+    private static Optional<Preset> like(Scenario scenario) {
+        return scenario.nodes().flatMap(Nodes::like);
+    }
+
+    private static Map<?, ?> under(Object tree, String key) {
+        return ((Map<?, ?>) tree).get(key) instanceof Map<?, ?> map ? map : new LinkedHashMap<>();
     }
 
     /** Prints the scenario as YAML with every key, in a fixed order; the text reads back to an equal scenario. */

@@ -322,7 +322,7 @@ public final class ScenarioRun {
     /** Returns the scenario as YAML, with the settings applied and every default filled in. */
     public String resolved() {
         if (resolved == null) {
-            resolved = new ScenarioLoader(protocols).print(loaded.scenario());
+            resolved = new ScenarioLoader(protocols).print(loaded);
         }
         return resolved;
     }
