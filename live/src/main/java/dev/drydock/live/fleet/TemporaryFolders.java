@@ -91,8 +91,13 @@ public final class TemporaryFolders {
      */
     public static void remove(Path folder) {
         try {
-            CompletableFuture.allOf(ProcessHandle.allProcesses()
-                            .filter(process -> !process.equals(ProcessHandle.current()) && worksIn(process, folder))
+            // All are found before the first is killed: a worker can only be recognised by its parent.
+            List<ProcessHandle> working = ProcessHandle.allProcesses()
+                    .filter(process -> !process.equals(ProcessHandle.current()) && worksIn(process, folder))
+                    .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                    .filter(process -> !process.equals(ProcessHandle.current()))
+                    .toList();
+            CompletableFuture.allOf(working.stream()
                             .filter(ProcessHandle::destroyForcibly)
                             .map(ProcessHandle::onExit)
                             .toArray(CompletableFuture[]::new))
@@ -109,14 +114,16 @@ public final class TemporaryFolders {
 
     /**
      * Returns true if the command line of a Java program names a file in the folder, or if any program was started
-     * through a link in it, as those of real systems are.
+     * through a link in it, as those of real systems are. nginx puts a title before its command line.
      */
     private static boolean worksIn(ProcessHandle process, Path folder) {
         String program = process.info().command().orElse("");
         boolean isJava = program.endsWith("/java") || program.endsWith("/jlink");
         try {
             String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"), StandardCharsets.ISO_8859_1);
-            return isJava ? line.contains(folder.toString()) : line.startsWith(folder + "/");
+            return isJava
+                    ? line.contains(folder.toString())
+                    : line.matches("(?s)([\\w-]+: master process )?" + Pattern.quote(folder + "/") + ".*");
         } catch (IOException e) {
             return isJava && process.info().commandLine().orElse("").contains(folder.toString());
         }

@@ -89,6 +89,29 @@ class TemporaryFoldersTest {
     }
 
     @Test
+    void aProgramThatHasChangedItsTitleEndsWithItsWorker(@TempDir Path own) throws IOException {
+        Path run = Files.createDirectory(own.resolve("run"));
+        Process master = new ProcessBuilder(
+                        "bash",
+                        "-c",
+                        "exec -a \"nginx: master process $0/nginx\" bash -c 'sleep 600 & echo $!; wait'",
+                        run.toString())
+                .start();
+        ProcessHandle worker = ProcessHandle.of(
+                        Long.parseLong(master.inputReader().readLine()))
+                .orElseThrow();
+        try {
+            TemporaryFolders.remove(run);
+
+            assertThat(master.toHandle().isAlive()).isFalse();
+            assertThat(worker.isAlive()).isFalse();
+        } finally {
+            master.destroyForcibly();
+            worker.destroyForcibly();
+        }
+    }
+
+    @Test
     void aProgramThatWasStartedThroughALinkInAFolderEndsWithIt(@TempDir Path own) throws IOException {
         Path run = Files.createDirectory(own.resolve("run"));
         Path link = Files.createSymbolicLink(run.resolve("sh"), Path.of("/bin/sh"));
