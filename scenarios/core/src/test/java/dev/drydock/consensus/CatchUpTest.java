@@ -23,8 +23,7 @@ class CatchUpTest {
               group: { protocol: multi-paxos, leader: n1 }
               multi-paxos: { leaderTimeout: 2s..3s }
             workload: { arrivals: { poisson: 20/s }, operations: { write: 100%% }, timeout: 5s }
-            faults: [{ at: 2s, crash: n3, for: 12s }]
-            operator: [{ at: 8s, transfer: n2 }]
+            faults: [{ at: 2s, crash: n3, for: 16s }, { at: 8s, crash: [n1, n2], for: 1s }]
             """;
 
     @Test
@@ -37,7 +36,8 @@ class CatchUpTest {
         for (int seed = 1; seed <= 5; seed++) {
             List<TraceEvent> trace = trace("{ latency: 1ms, loss: 20% }", seed);
             assertThat(requests(trace)).isPositive();
-            assertThat(applied(trace, "n3")).isGreaterThan(applied(trace, "n1") * 3 / 4);
+            assertThat(applied(trace, "n3"))
+                    .isGreaterThan(Math.min(applied(trace, "n1"), applied(trace, "n2")) * 9 / 10);
         }
     }
 
@@ -51,6 +51,8 @@ class CatchUpTest {
     private static long applied(List<TraceEvent> trace, String node) {
         return trace.stream()
                 .filter(event -> event.what() == What.APPLY && event.node().equals(node))
+                .map(TraceEvent::detail)
+                .distinct()
                 .count();
     }
 
