@@ -18,11 +18,11 @@ class CatchUpTest {
     private static final String RETURNS = """
             scenario: A follower returns
             duration: 30s
-            network: %s
+            network: NETWORK
             nodes:
               group: { protocol: multi-paxos, leader: n1 }
               multi-paxos: { leaderTimeout: 2s..3s }
-            workload: { arrivals: { poisson: 20/s }, operations: { write: 100%% }, timeout: 5s }
+            workload: { arrivals: { poisson: 20/s }, operations: { write: 100% }, timeout: 5s }
             faults: [{ at: 2s, crash: n3, for: 16s }, { at: 8s, crash: [n1, n2], for: 1s }]
             """;
 
@@ -59,7 +59,7 @@ class CatchUpTest {
     private static List<TraceEvent> trace(String network, long seed) throws Mistakes {
         Protocols protocols = Protocols.builtIn();
         var loaded = new ScenarioLoader(protocols)
-                .load(new ScenarioText("returns.yaml", RETURNS.formatted(network)), List.of());
+                .load(new ScenarioText("returns.yaml", RETURNS.replace("NETWORK", network)), List.of());
         List<TraceEvent> trace = new ArrayList<>();
         Trial.run(loaded.scenario().trial(protocols).cluster().orElseThrow(), seed, 1, trace::add);
         return trace;
