@@ -33,6 +33,17 @@ prints 'Leader Completeness'
 DRYDOCK_OPTS="$DRYDOCK_OPTS -Xmx48m" ends 3 drydock explore raft --timeouts any --quiet
 prints '^Stopped at depth [0-9]+, not complete: the memory is full'
 
+# Ctrl-C, once the search has shown its progress.
+command='drydock explore raft --timeouts any, and Ctrl-C'
+: >"$work/err"
+env --default-signal drydock explore raft --timeouts any --jobs 1 --time 5m >"$work/out" 2>"$work/err" &
+until [ -s "$work/err" ] || ! kill -0 $! 2>/dev/null; do sleep 0.2; done
+kill -INT $!
+status=0
+wait $! || status=$?
+[ $status = 130 ] || fail "the exit status must be 130, not $status"
+prints '^Stopped at depth [0-9]+, not complete: it was interrupted'
+
 cat >group.yaml <<'YAML'
 scenario: A leader crashes
 duration: 6s

@@ -35,17 +35,17 @@ import picocli.CommandLine.Spec;
         description = {
             "",
             "Tries all orders of deliveries, losses, duplicates, timeouts, crashes, writes and reads within bounds. Laws"
-                    + " must always hold, goals must be reachable, and from every state a new write must be possible."
+                    + " must always hold, goals must be reachable, and from every state a new write must be possible (not checked with --writes 0)."
                     + " Bounds count the events of one schedule; their defaults depend on the protocol, and are printed"
                     + " with the answer.",
             "",
             "A violation is printed as the shortest script, which drydock play opens. Faults that need many steps are"
-                    + " found sooner with --random."
+                    + " found sooner with --random, which checks neither goals nor progress."
         },
         exitCodeList = {
             "0:no violation in all states within the bounds; with --random, in the schedules tried",
-            "1:a law is broken, or a goal cannot be reached",
-            "3:undecided: the search is not complete, or had nothing to check",
+            "1:a law is broken, the protocol throws an exception or gets stuck, or a goal cannot be reached",
+            "3:undecided: the search is not complete, had nothing to check, or broke a law while clocks stood still",
             "130:stopped by Ctrl-C (143: by SIGTERM); what was found is printed"
         },
         footer = {

@@ -39,7 +39,13 @@ final class Questions {
 
     /** Lists what happened to an entry of the log. */
     void entry(TypedLine line) {
-        told(player.entry(line.number(1)), "No node has had an entry " + line.word(1) + ".");
+        List<Map<String, Object>> life = player.entry(line.number(1));
+        told(
+                life,
+                life.isEmpty() && player.entry(1).isEmpty()
+                        ? "No node has shown an entry " + line.word(1)
+                                + ". For a protocol of your own, 'entry' needs a Display that shows its log."
+                        : "No node has had an entry " + line.word(1) + ".");
     }
 
     /** Lists the key events between two places. */
