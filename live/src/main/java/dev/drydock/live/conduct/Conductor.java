@@ -181,6 +181,7 @@ public final class Conductor {
         private final RunLog logbook;
         private final Optional<RegistryRun> registry;
         private List<Unserved> unserved = List.of();
+        private String version = "";
         private List<LiveRecord.Sampled> starts = List.of();
         /** Events up to the durability test, which is not part of the measured run. */
         private List<LiveEvent> events = List.of();
@@ -302,10 +303,7 @@ public final class Conductor {
             new Settling(processes, nodes, store.name(), System.nanoTime() + READY_PATIENCE + 4 * store.timeoutNanos())
                     .awaitLeader();
             JsonNode answer = processes.command(nodes.getFirst(), SystemProcess.VERSION, null);
-            String version = answer == null ? "" : answer.path("version").asString("");
-            if (!version.isEmpty()) {
-                logbook.addNote("The nodes ran " + store.name() + " " + version + ".");
-            }
+            version = answer == null ? "" : answer.path("version").asString("");
         }
 
         private String whyNotReady(String name) {
@@ -404,7 +402,8 @@ public final class Conductor {
                     use,
                     logbook.missing(),
                     stopped,
-                    unserved);
+                    unserved,
+                    version);
         }
 
         private List<LiveRecord.Server> servers() {

@@ -23,6 +23,7 @@ import java.util.OptionalLong;
  * @param missing planned node faults and operator tasks that did not take place, a few words each
  * @param stoppedNanos when the run was stopped, if that was before the end of its load; empty otherwise
  * @param unserved of each balancer that has a registry
+ * @param version of the real store, such as {@code 3.4.23}; empty if there is none or it is not known
  */
 public record RunResults(
         long startNanos,
@@ -34,4 +35,5 @@ public record RunResults(
         MachineUse use,
         List<String> missing,
         OptionalLong stoppedNanos,
-        List<Unserved> unserved) {}
+        List<Unserved> unserved,
+        String version) {}

@@ -1,5 +1,6 @@
 package dev.drydock.live.system;
 
+import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.process.ProcessContext;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -45,8 +46,9 @@ public final class Program {
 
     /** Prepares a command without an environment, whose variables could change its settings or name a proxy. */
     public static ProcessBuilder builder(List<String> command, Path folder) {
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(Installation.startable(command))
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
         builder.environment().clear();
         return builder;
     }

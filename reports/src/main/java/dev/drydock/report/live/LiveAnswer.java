@@ -6,6 +6,7 @@ import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.SystemNote;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
 import java.util.DoubleSummaryStatistics;
@@ -24,12 +25,14 @@ public final class LiveAnswer {
      */
     public static Optional<String> of(RunRecord live, LiveComparison comparison) {
         List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
+        String where =
+                SystemNote.systemOf(live).map(system -> " with " + system).orElse(" live");
         return Stream.concat(
                         keys.stream(),
                         Variants.answers(live).stream().flatMap(measure -> KeyMeasure.of(measure, comparison).stream()))
                 .filter(LiveAnswer::hasIntervals)
                 .findFirst()
-                .map(first -> "The " + sentence(first)
+                .map(first -> "The " + sentence(first, where)
                         + (first.status() == Status.OUTSIDE ? "" : but(keys))
                         + ranking(comparison));
     }
@@ -45,7 +48,7 @@ public final class LiveAnswer {
                 .flatMap(key -> hasIntervals(key)
                         ? Stream.of(key)
                                 .filter(each -> each.status() == Status.OUTSIDE)
-                                .map(LiveAnswer::sentence)
+                                .map(each -> sentence(each, " live"))
                         : zeroInOne(key))
                 .findFirst()
                 .map(sentence -> " But the " + sentence)
@@ -63,12 +66,12 @@ public final class LiveAnswer {
                         + " in the simulation" + (key.variants().size() > 1 ? ", for one variant." : "."));
     }
 
-    private static String sentence(KeyMeasure key) {
+    private static String sentence(KeyMeasure key, String where) {
         List<Compared> all = key.variants();
         String phrase = key.phrase();
         if (all.size() == 1) {
             Compared only = all.getFirst();
-            return phrase + " was " + Quantities.format(only.measured().value(), only.unit()) + " live, "
+            return phrase + " was " + Quantities.format(only.measured().value(), only.unit()) + where + ", "
                     + apart(only) + " the " + Quantities.format(only.simulated().value(), only.unit())
                     + " of the simulation" + interval(only) + ".";
         }
@@ -82,7 +85,7 @@ public final class LiveAnswer {
                                 100 * apart.getMin(),
                                 100 * apart.getMax())
                         .replace('-', '−');
-        return phrase + " live was " + range + " the simulation, depending on the variant.";
+        return phrase + where + " was " + range + " the simulation, depending on the variant.";
     }
 
     /** States the difference, to be followed by the simulated value, such as {@code 4.2 % more than}. */

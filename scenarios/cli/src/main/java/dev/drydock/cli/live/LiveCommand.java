@@ -12,8 +12,11 @@ import dev.drydock.cli.run.RunPlace;
 import dev.drydock.cli.run.RunResults;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
+import dev.drydock.live.system.StoreSystem;
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.live.SystemChoice;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.ScenarioRun;
@@ -98,7 +101,13 @@ public final class LiveCommand implements Callable<Integer> {
         results.junit().check();
         Protocols protocols = scenario.protocols();
         GivenScenario given = GivenScenario.named(file);
-        List<String> more = seed == null ? List.of() : List.of("seed=" + seed);
+        List<String> more = new ArrayList<>(seed == null ? List.of() : List.of("seed=" + seed));
+        options.system(protocols)
+                .flatMap(SystemChoice::store)
+                .flatMap(StoreSystem::preset)
+                .filter(preset -> takesPreset(
+                        given.toRun(scenario.parsed(more), protocols).loaded()))
+                .ifPresent(preset -> more.add("nodes.like=" + preset));
         GivenOptions typed = new GivenOptions(spec);
         ScenarioRun modelled = given.toRun(scenario.parsed(more), protocols).repeatedBy(typed.repeatingCommand(given));
         LiveRun.Sides sides = new LiveRun.Sides(modelled.unmodelled(), modelled);
@@ -120,6 +129,16 @@ public final class LiveCommand implements Callable<Integer> {
                         RunPlace.of(identity(given, sides, protocols, typed), out),
                         new LiveStop(interruption))
                 .run();
+    }
+
+    /** Returns true if every variant has a group of Raft nodes without a preset. Other groups are refused later. */
+    private static boolean takesPreset(Loaded loaded) {
+        return loaded.variants().stream()
+                .map(variant -> variant.scenario().nodes())
+                .allMatch(nodes -> nodes.filter(each -> each.like().isEmpty())
+                        .flatMap(Nodes::group)
+                        .filter(group -> group.protocol().equals("raft"))
+                        .isPresent());
     }
 
     private RunIdentity identity(GivenScenario given, LiveRun.Sides sides, Protocols protocols, GivenOptions typed) {

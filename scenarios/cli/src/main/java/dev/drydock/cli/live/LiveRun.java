@@ -113,7 +113,7 @@ record LiveRun(
         RunRecord ended = live.cutShort()
                 .map(sentence -> whole.stopped(List.of(sentence)))
                 .orElse(whole);
-        RunRecord record = ended.noting(live.measurements().busyNote().stream().toList());
+        RunRecord record = ended.noting(live.measurements().notes());
         Kept kept = write(record, runner, live.measurements());
         results.print(record, kept.comparison(), kept.folder());
         kept.comparison()

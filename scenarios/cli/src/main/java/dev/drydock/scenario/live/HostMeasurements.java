@@ -12,14 +12,18 @@ import dev.drydock.record.files.LiveFiles;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Host measurements of the live trials of a run. */
 public final class HostMeasurements {
     private final IdentityHashMap<TrialSpec, Integer> variants = new IdentityHashMap<>();
+    private final Set<String> systemNotes = new LinkedHashSet<>();
     private final List<LiveRecord> records = new ArrayList<>();
     private final List<BusyMachine> machines = new ArrayList<>();
     private final List<LatencyBlock> blocks = new ArrayList<>();
@@ -64,9 +68,14 @@ public final class HostMeasurements {
         return trace;
     }
 
-    /** The note that the machine was too busy; empty if it was not in any trial. */
-    public synchronized Optional<String> busyNote() {
-        return BusyMachine.note(machines);
+    synchronized void noted(List<String> sentences) {
+        systemNotes.addAll(sentences);
+    }
+
+    /** Notes for the record: that the machine was too busy in some trial, and which real system was measured. */
+    public synchronized List<String> notes() {
+        return Stream.concat(BusyMachine.note(machines).stream(), systemNotes.stream())
+                .toList();
     }
 
     /** Latencies of blocks of the trials. */

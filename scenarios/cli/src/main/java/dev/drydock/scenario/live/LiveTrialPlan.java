@@ -189,8 +189,6 @@ final class LiveTrialPlan {
         LiveRecord live = collected.live();
         List<String> notes = new ArrayList<>(live.notes());
         registry.ifPresent(each -> notes.add(each.note()));
-        store.ifPresent(each -> notes.addAll(each.notes()));
-        proxy().ifPresent(each -> notes.addAll(each.notes()));
         List<LiveRecord.Sampled> sampled = new ArrayList<>(live.sampled());
         collected.results().forEach((name, lines) -> {
             LoadResults results = LoadResults.parse(lines);
@@ -198,6 +196,13 @@ final class LiveTrialPlan {
             sampled.add(LiveRecord.Sampled.of(LiveRecord.Kind.LATE, name, results.lateness()));
         });
         return new LiveRecord(live.engine(), live.means(), sampled, live.usage(), notes, live.servers());
+    }
+
+    /** Sentences about the system of {@code --system}, which belong beside the answer. */
+    List<String> systemNotes(RunResults collected) {
+        return store.map(each -> each.notes(collected.version()))
+                .or(() -> proxy().map(ProxyMembers::notes))
+                .orElse(List.of());
     }
 
     /** Duration of the load: as planned, unless the run was stopped. */

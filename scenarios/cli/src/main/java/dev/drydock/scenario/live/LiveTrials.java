@@ -144,6 +144,7 @@ public final class LiveTrials implements TrialRunner {
                 seen.trace(material);
             }
             TrialOutcome outcome = withFinalReads(LiveOutcome.of(material), plan.finalReads(collected));
+            seen.noted(plan.systemNotes(collected));
             LiveRecord measurements = plan.measurements(collected);
             BusyMachine machine = new BusyMachine(
                     measurements,

@@ -49,8 +49,8 @@ final class ProxyMembers {
         this.caller = caller;
         this.health = health;
         this.options = choice.optionsOf(system.options());
-        notes.add("The balancers of " + spec.name() + " are a real " + system.name()
-                + "; the folder proxy has the configuration.");
+        notes.add(choice.note(system.name()));
+        notes.add("The folder proxy has the configuration of " + system.name() + ".");
         BalancerSpec balancer = spec.balancer();
         refuseIf(balancer.discovery().isPresent(), "a registry", "remove balancer.discovery");
         refuseIf(

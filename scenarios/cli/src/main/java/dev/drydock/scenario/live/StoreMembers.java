@@ -67,9 +67,10 @@ final class StoreMembers {
         return choice.installation(nodes::installation);
     }
 
-    /** Returns the sentences that say how the real system differs from the scenario. */
-    List<String> notes() {
+    /** Returns the sentences that name the real system, and say how it differs from the scenario. */
+    List<String> notes(String version) {
         return List.of(
+                choice.note((nodes.name() + " " + version).strip()),
                 "Of the settings under nodes, " + nodes.name() + " got the count and the timeouts; the others"
                         + (choice.ownNetworks() ? "" : ", and the latency between nodes,")
                         + " apply only to the simulation.",

@@ -5,6 +5,7 @@ import dev.drydock.live.proxy.ProxySystem;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.live.system.StoreSystems;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.SystemNote;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -72,6 +74,15 @@ public record SystemChoice(
     /** Returns the system if it is a proxy. */
     Optional<ProxySystem> proxy() {
         return ProxySystem.named(name, plugins);
+    }
+
+    /** Returns the note that names the system, such as {@code etcd 3.4.23}, with its image and options. */
+    String note(String system) {
+        Stream<String> given = options.entrySet().stream().map(each -> "with " + each.getKey() + "=" + each.getValue());
+        return SystemNote.of(
+                system,
+                Stream.concat(image.map(each -> "from the image " + each).stream(), given)
+                        .collect(Collectors.joining(", ")));
     }
 
     /** Returns the files of the system: those in the image if one is named, else those on this machine. */

@@ -1,0 +1,125 @@
+package dev.drydock.live.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.live.load.KeyValueWire.KeyValueRequest;
+import dev.drydock.live.plan.StoreScript.Kind;
+import dev.drydock.live.system.StoreSystem;
+import dev.drydock.protocol.KeyValueResult;
+import dev.drydock.protocol.Reply;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class SystemCallsTest {
+    private final List<String> received = new ArrayList<>();
+    private final List<Reply> replies = new ArrayList<>();
+    private final Queue<IOException> failures = new ArrayDeque<>();
+    private final List<Runnable> calls = new ArrayList<>();
+    private int leader = 1;
+    private final SystemCalls system =
+            new SystemCalls(Map.of(1, new Node("n1"), 2, new Node("n2")), node -> node == leader, calls::add);
+
+    private final class Node implements StoreSystem.Client {
+        private final String name;
+
+        Node(String name) {
+            this.name = name;
+        }
+
+        private void receive(String what) throws IOException {
+            received.add(what + " at " + name);
+            if (!failures.isEmpty()) {
+                throw failures.remove();
+            }
+        }
+
+        @Override
+        public Optional<String> read(String key) throws IOException {
+            receive("read");
+            return Optional.empty();
+        }
+
+        @Override
+        public void write(String key, String value) throws IOException {
+            receive("write");
+        }
+
+        @Override
+        public boolean compareAndSet(String key, String expected, String value) throws IOException {
+            receive("cas");
+            return false;
+        }
+    }
+
+    private static Attempt attempt(Kind kind, boolean anyNode) {
+        return new Attempt(new KeyValueRequest(kind, 1, 1, "k", "a", "b"), anyNode, 0, new AtomicBoolean());
+    }
+
+    private void make(int node, Attempt attempt) {
+        system.send(node, attempt, replies::add);
+        calls.removeLast().run();
+    }
+
+    @Test
+    void aWriteWhoseOutcomeIsUnknownIsNotSentAgain() {
+        for (Kind kind : List.of(Kind.WRITE, Kind.CAS)) {
+            Attempt write = attempt(kind, true);
+            failures.add(new IOException("timed out"));
+            make(1, write);
+            make(2, write);
+        }
+
+        assertThat(received).containsExactly("write at n1", "cas at n1");
+        assertThat(replies).isEmpty();
+    }
+
+    @Test
+    void aRefusedWriteAndAnyReadAreSentAgain() {
+        Attempt write = attempt(Kind.WRITE, true);
+        Attempt read = attempt(Kind.READ, true);
+        failures.add(new StoreSystem.Refusal("down"));
+        make(1, write);
+        make(2, write);
+        failures.add(new IOException("timed out"));
+        make(1, read);
+        make(2, read);
+
+        assertThat(received).containsExactly("write at n1", "write at n2", "read at n1", "read at n2");
+        assertThat(replies)
+                .containsExactly(
+                        new Reply.Refused("down"),
+                        new Reply.Answered(new KeyValueResult.Stored()),
+                        new Reply.Answered(new KeyValueResult.Found(Optional.empty())));
+    }
+
+    @Test
+    void anAttemptThatWasOvertakenDoesNotWriteWhenItsNodeThaws() {
+        Attempt write = attempt(Kind.WRITE, false);
+        system.send(1, write, replies::add);
+        leader = 2;
+        make(2, write);
+        leader = 1;
+        calls.removeLast().run();
+
+        assertThat(received).containsExactly("write at n2");
+    }
+
+    @Test
+    void onlyALeaderGetsWhatIsMeantForOneAndAFailureMakesClientsAskAgain() {
+        make(2, attempt(Kind.READ, false));
+        failures.add(new IOException("timed out"));
+        make(1, attempt(Kind.READ, false));
+        leader = 2;
+        make(1, attempt(Kind.READ, false));
+
+        assertThat(received).containsExactly("read at n1");
+        assertThat(replies).hasSize(2).containsOnly(new Reply.NotLeader(Optional.empty()));
+    }
+}

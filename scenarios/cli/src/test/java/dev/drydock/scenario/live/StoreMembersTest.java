@@ -1,0 +1,151 @@
+package dev.drydock.scenario.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drydock.live.conduct.Member;
+import dev.drydock.live.conduct.RunPlan;
+import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.Plans;
+import dev.drydock.live.plan.ProcessPart;
+import dev.drydock.live.plan.Security;
+import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.plan.StoreLoadPart;
+import dev.drydock.live.plan.SystemPart;
+import dev.drydock.live.system.RealSystem;
+import dev.drydock.protocol.InputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoreMembersTest {
+    private static final String NODES =
+            "nodes: { group: { protocol: raft, count: 3 }, raft: { heartbeat: 50ms, electionTimeout: 600ms..900ms, preVote: false } }";
+    private static final String WORKLOAD = "workload: { arrivals: { poisson: 5/s } }";
+
+    @TempDir
+    private Path folder;
+
+    private RunPlan planned(String system, Map<String, String> given, boolean docker, String... lines) {
+        SystemChoice choice =
+                new SystemChoice(system, Optional.empty(), given, getClass().getClassLoader(), docker);
+        LiveTrialPlan plan = new LiveTrialPlan(
+                LiveTrialPlans.spec(lines),
+                1,
+                new LiveTrials.LiveOptions(
+                        Security.Mode.MAC,
+                        false,
+                        true,
+                        ServerPart.Manner.SLEEP,
+                        Member.Limits.NONE,
+                        Optional.of(choice)));
+        return plan.plan(IntStream.rangeClosed(1, plan.processes())
+                .mapToObj(this::addresses)
+                .toList());
+    }
+
+    private ProcessAddress addresses(int host) {
+        List<Address> at = IntStream.rangeClosed(1, 6)
+                .mapToObj(port -> new Address("198.18.7." + host, port))
+                .toList();
+        return new ProcessAddress(at.get(0), at.get(1), at.get(2), at.get(3), at.get(4), at.get(5), folder.toString());
+    }
+
+    private static List<String> command(RunPlan plan) throws IOException {
+        SystemPart part = (SystemPart) plan.members().get(1).part();
+        return RealSystem.of(part.system()).command(part, Path.of("/programs"));
+    }
+
+    @Test
+    void etcdGetsTheTimeoutsAndKnowsItsPeersOnlyByTheirProxies() throws IOException {
+        RunPlan plan = planned("etcd", Map.of(), true, NODES, WORKLOAD, "network: { latency: 7ms }");
+
+        assertThat(command(plan))
+                .contains(
+                        "--heartbeat-interval=50",
+                        "--election-timeout=600",
+                        "--pre-vote=false",
+                        "--listen-client-urls=http://198.18.7.2:3",
+                        "--initial-cluster=n1=http://127.0.1.1:2,n2=http://127.0.1.2:2,n3=http://127.0.1.3:2");
+        assertThat(((SystemPart) plan.members().get(1).part())
+                        .links()
+                        .orElseThrow()
+                        .to())
+                .containsOnlyKeys(1, 3)
+                .allSatisfy((node, link) ->
+                        assertThat(link.delay().sample(() -> 0.5)).isEqualTo(7_000_000));
+        for (Member member : plan.members()) {
+            String json = Plans.json().writerFor(ProcessPart.class).writeValueAsString(member.part());
+            assertThat(Plans.json().readValue(json, ProcessPart.class)).isEqualTo(member.part());
+        }
+    }
+
+    @Test
+    void zooKeeperCountsInTicksAndWithoutContainersItsNodesMeetDirectly() throws IOException {
+        List<String> command = command(planned("zookeeper", Map.of(), false, NODES));
+
+        assertThat(Files.readAllLines(Path.of(command.getLast())))
+                .contains("tickTime=100", "syncLimit=6", "server.3=198.18.7.3:2:4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "etcd, linearizable, false",
+        "etcd, serializable, true",
+        "zookeeper, sync, false",
+        "zookeeper, local, true"
+    })
+    void unsafeReadsGoToTheNearestNode(String system, String reads, boolean near) {
+        RunPlan plan = planned(system, Map.of("reads", reads), true, NODES, WORKLOAD);
+
+        assertThat(((StoreLoadPart) plan.members().getLast().part()).contact())
+                .isEqualTo(new StoreLoadPart.Contact(near, false));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | network: { latency: 1ms, loss: 1% }                              | they speak TCP
+        true  | network: { links: [ { from: n1, to: n2, loss: 1% } ] }           | they speak TCP
+        true  | faults: [ { at: 1s, network: { duplicate: 1% }, for: 1s } ]      | from the fault network
+        true  | faults: [ { at: 1s, slowDisk: n1, factor: 2, for: 1s } ]         | the fault 'slow disk
+        true  | faults: [ { at: 1s, crash: n1, torn: true } ]                    | remove torn
+        true  | faults: [ { random: [partition, clock], every: 1s, until: 5s } ] | of the kind clock
+        true  | operator: [ { at: 1s, transfer: n1 } ]                           | remove operator
+        false | faults: [ { at: 1s, isolate: n1 } ]                              | leave out --fleet local
+        false | network: { latency: 5ms }                                        | leave out --fleet local
+        """)
+    void whatIsImpossibleIsRefused(boolean docker, String line, String message) {
+        assertThatThrownBy(() -> planned("etcd", Map.of(), docker, NODES, line))
+                .isInstanceOf(InputException.class)
+                .hasMessageContainingAll("a real etcd", message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        etcd      | protocol: raft, count: 3 }, raft: { heartbeat: 50ms, electionTimeout: 150ms..300ms | at least 5 heartbeats
+        zookeeper | protocol: raft, count: 3 }, raft: { heartbeat: 50ms, electionTimeout: 150ms..300ms | a multiple of 100
+        etcd      | protocol: multi-paxos, count: 3                                                    | must be raft, not multi-paxos
+        """)
+    void settingsThatASystemCannotHaveAreRefused(String system, String group, String message) {
+        assertThatThrownBy(() -> planned(system, Map.of(), true, "nodes: { group: { " + group + " } }"))
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void optionsAreChecked() {
+        assertThatThrownBy(() -> planned("etcd", Map.of("read", "local"), true, NODES))
+                .hasMessage("etcd has no option 'read': its options are reads");
+        assertThatThrownBy(() -> planned("etcd", Map.of("reads", "local"), true, NODES))
+                .hasMessage("the option reads of etcd must be linearizable or serializable, not 'local'");
+    }
+}
