@@ -1,5 +1,6 @@
 package dev.drydock.check.explore;
 
+import dev.drydock.check.schedule.Envelope;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Message;
@@ -200,6 +201,7 @@ final class Nodes<S, M extends Message> {
         int id = steps++;
         boolean checks = hasLaws && Purity.isDue(id);
         Optional<Contents> before = checks ? Purity.read(node.value.state(), stimulus.cause) : Optional.empty();
+        List<Optional<Contents>> fields = checks ? Purity.fieldsOf(protocol) : List.of();
         NodeStep<S, M> step = stepOf(node);
         NodeValue<S> value;
         long term;
@@ -216,10 +218,11 @@ final class Nodes<S, M extends Message> {
             NodeStep<S, M> again = stepOf(node);
             Purity.checkRepeated(List.of(value, step.sent), () -> List.of(again.take(stimulus.cause), again.sent));
             Purity.checkEqual(value.state(), after.value.state());
+            Purity.checkKeepsNothing(fields, protocol);
         }
         int[] sent = step.sent.stream()
                 .filter(envelope -> envelope.to().number() <= bounds.nodes())
-                .mapToInt(envelope -> stimuli.intern(new Stimulus.Arrival(envelope), Stimulus::new).id)
+                .mapToInt(envelope -> arrival(envelope, checks).id)
                 .toArray();
         boolean idle = after.id == node.id && sent.length == 0 && step.deeds == 0;
         int deeds = step.deeds
@@ -236,6 +239,14 @@ final class Nodes<S, M extends Message> {
                 deeds,
                 (deeds & Transition.IDLE) != 0 || !hasLaws ? List.of() : List.copyOf(step.sights),
                 null);
+    }
+
+    private Stimulus arrival(Envelope<?> envelope, boolean checks) {
+        Stimulus known = stimuli.intern(new Stimulus.Arrival(envelope), Stimulus::new);
+        if (checks && known.cause instanceof Stimulus.Arrival(Envelope<?> earlier)) {
+            Purity.checkEqual(envelope.message(), earlier.message());
+        }
+        return known;
     }
 
     private NodeStep<S, M> stepOf(Node<S> node) {

@@ -1,8 +1,11 @@
 package dev.drydock.check.explore;
 
 import dev.drydock.protocol.InputException;
+import java.lang.reflect.Field;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Checks what the search relies on when it computes a step only once: that a protocol is a function of immutable values.
@@ -34,11 +37,28 @@ final class Purity {
         }
     }
 
+    /** Returns what the fields of a protocol hold now, and the static fields of its class. */
+    static List<Optional<Contents>> fieldsOf(Object protocol) {
+        Field[] statics = Contents.fields(protocol.getClass(), true);
+        return Stream.concat(
+                        Stream.of(protocol),
+                        Stream.ofNullable(statics).flatMap(Stream::of).map(field -> Contents.get(field, null)))
+                .map(Purity::read)
+                .toList();
+    }
+
+    static void checkKeepsNothing(List<Optional<Contents>> before, Object protocol) {
+        if (!before.equals(fieldsOf(protocol))) {
+            throw refusal("a step must not change a field of the protocol, but one did; keep it in the node's state, or"
+                    + " declare it transient if it is only a cache");
+        }
+    }
+
     static void checkRepeated(Object first, Supplier<Object> again) {
         Object second;
         try {
             second = again.get();
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             second = thrown;
         }
         if (!first.equals(second)) {
@@ -51,18 +71,18 @@ final class Purity {
         }
     }
 
-    /** Checks two states that the search takes for one. */
+    /** Checks two states, or two messages, that the search takes for one. */
     @SuppressWarnings("ReferenceEquality") // only saves reading them
     static void checkEqual(Object one, Object other) {
         if (one != other && !read(one).equals(read(other))) {
-            throw refusal("equal states must have the same content, but two objects of "
+            throw refusal("equal states, and equal messages, must have the same content, but two objects of "
                     + one.getClass().getName()
                     + " are equal and differ in a field; let equals compare it, or declare it"
                     + " transient if it is only a cache");
         }
     }
 
-    private static InputException refusal(String why) {
+    static InputException refusal(String why) {
         return new InputException("this protocol cannot be searched: " + why);
     }
 }

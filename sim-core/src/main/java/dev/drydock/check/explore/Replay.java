@@ -28,6 +28,8 @@ import java.util.function.Consumer;
  * without its numbers, fingerprints and reductions.
  */
 final class Replay<S, M extends Message> {
+    /** Endings are beyond the steps that {@link Purity} checks, so one that fails is repeated. */
+    private static final int REPETITIONS = 5;
 
     private record Move(int node, Stimulus stimulus, boolean readsClock) {}
 
@@ -78,19 +80,25 @@ final class Replay<S, M extends Message> {
     Optional<Exploration.Violation> stuck(List<Integer> numbers) {
         List<Move> way = moves(numbers, 0);
         List<Event> events = new ArrayList<>();
+        Optional<String> how = whyStuck(way, events);
+        for (int again = 0; how.isPresent() && again < REPETITIONS; again++) {
+            if (!whyStuck(way, new ArrayList<>()).equals(how)) {
+                throw Purity.refusal("it got stuck, but not in the same way when the schedule was repeated; use no"
+                        + " clock, no random numbers and no field of the protocol that changes");
+            }
+        }
+        return how.map(text -> violation(Exploration.PROGRESS, Exploration.PROGRESS + ": " + text, way, events));
+    }
+
+    private Optional<String> whyStuck(List<Move> way, List<Event> events) {
         Group<S, M> group = group();
         perform(way, group, events);
         perform(new Event.DropAll(), group, events);
-        String how;
         try {
-            if (FairEnding.acknowledgesWrite(group)) {
-                return Optional.empty();
-            }
-            how = FairEnding.NO_PROGRESS;
-        } catch (RuntimeException thrown) {
-            how = "once all nodes run and no message is lost, the group fails with " + thrown;
+            return FairEnding.acknowledgesWrite(group) ? Optional.empty() : Optional.of(FairEnding.NO_PROGRESS);
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
+            return Optional.of("once all nodes run and no message is lost, the group fails with " + thrown);
         }
-        return Optional.of(violation(Exploration.PROGRESS, Exploration.PROGRESS + ": " + how, way, events));
     }
 
     private Exploration.Violation violation(String law, String text, List<Move> way, List<Event> events) {

@@ -43,7 +43,7 @@ public final class Reducer {
     }
 
     /** Returns the name that stands for a law if the protocol throws this exception. */
-    public static String lawOf(RuntimeException thrown) {
+    public static String lawOf(Throwable thrown) {
         return thrown.getClass().getSimpleName();
     }
 

@@ -82,7 +82,7 @@ final class Replay {
                 return false;
             }
             violations = group.isSound() ? violations : group.violations();
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             violations = List.of(Reducer.lawOf(thrown) + ": " + thrown.getMessage());
         }
         events.add(event);

@@ -204,6 +204,20 @@ class ExplorerTest {
     }
 
     @Test
+    void refusesAProtocolThatRemembersInAField() {
+        Protocol<Count, Added> counting = new Counters.Plain() {
+            private int steps;
+
+            @Override
+            public Count step(Count state, Input<Added> input, Effects<Added> effects) {
+                return ++steps < 0 ? state : super.step(state, input, effects);
+            }
+        };
+        assertThatThrownBy(Explorer.of(new Counters(counting, SAFE.laws()))::run)
+                .hasMessageContaining("must not change a field of the protocol");
+    }
+
+    @Test
     void refusesStatesThatAreNoValues() {
         assertThatThrownBy(Explorer.of(stepping((state, effects) -> extra(state, new int[1])))::run)
                 .hasMessageContaining("values with equals");

@@ -58,6 +58,9 @@ record BoundsText(SearchBounds bounds, boolean administrable, boolean hasTerms) 
             parts.add("slow disks");
         }
         parts.add("clocks");
+        if (bounds.get(Bound.READS) == 0 && bounds.get(Bound.CRASHES) + bounds.get(Bound.CORRUPTIONS) > 0) {
+            parts.add("durability (a lost write shows only in a later read or write)");
+        }
         return parts;
     }
 }

@@ -53,7 +53,7 @@ public final class Telling<M extends Message> {
         transcript.clear();
         try {
             event.perform(group);
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             transcript.add("  n0 throws an exception");
         }
         List<String> effects = new ArrayList<>();

@@ -187,7 +187,7 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
                 group.read(node, Integer.MAX_VALUE - node);
             }
             group.settleAll();
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             // The search meets the same problem, and reports it with its schedule.
         }
         return observer.readsClocks();

@@ -47,7 +47,7 @@ final class Walk<S, M extends Message> {
     private int repeatedEvents;
     private int repeatedWrites;
     private int repeatedHalts;
-    private RuntimeException thrown;
+    private Throwable thrown;
 
     Walk(Group<S, M> group, Observer<S, M> observer, Display<S, M> display) {
         this.group = group;
@@ -76,7 +76,7 @@ final class Walk<S, M extends Message> {
             if (!event.perform(group)) {
                 return false;
             }
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | StackOverflowError | AssertionError failure) {
             thrown = failure;
         }
         events.add(event);
