@@ -176,7 +176,7 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
     private static <S> S reported(Supplier<S> step) {
         try {
             return step.get();
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | StackOverflowError | AssertionError failure) {
             throw new IllegalStateException("the protocol fails here: " + failure, failure);
         }
     }
