@@ -59,7 +59,7 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
     private Tape tape;
 
     /** Gets the exceptions of the protocol, which then halt their nodes; null if they make the command fail. */
-    private Consumer<RuntimeException> halting;
+    private Consumer<Throwable> halting;
 
     /** @param spares number of nodes that the script will add to the group */
     OwnWords(ProtocolProvider<S, M, O> provider, int spares) {
@@ -79,7 +79,7 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
     }
 
     /** From now on, an exception in a step halts the node, and is passed to the listener; null ends that. */
-    void haltOnExceptions(Consumer<RuntimeException> listener) {
+    void haltOnExceptions(Consumer<Throwable> listener) {
         halting = listener;
     }
 

@@ -37,7 +37,7 @@ final class Stage {
     private final List<String> performed = new ArrayList<>();
 
     /** An exception of the step that is being taken; null if there is none. */
-    private RuntimeException thrown;
+    private Throwable thrown;
 
     private boolean spoilt;
     private OwnWords<?, ?, ?> words;

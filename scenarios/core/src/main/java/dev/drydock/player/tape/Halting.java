@@ -12,10 +12,10 @@ public final class Halting {
 
     /** Takes a step. If it throws an exception, the state stays as it was, and the listener gets the exception. */
     public static <S, M extends Message> S step(
-            Protocol<S, M> protocol, S state, Input<M> input, Effects<M> effects, Consumer<RuntimeException> listener) {
+            Protocol<S, M> protocol, S state, Input<M> input, Effects<M> effects, Consumer<Throwable> listener) {
         try {
             return protocol.step(state, input, effects);
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             listener.accept(thrown);
             effects.halt(reason(thrown));
             return state;
@@ -23,7 +23,7 @@ public final class Halting {
     }
 
     /** Returns why a node halts after an exception. */
-    public static String reason(RuntimeException thrown) {
+    public static String reason(Throwable thrown) {
         return "its protocol has thrown " + thrown.getClass().getSimpleName();
     }
 }

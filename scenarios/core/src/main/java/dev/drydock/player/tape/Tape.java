@@ -339,7 +339,7 @@ public final class Tape implements Witness {
     }
 
     /** Adds an exception that was thrown in the last step. */
-    public void thrown(RuntimeException exception) {
+    public void thrown(Throwable exception) {
         String how = exception.getMessage() == null ? "it has no message" : exception.getMessage();
         violations.add(new Violation(
                 Math.max(0, count - 1), lastTime(), exception.getClass().getSimpleName(), how, true));
