@@ -35,7 +35,7 @@ class StreamProxyTest {
     private static final String OWN = "127.0.0.11";
     private static final String PEER = "127.0.0.12";
     private static final long DELAY = 20_000_000;
-    private static final int GUARD = (int) HangGuard.MILLIS;
+    private static final int GUARD = HangGuard.MILLIS;
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private int port;
