@@ -123,26 +123,30 @@ public record RaftOptions(
         Duration electionDelay) {
 
     /** For a local network: the paper's election timeouts of 150-300 ms (§9.3). */
-    public static final RaftOptions DEFAULTS = new RaftOptions(
-            /* electionTimeout= */ TimeRange.millis(150, 300),
-            /* heartbeat= */ Duration.ofMillis(50),
-            /* preVote= */ true,
-            /* checkQuorum= */ true,
-            /* maxEntriesPerAppend= */ 1_024,
-            /* maxBytesPerAppend= */ 256 * 1_024,
-            /* maxInflightAppends= */ 128,
-            /* maxPending= */ 16_384,
-            /* maxInflightBytes= */ 32 * 1_024 * 1_024,
-            /* snapshotEvery= */ 10_000,
-            /* snapshotTrailing= */ 5_000,
-            /* snapshotChunk= */ 64 * 1_024,
-            /* reads= */ ReadMode.READ_INDEX,
-            /* clockErrorBound= */ Duration.ofMillis(15),
-            /* followerReads= */ false,
-            /* membership= */ MembershipChange.SINGLE,
-            /* catchUpRounds= */ 10,
-            /* catchUpTimeout= */ Duration.ofSeconds(10),
-            /* preferredLeaders= */ "");
+    public static final RaftOptions DEFAULTS = RaftOptionsBuilder.builder()
+            .electionTimeout(TimeRange.millis(150, 300))
+            .heartbeat(Duration.ofMillis(50))
+            .preVote(true)
+            .checkQuorum(true)
+            .maxEntriesPerAppend(1_024)
+            .maxBytesPerAppend(256 * 1_024)
+            .maxInflightAppends(128)
+            .maxPending(16_384)
+            .maxInflightBytes(32 * 1_024 * 1_024)
+            .snapshotEvery(10_000)
+            .snapshotTrailing(5_000)
+            .snapshotChunk(64 * 1_024)
+            .reads(ReadMode.READ_INDEX)
+            .clockErrorBound(Duration.ofMillis(15))
+            .followerReads(false)
+            .membership(MembershipChange.SINGLE)
+            .catchUpRounds(10)
+            .catchUpTimeout(Duration.ofSeconds(10))
+            .preferredLeaders("")
+            .ticks(false)
+            .watchConnections(false)
+            .electionDelay(Duration.ZERO)
+            .build();
 
     /** @throws IllegalArgumentException if the options contradict each other; the message is for the user */
     public RaftOptions {
