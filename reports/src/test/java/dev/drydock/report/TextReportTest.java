@@ -3,15 +3,40 @@ package dev.drydock.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Expectation;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.report.wording.RunOutcome;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextReportTest {
+
+    @Test
+    void aCheckThatFailedAsExpectedDoesNotCountAsHeld() {
+        RunRecord run = SampleRuns.leaderCrash();
+        VariantRecord variant = run.variants().getFirst();
+        List<Verdict> verdicts = new ArrayList<>(variant.verdicts());
+        verdicts.set(
+                0, Verdict.broken(verdicts.getFirst().name(), "a stale read").expected());
+
+        assertThat(RunOutcome.sentence(run.withVariants(List.of(new VariantRecord(
+                        variant.settings(),
+                        variant.traceHash(),
+                        variant.trialsDone(),
+                        variant.summary(),
+                        verdicts,
+                        variant.expectations(),
+                        variant.trials(),
+                        variant.latencies(),
+                        variant.known(),
+                        variant.durationNanos())))))
+                .endsWith("1 check failed as expected; all 4 other checks held.");
+    }
 
     @Test
     void measuresExpectationsAndTheOutcomeStandInOrder() {

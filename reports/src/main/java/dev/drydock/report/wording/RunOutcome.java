@@ -101,7 +101,11 @@ public final class RunOutcome {
             return "no trial finished.";
         }
         List<Verdict.Status> expectations = expectations(run);
-        List<Verdict.Status> checks = checks(run);
+        long expected = verdicts(run).filter(Verdict::failedAsExpected).count();
+        List<Verdict.Status> checks = verdicts(run)
+                .filter(verdict -> !verdict.failedAsExpected())
+                .map(Verdict::status)
+                .toList();
         List<String> parts = new ArrayList<>();
         if (run.search() != null) {
             parts.add(Words.counted(run.variants().size(), "point")
@@ -109,9 +113,13 @@ public final class RunOutcome {
         } else if (!expectations.isEmpty()) {
             parts.add(part(expectations, "expectation", "met"));
         }
+        if (expected > 0) {
+            parts.add(Words.counted(expected, "check") + " failed as expected");
+        }
         if (!checks.isEmpty()) {
             boolean wherever = run.search() == null || checks.contains(Verdict.Status.BROKEN);
-            parts.add((wherever ? "" : "where the condition is met, ") + part(checks, "check", "held"));
+            parts.add((wherever ? "" : "where the condition is met, ")
+                    + part(checks, expected > 0 ? "other check" : "check", "held"));
         }
         return parts.isEmpty() ? "no checks." : String.join("; ", parts) + ".";
     }
@@ -179,13 +187,15 @@ public final class RunOutcome {
     }
 
     private static List<Verdict.Status> checks(RunRecord run) {
+        return verdicts(run).map(Verdict::status).toList();
+    }
+
+    private static Stream<Verdict> verdicts(RunRecord run) {
         return IntStream.range(0, run.variants().size())
                 .filter(variant -> counts(run, variant))
                 .mapToObj(variant -> run.variants().get(variant).verdicts())
                 .flatMap(List::stream)
-                .filter(RunOutcome::applies)
-                .map(Verdict::status)
-                .toList();
+                .filter(RunOutcome::applies);
     }
 
     /**
