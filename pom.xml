@@ -510,6 +510,10 @@
                 <packages>dev.drydock.check:dev.drydock.check.explore:dev.drydock.check.model:dev.drydock.check.schedule:dev.drydock.check.schedule.contract:dev.drydock.engine.node:dev.drydock.junit</packages>
               </group>
               <group>
+                <title>Public API: add a real system</title>
+                <packages>dev.drydock.live.fleet:dev.drydock.live.plan:dev.drydock.live.proxy:dev.drydock.live.system</packages>
+              </group>
+              <group>
                 <title>Public API: run a scenario</title>
                 <packages>dev.drydock.scenario:dev.drydock.scenario.load:dev.drydock.scenario.run:dev.drydock.scenario.text:dev.drydock.report.comparison</packages>
               </group>

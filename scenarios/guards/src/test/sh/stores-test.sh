@@ -62,7 +62,7 @@ import java.util.Optional;
 
 public class Forgetful implements StoreSystem, StoreSystem.Client {
     public String id() { return "forgetful"; }
-    public RealSystem nodes(StorePlan plan) { return StoreSystems.named("etcd").nodes(plan); }
+    public RealSystem nodes(StorePlan plan) { return Systems.store("etcd").nodes(plan); }
     public Client client(StorePlan plan, Address node) { return this; }
     public Optional<String> read(String key) { return Optional.empty(); }
     public void write(String key, String value) {}

@@ -3,7 +3,7 @@ package dev.drydock.live.conduct;
 import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.plan.Plans;
-import dev.drydock.live.system.RealSystem;
+import dev.drydock.live.system.Systems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ final class RegistryRun {
         this.plan = plan;
         this.registry = registry;
         this.processes = processes;
-        this.system = RealSystem.of(registry.system()).name();
+        this.system = Systems.of(registry.system()).name();
     }
 
     /**

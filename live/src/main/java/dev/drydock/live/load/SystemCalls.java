@@ -6,7 +6,7 @@ import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.live.system.RealSystem;
 import dev.drydock.live.system.StoreSystem;
-import dev.drydock.live.system.StoreSystems;
+import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.KeyValueResult;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.Result;
@@ -63,7 +63,7 @@ final class SystemCalls {
 
     /** Connects to the nodes of a system, which have these addresses for clients. */
     static SystemCalls to(StorePlan plan, Map<Integer, Address> addresses) {
-        StoreSystem system = StoreSystems.named(plan.name());
+        StoreSystem system = Systems.store(plan.name());
         RealSystem real = system.nodes(plan);
         Map<Integer, StoreSystem.Client> clients = new ConcurrentHashMap<>();
         addresses.forEach((number, address) -> clients.put(number, system.client(plan, address)));

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Runs a real proxy as a child process, and gives it a control port and a watchdog. Requests do not pass through it. */
@@ -35,7 +36,8 @@ public final class ProxyProcess implements AutoCloseable {
      * @throws IOException when it cannot be started, or ends
      */
     public static ProxyProcess start(ProcessContext context, ProxyPart part) throws IOException {
-        ProxySystem system = ProxySystem.named(part.system(), ProxyProcess.class.getClassLoader())
+        ProxySystem system = Optional.ofNullable(
+                        Proxies.all(ProxyProcess.class.getClassLoader()).get(part.system()))
                 .orElseThrow(() -> new IllegalArgumentException("unknown proxy '" + part.system() + "'"));
         ProxyProcess process = new ProxyProcess(context, system, part);
         Runtime.getRuntime().addShutdownHook(new Thread(process::close));

@@ -6,18 +6,15 @@ import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.protocol.InputException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.ServiceLoader;
 
 /**
- * A real HTTP proxy that can take the place of a balancer. Those of plug-ins are found through {@link ServiceLoader}.
+ * A real HTTP proxy that can take the place of a balancer. A plug-in names its class in {@code META-INF/services}.
  *
  * <p>The proxy passes {@code POST /work} on with its headers, and answers {@code GET /healthz} itself. If it retries, it
- * adds {@link dev.drydock.live.http.WorkHeaders#ATTEMPTS} to its answers. A request counts as rejected with status 503
- * and as timed out with 504, unless {@link dev.drydock.live.http.WorkHeaders#ENDED} says otherwise.
+ * adds the header {@value dev.drydock.live.http.WorkHeaders#ATTEMPTS} to its answers. A request counts as rejected with status 503
+ * and as timed out with 504, unless {@value dev.drydock.live.http.WorkHeaders#ENDED} says otherwise.
  */
 public interface ProxySystem {
     /**
@@ -30,23 +27,6 @@ public interface ProxySystem {
         public Configuration {
             notes = List.copyOf(notes);
         }
-    }
-
-    /** Returns the built-in proxies, and then those that a class loader finds. */
-    static List<ProxySystem> all(ClassLoader plugins) {
-        List<ProxySystem> all = new ArrayList<>(List.of(new Nginx(), new Haproxy()));
-        ServiceLoader.load(ProxySystem.class, plugins).forEach(all::add);
-        return List.copyOf(all);
-    }
-
-    /** Returns the names of {@link #all} proxies. */
-    static List<String> names(ClassLoader plugins) {
-        return all(plugins).stream().map(ProxySystem::name).distinct().toList();
-    }
-
-    /** Returns the proxy with this name. */
-    static Optional<ProxySystem> named(String name, ClassLoader plugins) {
-        return all(plugins).stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     /** Returns its name for {@code --system}, a word in lower case. */

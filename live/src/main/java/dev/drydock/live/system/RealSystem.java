@@ -3,12 +3,7 @@ package dev.drydock.live.system;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.plan.Address;
-import dev.drydock.live.plan.ConsulPlan;
-import dev.drydock.live.plan.EtcdPlan;
-import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPart;
-import dev.drydock.live.plan.SystemPlan;
-import dev.drydock.live.plan.ZooKeeperPlan;
 import dev.drydock.protocol.Role;
 import java.io.IOException;
 import java.net.Socket;
@@ -19,16 +14,6 @@ import java.util.List;
 public interface RealSystem {
     /** The role of a node in its group. A node that knows no leader is a candidate. */
     record Standing(Role role, long term) {}
-
-    /** Returns the system with these settings. */
-    static RealSystem of(SystemPlan plan) {
-        return switch (plan) {
-            case ZooKeeperPlan zooKeeper -> new ZooKeeperSystem(zooKeeper);
-            case EtcdPlan etcd -> new EtcdSystem(etcd);
-            case ConsulPlan consul -> new ConsulSystem(consul);
-            case StorePlan store -> StoreSystems.named(store.name()).nodes(store);
-        };
-    }
 
     /** Returns its name in sentences. */
     String name();

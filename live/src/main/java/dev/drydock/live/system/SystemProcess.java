@@ -36,7 +36,7 @@ public final class SystemProcess implements AutoCloseable {
     private SystemProcess(ProcessContext context, SystemPart part) throws IOException {
         this.context = context;
         this.part = part;
-        this.system = RealSystem.of(part.system());
+        this.system = Systems.of(part.system());
         this.command = system.command(part, Installation.folder());
     }
 

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 /**
  * Passes on the TCP connections between one node of a real system and the others, see {@link StreamLinks}.
  *
- * <p>A link is a direction of messages, not of connections: etcd reads its peers' messages from connections that it has
- * opened itself. So each node delays and holds the bytes that it sends, on all connections, whoever opened them.
+ * <p>Each node delays and holds the bytes that it sends, no matter who opened the connection. That is needed for etcd,
+ * which reads its peers' messages from connections that it has opened itself.
  */
 public final class StreamProxy implements AutoCloseable {
     private static final int BACKLOG = 128;

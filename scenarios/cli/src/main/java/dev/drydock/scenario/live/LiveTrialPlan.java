@@ -15,8 +15,8 @@ import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.live.proxy.ProxySystem;
-import dev.drydock.live.system.RealSystem;
 import dev.drydock.live.system.StoreSystem;
+import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
@@ -122,7 +122,7 @@ final class LiveTrialPlan {
      * @throws FleetException if they are not installed
      */
     Optional<Installation> programs() {
-        return registry.map(each -> RealSystem.of(each.system()).installation())
+        return registry.map(each -> Systems.of(each.system()).installation())
                 .or(() -> store.map(StoreMembers::programs))
                 .or(() -> proxy().map(ProxyMembers::installation));
     }

@@ -29,9 +29,6 @@ import java.util.stream.Stream;
 
 /** The balancers of a service as real proxies. Refuses what no proxy can do, because requests pass through it unchanged. */
 final class ProxyMembers {
-    /** Up to this mean latency, the real network between the processes takes the place of the scenario's. */
-    private static final long LOCAL_NANOS = 1_000_000;
-
     private final ServiceSpec spec;
     private final SystemChoice choice;
     private final ProxySystem system;
@@ -75,7 +72,7 @@ final class ProxyMembers {
                 .max(Double::compare)
                 .ifPresent(longest -> {
                     refuseIf(
-                            longest > LOCAL_NANOS,
+                            longest > RealNodes.LOCAL_NANOS,
                             "latencies above 1ms to servers",
                             "remove balancer.latency and betweenZones");
                     notes.add("The latency between balancers and servers applies only to the simulation.");

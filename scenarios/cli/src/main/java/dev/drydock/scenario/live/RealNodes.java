@@ -26,7 +26,7 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
     private static final long SUPERVISOR_HEAP_BYTES = 48L << 20;
 
     /** Up to this mean latency, the real network between the processes can take the place of the scenario's. */
-    private static final long LOCAL_NANOS = 1_000_000;
+    static final long LOCAL_NANOS = 1_000_000;
 
     private static final List<RandomFault> OF_NODES = List.of(RandomFault.CRASH, RandomFault.PAUSE, RandomFault.SLOW);
     private static final List<RandomFault> OF_LINKS =

@@ -6,7 +6,7 @@ import dev.drydock.live.plan.ConsulPlan;
 import dev.drydock.live.plan.RegistryLink;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.plan.SystemPlan;
-import dev.drydock.live.system.RealSystem;
+import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
 import dev.drydock.sim.cluster.ClusterSpec;
 import java.util.List;
@@ -25,7 +25,7 @@ final class RegistryMembers {
         this.cluster = cluster;
         this.system = system;
         this.limits = limits;
-        RealNodes real = new RealNodes(RealSystem.of(system).name(), false, "");
+        RealNodes real = new RealNodes(Systems.of(system).name(), false, "");
         real.refuseIf(cluster.workload().isPresent(), "a workload", "remove workload");
         real.require(cluster);
     }
@@ -41,7 +41,7 @@ final class RegistryMembers {
 
     /** Returns the sentence that says which settings the real nodes do not have. */
     String note() {
-        return "The nodes are those of a real " + RealSystem.of(system).name()
+        return "The nodes are those of a real " + Systems.of(system).name()
                 + ", so the latency under network, the protocol under nodes and its options apply only to the simulation.";
     }
 

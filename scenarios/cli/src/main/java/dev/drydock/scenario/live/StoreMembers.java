@@ -74,8 +74,8 @@ final class StoreMembers {
                 "Of the settings under nodes, " + nodes.name() + " got the count and the timeouts; the others"
                         + (choice.ownNetworks() ? "" : ", and the latency between nodes,")
                         + " apply only to the simulation.",
-                "Clients of " + nodes.name() + " do not repeat a write whose outcome is unknown, as the simulated ones"
-                        + " do, so it counts as an error.");
+                "Clients of " + nodes.name()
+                        + " give up a write whose outcome is unknown; simulated clients repeat it.");
     }
 
     /** Places the nodes at the first of the run's addresses. */

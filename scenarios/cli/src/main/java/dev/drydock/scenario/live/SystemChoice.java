@@ -1,9 +1,10 @@
 package dev.drydock.scenario.live;
 
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.proxy.Proxies;
 import dev.drydock.live.proxy.ProxySystem;
 import dev.drydock.live.system.StoreSystem;
-import dev.drydock.live.system.StoreSystems;
+import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.SystemNote;
 import java.util.Collections;
@@ -38,13 +39,13 @@ public record SystemChoice(
 
     /** Returns the names of all systems. */
     public List<String> names() {
-        return Stream.concat(StoreSystems.all(plugins).keySet().stream(), ProxySystem.names(plugins).stream())
+        return Stream.concat(Systems.stores(plugins).keySet().stream(), Proxies.all(plugins).keySet().stream())
                 .toList();
     }
 
     /** Returns the system if it is a store, which takes the place of a group. */
     public Optional<StoreSystem> store() {
-        return Optional.ofNullable(StoreSystems.all(plugins).get(name));
+        return Optional.ofNullable(Systems.stores(plugins).get(name));
     }
 
     /**
@@ -73,7 +74,7 @@ public record SystemChoice(
 
     /** Returns the system if it is a proxy. */
     Optional<ProxySystem> proxy() {
-        return ProxySystem.named(name, plugins);
+        return Optional.ofNullable(Proxies.all(plugins).get(name));
     }
 
     /** Returns the note that names the system, such as {@code etcd 3.4.23}, with its image and options. */

@@ -14,6 +14,7 @@ import dev.drydock.live.plan.ProcessPart;
 import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.live.proxy.Proxies;
 import dev.drydock.live.proxy.ProxySystem;
 import dev.drydock.live.proxy.ProxySystem.Configuration;
 import dev.drydock.live.system.Program;
@@ -73,7 +74,7 @@ class ProxyMembersTest {
     }
 
     private static ProxySystem system(String name) {
-        return ProxySystem.named(name, ProxyMembersTest.class.getClassLoader()).orElseThrow();
+        return Proxies.all(ProxyMembersTest.class.getClassLoader()).get(name);
     }
 
     private Configuration configuration(String system, String balancer, String more) {

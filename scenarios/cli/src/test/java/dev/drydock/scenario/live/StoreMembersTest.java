@@ -13,8 +13,9 @@ import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.SystemPart;
-import dev.drydock.live.system.RealSystem;
+import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
+import dev.drydock.sim.random.RandomStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ class StoreMembersTest {
 
     private static List<String> command(RunPlan plan) throws IOException {
         SystemPart part = (SystemPart) plan.members().get(1).part();
-        return RealSystem.of(part.system()).command(part, Path.of("/programs"));
+        return Systems.of(part.system()).command(part, Path.of("/programs"));
     }
 
     @Test
@@ -87,6 +88,18 @@ class StoreMembersTest {
             String json = Plans.json().writerFor(ProcessPart.class).writeValueAsString(member.part());
             assertThat(Plans.json().readValue(json, ProcessPart.class)).isEqualTo(member.part());
         }
+    }
+
+    @Test
+    void onlyARealSystemCanCountTicks() {
+        String like = "nodes: { like: etcd, group: { protocol: raft, count: 3 } }";
+        GroupMembers own = new GroupMembers(
+                LiveTrialPlans.spec(like).cluster().orElseThrow(), Member.Limits.NONE, false, new RandomStream(1));
+        List<ProcessAddress> at =
+                IntStream.rangeClosed(1, 3).mapToObj(this::addresses).toList();
+
+        assertThatThrownBy(() -> own.at(at, null)).hasMessageContaining("neither count ticks");
+        assertThat(planned("etcd", Map.of(), true, like).members()).hasSize(3);
     }
 
     @Test
