@@ -22,9 +22,9 @@ heading() {
   jq -nr "$formats"' $ARGS.positional | heading' --args "$@"
 }
 
-# program CLASS ARGUMENT...: runs a program of the benchmarks, with the collector of the drydock command.
+# program CLASS ARGUMENT...: runs a program of the benchmarks, with the collector of the drydock command, and the option in "pages".
 program() {
-  "$JAVA_HOME/bin/java" -Xmx4g -XX:+UseParallelGC -XX:MaxNewSize=170m -cp "$jar" "dev.drydock.bench.$1" "${@:2}"
+  "$JAVA_HOME/bin/java" -Xmx4g -XX:+UseParallelGC -XX:MaxNewSize=170m ${pages:+"$pages"} -cp "$jar" "dev.drydock.bench.$1" "${@:2}"
 }
 
 # printed COMMAND...: shows the output of a command as it is.

@@ -109,6 +109,7 @@ search_row() {
 }
 
 table_explore() {
+  local pages=-XX:+UseTransparentHugePages
   heading search states seconds 'thousand states a second' 'bytes a state'
   program search.SearchSpeed two-phase-commit members=9 | search_row 'two-phase commit, 9 members'
   (

@@ -107,18 +107,24 @@ if [ -n "$drydock_terminal" ] && [ -z "$drydock_columns" ]; then
 fi
 [ ! -t 0 ] || drydock_terminal=$drydock_terminal,in
 
+# Huge pages save page faults in a fresh heap, and time in large tables. Java knows this option only on Linux, which needs it only in the
+# mode "madvise".
+drydock_huge_pages() {
+  if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
+    echo -XX:+UseTransparentHugePages
+  fi
+}
+
 # Short commands are over before the better compiler pays for itself, and before a collector's threads do. With its usual settings it
 # would take a third of a usual run, so it gets only the hottest methods, and inlines less.
 drydock_kind='-XX:TieredStopAtLevel=4 -XX:+UseParallelGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9
   -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000'
 case "$* " in
-  'run '* | 'compare '* | 'replay '* | 'view '* | 'explore '* | 'check '*--timeout*) ;;
+  'run '* | 'compare '* | 'replay '* | 'view '* | 'check '*--timeout*) ;;
+  'explore '*) drydock_kind="-XX:TieredStopAtLevel=4 -XX:+UseParallelGC $(drydock_huge_pages)" ;;
   'check '*)
     drydock_kind='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=2000 -XX:-UsePerfData'
-    # Huge pages save page faults in a fresh heap. Java knows this option only on Linux, which needs it only in the mode "madvise".
-    if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
-      drydock_kind="$drydock_kind -XX:+UseTransparentHugePages"
-    fi
+    drydock_kind="$drydock_kind $(drydock_huge_pages)"
     ;;
   *) drydock_kind='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
 esac

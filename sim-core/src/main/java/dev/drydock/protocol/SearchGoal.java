@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  *
  * @param name what holds in that state, such as {@code all commit}
  * @param holds gets the state of each node, n1 first, and the latest role that each has reported. Both are empty for a
- *     node that is down, and the lists are valid only during the call
+ *     node that is down, and the lists are valid only during the call. Several threads may call it at once
  * @param <S> the state of one node
  */
 public record SearchGoal<S>(String name, BiPredicate<List<Optional<S>>, List<Optional<Role>>> holds) {

@@ -39,6 +39,10 @@ final class Assessment {
     }
 
     Exploration of(Exploration.End end, Findings findings, int renamings) {
+        if (findings.violations.isEmpty()) {
+            findings.inEnding.ifPresent(
+                    found -> findings.violations.put(found.failure().law(), found));
+        }
         List<Verdict> laws = new ArrayList<>();
         Stream.concat(invariants.stream(), Group.CLIENT_LAWS.stream())
                 .forEach(law -> laws.add(verdict(law, end, findings)));
@@ -76,7 +80,10 @@ final class Assessment {
             return Verdict.notChecked(law, "the search was not complete");
         }
         return law.equals(Exploration.PROGRESS)
-                ? Verdict.held(law, new Evidence(findings.endings, "ending"), "a new write is acknowledged in %s")
+                ? Verdict.held(
+                        law,
+                        new Evidence(findings.endings, "ending"),
+                        "a new write follows all acknowledged ones in %s")
                 : Verdict.held(law, new Evidence(findings.progress.states(), "state"), "it holds in %s");
     }
 

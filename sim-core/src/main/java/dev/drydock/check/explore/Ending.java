@@ -6,17 +6,27 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Role;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Looks for a fair ending of a state that makes progress. All messages in flight are lost, and then nothing fails any
  * more: every later message arrives, every write finishes, timers fire in a quiet network, and a client keeps trying a
- * new write. A state with messages needs no ending of its own, because the states that they lead to have theirs.
+ * new write, which must take effect after all that were acknowledged. A state with messages needs no ending of its own, because the states that they lead to have theirs.
  *
  * <p>This is the quick attempt, on numbered states and without clocks.
  */
 final class Ending<S> {
     /** The write, by a client that the search does not have. */
     static final ClientRequest WRITE = new ClientRequest(new RequestId(1_000, 1), Word.write("last"));
+
+    /** How an ending turns out. */
+    enum Outcome {
+        PROGRESS,
+        STUCK,
+        /** The protocol throws an exception, or the new write takes the place of an acknowledged one. */
+        FAULT
+    }
 
     private static final int ROUNDS = 40;
     private static final int MAX_STEPS = 2_000;
@@ -26,9 +36,15 @@ final class Ending<S> {
     private final int write;
     private final int[] group;
     private final int[] queue = new int[MAX_STEPS / 2];
+    /** For each step, the index of its node. */
+    private final int[] actors = new int[MAX_STEPS];
+
+    private final Transition<?>[] taken = new Transition<?>[MAX_STEPS];
     private int queued;
     private int steps;
-    private boolean progressed;
+    private int acknowledged;
+    /** Null while it goes on. */
+    private Outcome outcome;
 
     /** Takes states from the table of the search, and their steps from another. */
     Ending(Nodes<S, ?> searched, Nodes<S, ?> nodes, int size) {
@@ -38,12 +54,13 @@ final class Ending<S> {
         group = new int[size];
     }
 
-    /** Returns true if it finds an ending with progress for the nodes of a state. */
-    boolean progresses(int[] numbers, int start) {
+    /** Tries an ending for the nodes of a state, in which this number of writes must survive. */
+    Outcome run(int[] numbers, int start, int writes) {
         Arrays.setAll(group, at -> nodes.adopt(searched.node(numbers[start + Moves.NODES + at])).id);
         queued = 0;
         steps = 0;
-        progressed = false;
+        acknowledged = writes;
+        outcome = null;
         Dice dice = new Dice(0);
         for (int round = 0; round < ROUNDS && goesOn(); round++) {
             settle();
@@ -59,11 +76,19 @@ final class Ending<S> {
                 }
             }
         }
-        return progressed;
+        return outcome == null ? Outcome.STUCK : outcome;
+    }
+
+    /** Returns the steps of the last run. */
+    List<Replay.Move> moves() {
+        return IntStream.range(0, steps)
+                .mapToObj(step -> new Replay.Move(
+                        actors[step] + 1, nodes.stimulus(taken[step].stimulus), taken[step].does(NodeStep.READS_CLOCK)))
+                .toList();
     }
 
     private boolean goesOn() {
-        return !progressed && steps < MAX_STEPS;
+        return outcome == null && steps < MAX_STEPS;
     }
 
     /** Returns the index of a node that claims to lead, if there is one; each in turn. */
@@ -98,13 +123,17 @@ final class Ending<S> {
         }
         Transition<S> step = nodes.step(nodes.node(group[at]), stimulus);
         group[at] = step.to;
-        progressed = step.does(Transition.PROGRESSES);
-        steps++;
-        if (step.thrown != null || queued + step.sent.length > queue.length) {
-            steps = MAX_STEPS;
-            return;
+        actors[steps] = at;
+        taken[steps++] = step;
+        if (step.thrown != null) {
+            outcome = Outcome.FAULT;
+        } else if (step.does(Transition.PROGRESSES)) {
+            outcome = step.acknowledged > acknowledged ? Outcome.PROGRESS : Outcome.FAULT;
+        } else if (queued + step.sent.length > queue.length) {
+            outcome = Outcome.STUCK;
+        } else {
+            System.arraycopy(step.sent, 0, queue, queued, step.sent.length);
+            queued += step.sent.length;
         }
-        System.arraycopy(step.sent, 0, queue, queued, step.sent.length);
-        queued += step.sent.length;
     }
 }

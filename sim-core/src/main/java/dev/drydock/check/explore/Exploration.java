@@ -58,8 +58,10 @@ public record Exploration(
      * @param steps number of steps that break it; a crash with its restart is one step, and so is a duplicate's arrival
      * @param readsClock whether a node reads its clock on the way. Clocks stand still in the search while timers fire, so
      *     a protocol that relies on them may be right all the same
+     * @param inEnding whether it was found while progress was checked. Then it can exceed the bounds, and its steps are
+     *     {@linkplain Failure#steps those of its script}
      */
-    public record Violation(Failure failure, int steps, boolean readsClock) {}
+    public record Violation(Failure failure, int steps, boolean readsClock, boolean inEnding) {}
 
     /** The events that lead to a state, from a group whose nodes are all down. */
     public record Way(int steps, List<Event> events) {}
@@ -67,9 +69,9 @@ public record Exploration(
     /** A goal, with the shortest way to it if it was reached. */
     public record Goal(String name, Optional<Way> way) {}
 
-    /** Returns true if no shorter schedule breaks a law. That is so unless the search was stopped before it knew. */
+    /** Returns true if no shorter schedule within the bounds breaks a law, which a stopped search may not know. */
     public boolean isShortest(Violation violation) {
-        return violation.steps() <= progress.depth() + 1;
+        return violation.steps() <= progress.depth() + 1 || progress.waiting() == 0;
     }
 
     /** Returns the goals that were not reached. */

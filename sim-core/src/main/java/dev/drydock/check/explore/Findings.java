@@ -3,6 +3,7 @@ package dev.drydock.check.explore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What a search has found so far. It stays when the search's tables are given up because memory is full. */
@@ -19,6 +20,8 @@ final class Findings {
     List<String> idleLaws = List.of();
     /** The shortest failure of each law, the very shortest first. */
     final Map<String, Exploration.Violation> violations = new LinkedHashMap<>();
+    /** The first failure in an {@link Ending}. One within the bounds takes its place. */
+    Optional<Exploration.Violation> inEnding = Optional.empty();
     /** By the index of a goal, the shortest way to it. */
     final Map<Integer, Exploration.Way> reached = new TreeMap<>();
 }

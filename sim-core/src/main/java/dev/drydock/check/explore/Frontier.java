@@ -6,6 +6,7 @@ import java.util.Deque;
 /** The states of one pass: fingerprints and paths of all, and those that wait to be expanded in full. */
 final class Frontier {
     private static final int BLOCK = 256;
+    private static final int MAX_SPARE = 256;
 
     final Seen seen = new Seen();
     final Paths paths = new Paths();
@@ -13,7 +14,9 @@ final class Frontier {
     /** No block has states of two depths. */
     private final Deque<States> blocks = new ArrayDeque<>();
     /** The latest states, which do not fill a block yet. */
-    private final States open = new States();
+    private States open = new States();
+    /** Blocks that have been expanded. New ones would live long enough for the garbage collector to copy them. */
+    private final Deque<States> spare = new ArrayDeque<>();
 
     private long taken;
 
@@ -33,8 +36,9 @@ final class Frontier {
     /** Lets the next state begin a block. */
     void endLevel() {
         if (open.size() > 0) {
-            blocks.addLast(open.packed(paths.size() - open.size()));
-            open.clear();
+            open.first = paths.size() - open.size();
+            blocks.addLast(open);
+            open = spare.isEmpty() ? open.alike() : spare.pop();
         }
     }
 
@@ -45,6 +49,14 @@ final class Frontier {
     States take() {
         taken += blocks.getFirst().size();
         return blocks.removeFirst();
+    }
+
+    /** Takes back a block that is no longer needed. */
+    void release(States block) {
+        if (spare.size() < MAX_SPARE) {
+            block.clear();
+            spare.push(block);
+        }
     }
 
     long waiting() {

@@ -11,6 +11,8 @@ final class Laws<S> {
     /** The memory of each observer. */
     private static final class Joint extends Numbered {
         private final int[] parts;
+        /** The place of the last write that was acknowledged. The laws of clients remember it, so it has only one value. */
+        private int acknowledged;
 
         Joint(List<Integer> parts) {
             this.parts = parts.stream().mapToInt(Integer::intValue).toArray();
@@ -88,7 +90,19 @@ final class Laws<S> {
                 }
             }
         }
-        return Arrays.equals(parts, before) ? memory : joint(parts);
+        if (Arrays.equals(parts, before)) {
+            return memory;
+        }
+        synchronized (nodes.lock) {
+            int after = joint(parts);
+            joints.get(after).acknowledged = Math.max(acknowledged(memory), step.acknowledged);
+            return after;
+        }
+    }
+
+    /** Returns the number of writes that must survive, given a memory that {@link #after} has returned. */
+    int acknowledged(int memory) {
+        return joints.get(memory).acknowledged;
     }
 
     private int after(int place, int memory, Transition<S> step) {

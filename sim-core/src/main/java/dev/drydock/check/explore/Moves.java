@@ -54,6 +54,10 @@ final class Moves<S> {
     int[] next = new int[64];
 
     int length;
+    /** The sum of {@link Prints#ofNode} over that state. */
+    long nodesPrint;
+    /** The sum of {@link Prints#ofMessage} over that state. */
+    long messagesPrint;
     /** The deeds of all moves so far, including {@link Transition#BEYOND} of those that were left out. */
     int deeds;
 
@@ -73,6 +77,8 @@ final class Moves<S> {
     private final Node<S>[] group;
 
     private int stateLength;
+    private long stateNodesPrint;
+    private long stateMessagesPrint;
     private long counts;
     private Visitor visitor;
 
@@ -94,8 +100,11 @@ final class Moves<S> {
                 IntStream.rangeClosed(1, size).mapToObj(nodes::boot).toList();
         length = NODES + size;
         next[MEMORY] = laws.begin(boots);
+        nodesPrint = 0;
+        messagesPrint = 0;
         for (int place = 0; place < size; place++) {
             next[NODES + place] = boots.get(place).to;
+            nodesPrint += Prints.ofNode(boots.get(place).to);
             deeds |= boots.get(place).deeds;
             send(boots.get(place));
         }
@@ -110,8 +119,14 @@ final class Moves<S> {
         counts = ((long) state[COUNTS] << 32) | (state[COUNTS + 1] & 0xffffffffL);
         visitor = each;
         number = 0;
+        stateNodesPrint = 0;
+        stateMessagesPrint = 0;
         for (int place = 0; place < size; place++) {
             group[place] = nodes.node(state[NODES + place]);
+            stateNodesPrint += Prints.ofNode(state[NODES + place]);
+        }
+        for (int place = NODES + size; place < count; place++) {
+            stateMessagesPrint += Prints.ofMessage(state[place]);
         }
         for (int place = NODES + size; place < count; place++) {
             if (lasting || isFirst(place)) {
@@ -194,12 +209,15 @@ final class Moves<S> {
         next = stateLength > next.length ? new int[2 * stateLength] : next;
         System.arraycopy(state, 0, next, 0, stateLength);
         length = stateLength;
+        nodesPrint = stateNodesPrint;
+        messagesPrint = stateMessagesPrint;
         if (removed >= 0) {
+            messagesPrint -= Prints.ofMessage(state[removed]);
             length--;
             System.arraycopy(state, removed + 1, next, removed, length - removed);
         }
         next[MEMORY] = laws.after(state[MEMORY], step);
-        next[NODES + at - 1] = step.to;
+        advance(NODES + at - 1, step);
         int old = length;
         send(step);
         if (kind != FREE && limits[kind] != SearchBounds.ANY) {
@@ -213,6 +231,11 @@ final class Moves<S> {
         number++;
     }
 
+    private void advance(int place, Transition<S> own) {
+        next[place] = own.to;
+        nodesPrint += Prints.ofNode(own.to) - Prints.ofNode(own.from);
+    }
+
     /** Takes out what can no longer matter, of the messages to a node and those from a place on. */
     private void prune(int at, int from) {
         int kept = NODES + size;
@@ -221,6 +244,8 @@ final class Moves<S> {
             if ((to != at && place < from)
                     || !pruning.removes(nodes.step(nodes.node(next[NODES + to - 1]), next[place]))) {
                 next[kept++] = next[place];
+            } else {
+                messagesPrint -= Prints.ofMessage(next[place]);
             }
         }
         length = kept;
@@ -233,6 +258,7 @@ final class Moves<S> {
         for (int message : sender.sent) {
             if (!lasting || !isInFlight(message)) {
                 next[length++] = message;
+                messagesPrint += Prints.ofMessage(message);
             }
         }
     }
@@ -253,7 +279,7 @@ final class Moves<S> {
         if (crashed && !allows(all, CRASHES) && !allows(all, CORRUPTIONS)) {
             for (int place = NODES; place < NODES + size; place++) {
                 Transition<S> forgetting = nodes.step(nodes.node(next[place]), nodes.forgetJournal.id);
-                next[place] = forgetting.to;
+                advance(place, forgetting);
                 if (pruning != null) {
                     pruning.taken(forgetting);
                 }

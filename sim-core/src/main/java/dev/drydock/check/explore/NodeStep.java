@@ -22,7 +22,9 @@ import dev.drydock.protocol.Start;
 import dev.drydock.protocol.TimerName;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -44,8 +46,8 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
 
     final List<Envelope<?>> sent = new ArrayList<>();
     final List<Sight<S>> sights = new ArrayList<>();
-    /** The requests that it has answered with a result. */
-    final List<RequestId> answered = new ArrayList<>();
+    /** The writes that it has acknowledged, each with its place among all writes, from 1. */
+    final Map<RequestId, Integer> acknowledged = new LinkedHashMap<>();
 
     int deeds;
     /** The highest term that it has reported. */
@@ -238,7 +240,9 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
             case NodeValue.Follow(Input<?> input) -> ready.add(input);
             case NodeValue.Answer(ClientRequest request, int seen) -> {
                 deeds |= request.command().readOnly() ? ANSWERS_READ : ACKNOWLEDGES_WRITE;
-                answered.add(request.id());
+                if (!request.command().readOnly()) {
+                    acknowledged.put(request.id(), seen);
+                }
                 sights.add(new Sight.OfClients<>(laws -> laws.answered(request, seen)));
             }
         }

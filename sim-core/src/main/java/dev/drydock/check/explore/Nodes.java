@@ -210,7 +210,7 @@ final class Nodes<S, M extends Message> {
             term = Math.max(step.term, value.isUp() ? provider.term(value.state()) : 0);
         } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             String name = thrown.getClass().getSimpleName();
-            return new Transition<>(id, stimulus.id, node.id, node.id, NOTHING, 0, List.of(), name);
+            return new Transition<>(id, stimulus.id, node.id, node.id, NOTHING, 0, 0, List.of(), name);
         }
         Node<S> after = intern(value);
         if (checks) {
@@ -229,7 +229,8 @@ final class Nodes<S, M extends Message> {
                 | (idle && stimulus.cause != Stimulus.Plain.RESTART ? Transition.IDLE : 0)
                 | (term > bounds.get(Bound.TERMS) ? Transition.BEYOND : 0)
                 | (term > 0 ? Transition.HAS_TERM : 0)
-                | (step.answered.contains(Ending.WRITE.id()) ? Transition.PROGRESSES : 0);
+                | (step.acknowledged.containsKey(Ending.WRITE.id()) ? Transition.PROGRESSES : 0);
+        int last = step.acknowledged.values().stream().reduce(0, Math::max);
         return new Transition<>(
                 id,
                 stimulus.id,
@@ -237,6 +238,7 @@ final class Nodes<S, M extends Message> {
                 after.id,
                 sent.length == 0 ? NOTHING : sent,
                 deeds,
+                step.acknowledged.getOrDefault(Ending.WRITE.id(), last),
                 (deeds & Transition.IDLE) != 0 || !hasLaws ? List.of() : List.copyOf(step.sights),
                 null);
     }

@@ -23,21 +23,27 @@ final class Prints {
         sums = new long[nodes.symmetry.size()];
     }
 
-    long of(int[] state, int length) {
+    static long ofNode(int node) {
+        return Seen.mix(NODE | node);
+    }
+
+    static long ofMessage(int message) {
+        return Seen.mix(MESSAGE | message);
+    }
+
+    /** Returns the fingerprint of the state after the current move. */
+    long of(Moves<?> moves) {
+        int[] state = moves.next;
         long counts = Seen.mix(Seen.mix(((long) state[1] << 32) ^ (state[2] & 0xffffffffL)));
         if (sums.length == 1) {
-            long sum = 0;
-            for (int place = Moves.NODES; place < Moves.NODES + size; place++) {
-                sum += Seen.mix(NODE | state[place]);
-            }
-            ofNodes = sum;
-            return sum + rest(state, length, 0) + counts;
+            ofNodes = moves.nodesPrint;
+            return ofNodes + moves.messagesPrint + Seen.mix(MEMORY | state[Moves.MEMORY]) + counts;
         }
         Arrays.fill(sums, 0);
         for (int place = Moves.NODES; place < Moves.NODES + size; place++) {
             int[] images = nodes.node(state[place]).images;
             for (int renaming = 0; renaming < sums.length; renaming++) {
-                sums[renaming] += Seen.mix(NODE | images[renaming]);
+                sums[renaming] += ofNode(images[renaming]);
             }
         }
         long least = Long.MAX_VALUE;
@@ -47,7 +53,7 @@ final class Prints {
         long rest = Long.MAX_VALUE;
         for (int renaming = 0; renaming < sums.length; renaming++) {
             if (sums[renaming] == least) {
-                rest = Math.min(rest, rest(state, length, renaming));
+                rest = Math.min(rest, rest(state, moves.length, renaming));
             }
         }
         // A minimum is not spread evenly.
@@ -58,7 +64,7 @@ final class Prints {
     private long rest(int[] state, int length, int renaming) {
         long sum = Seen.mix(MEMORY | laws.image(state[Moves.MEMORY], renaming));
         for (int place = Moves.NODES + size; place < length; place++) {
-            sum += Seen.mix(MESSAGE | (renaming == 0 ? state[place] : nodes.stimulus(state[place]).images[renaming]));
+            sum += ofMessage(renaming == 0 ? state[place] : nodes.stimulus(state[place]).images[renaming]);
         }
         return sum;
     }

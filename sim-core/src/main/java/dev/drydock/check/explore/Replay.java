@@ -7,6 +7,7 @@ import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.PlainGroups;
+import dev.drydock.check.schedule.Reducer;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Invariant;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Turns moves into events, and performs them in a {@link Group}. So whatever the search reports has also happened
@@ -31,7 +33,8 @@ final class Replay<S, M extends Message> {
     /** Endings are beyond the steps that {@link Purity} checks, so one that fails is repeated. */
     private static final int REPETITIONS = 5;
 
-    private record Move(int node, Stimulus stimulus, boolean readsClock) {}
+    /** A step of the node with this number. */
+    record Move(int node, Stimulus stimulus, boolean readsClock) {}
 
     private final Explorer<S, M> task;
     private final Set<String> searched = new HashSet<>();
@@ -56,21 +59,49 @@ final class Replay<S, M extends Message> {
     Exploration.Violation violation(String law, List<Integer> numbers) {
         List<Move> way = moves(numbers, 0);
         List<Event> events = new ArrayList<>();
-        Group<S, M> group = group();
-        List<String> broken = new ArrayList<>();
-        try {
-            perform(way, group, events);
-        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-            broken.add(thrown.getClass().getSimpleName() + ": " + thrown.getMessage());
-        }
-        broken.addAll(group.violations());
-        String violation = broken.stream()
+        String violation = brokenBy(group -> perform(way, group, events)).stream()
                 .filter(each -> each.startsWith(law + ":"))
                 .findFirst()
                 .orElseThrow(() -> new InputException("this protocol cannot be searched: a schedule broke " + law
                         + ", but not when it was repeated; the protocol and its laws must be deterministic, states must"
                         + " be immutable, and a law must keep its memory in fields that are not transient"));
         return violation(law, violation, way, events);
+    }
+
+    /** Returns the violation by these moves and the moves of their {@link Ending}, reduced in a group of the same size. */
+    Exploration.Violation inEnding(List<Integer> numbers, List<Move> ending) {
+        List<Move> way = moves(numbers, 0);
+        List<Event> events = new ArrayList<>();
+        String law = brokenBy(group -> {
+                    perform(way, group, events);
+                    perform(new Event.DropAll(), group, events);
+                    for (int place = 0; place < ending.size() && group.isSound(); place++) {
+                        perform(ending.get(place), group, events);
+                    }
+                })
+                .stream()
+                .findFirst()
+                .map(Reducer::lawOf)
+                .orElseThrow(() -> Purity.refusal("it failed while its progress was checked, but not when the schedule"
+                        + " was repeated; use no clock, no random numbers and no field of the protocol that changes"));
+        Failure failure = new Reducer((members, spares) -> group(), law)
+                .reduce(task.bounds.get(Bound.MEMBERS), task.bounds.get(Bound.SPARES), events)
+                .failure();
+        boolean readsClock = Stream.concat(way.stream(), ending.stream()).anyMatch(Move::readsClock);
+        return new Exploration.Violation(failure, failure.steps(), readsClock, true);
+    }
+
+    /** Returns the exception that a schedule throws in a new group, and the violations. */
+    private List<String> brokenBy(Consumer<Group<S, M>> schedule) {
+        Group<S, M> group = group();
+        List<String> broken = new ArrayList<>();
+        try {
+            schedule.accept(group);
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
+            broken.add(Reducer.lawOf(thrown) + ": " + thrown.getMessage());
+        }
+        broken.addAll(group.violations());
+        return broken;
     }
 
     /**
@@ -103,7 +134,7 @@ final class Replay<S, M extends Message> {
 
     private Exploration.Violation violation(String law, String text, List<Move> way, List<Event> events) {
         Failure failure = new Failure(law, text, task.bounds.get(Bound.MEMBERS), task.bounds.get(Bound.SPARES), events);
-        return new Exploration.Violation(failure, way.size(), way.stream().anyMatch(Move::readsClock));
+        return new Exploration.Violation(failure, way.size(), way.stream().anyMatch(Move::readsClock), false);
     }
 
     private List<Move> moves(List<Integer> numbers, int renaming) {
@@ -138,28 +169,28 @@ final class Replay<S, M extends Message> {
         }
         happen.accept(new Action.StartAll());
         for (int place = 0; place < way.size(); place++) {
-            int node = way.get(place).node();
-            switch (way.get(place).stimulus.cause) {
-                case Stimulus.Arrival(Envelope<?> envelope) -> {
-                    if (isNeededAgain(way.subList(place, way.size()), group, envelope)) {
-                        happen.accept(on(Action.Fate.DUPLICATE, envelope, group));
-                    }
-                    happen.accept(on(Action.Fate.DELIVER, envelope, group));
-                }
-                case Stimulus.Timeout(TimerName timer) -> happen.accept(new Action.Timeout(node, timer));
-                case Stimulus.Request(ClientRequest request) -> happen.accept(new Action.Ask(node, request));
-                case Stimulus.Corruption(int kept) ->
-                    List.of(new Action.Crash(node), new Event.Corrupt(node, kept), new Action.Start(node))
-                            .forEach(happen);
-                case Stimulus.Plain plain -> {
-                    if (plain == Stimulus.Plain.SYNC) {
-                        happen.accept(new Action.Sync(node));
-                    } else {
-                        List.of(new Action.Crash(node), new Action.Start(node)).forEach(happen);
-                    }
-                }
+            if (way.get(place).stimulus.cause instanceof Stimulus.Arrival(Envelope<?> envelope)
+                    && isNeededAgain(way.subList(place, way.size()), group, envelope)) {
+                happen.accept(on(Action.Fate.DUPLICATE, envelope, group));
             }
+            perform(way.get(place), group, events);
         }
+    }
+
+    private static void perform(Move move, Group<?, ?> group, List<Event> events) {
+        int node = move.node();
+        List<Event> own = switch (move.stimulus.cause) {
+            case Stimulus.Arrival(Envelope<?> envelope) -> List.of(on(Action.Fate.DELIVER, envelope, group));
+            case Stimulus.Timeout(TimerName timer) -> List.of(new Action.Timeout(node, timer));
+            case Stimulus.Request(ClientRequest request) -> List.of(new Action.Ask(node, request));
+            case Stimulus.Corruption(int kept) ->
+                List.of(new Action.Crash(node), new Event.Corrupt(node, kept), new Action.Start(node));
+            case Stimulus.Plain plain ->
+                plain == Stimulus.Plain.SYNC
+                        ? List.of(new Action.Sync(node))
+                        : List.of(new Action.Crash(node), new Action.Start(node));
+        };
+        own.forEach(event -> perform(event, group, events));
     }
 
     /** Keeps an event unless it does nothing, such as the crash of a node that has halted. */

@@ -22,19 +22,23 @@ final class Search<S, M extends Message> implements AutoCloseable {
     private static final int SHORTEST_PASS = 20_000;
 
     private final Explorer<S, M> task;
+    private final int size;
     private final Findings findings;
     private final Nodes<S, M> nodes;
     private final Laws<S> laws;
     private final Pruning<S> pruning;
     private final Workers<S> workers;
     private final Replay<S, M> replay;
-    private final Combinations<S, M> combinations;
+    private final Combinations combinations = new Combinations();
+    private final Endings<S, M> endings;
+    private final Goals<S> goals;
     private final List<Worker.Found> found =
             Stream.generate(Worker.Found::new).limit(BLOCKS_IN_BATCH).toList();
 
     // Of the current pass.
     private Frontier frontier;
     private long steps;
+    private boolean needsCombinations;
     private final Set<String> broken = new HashSet<>();
 
     /** The most states that a pass has had. */
@@ -45,17 +49,18 @@ final class Search<S, M extends Message> implements AutoCloseable {
     Search(Explorer<S, M> task, List<Observer<S>> observers, Symmetry symmetry, Findings findings) {
         this.task = task;
         this.findings = findings;
+        size = task.bounds.nodes();
         nodes = new Nodes<>(task.provider, task.protocol, task.bounds, symmetry);
         laws = new Laws<>(observers, nodes);
         pruning = new Pruning<>(nodes);
         Requests requests = new Requests(nodes, task.bounds);
         Supplier<Moves<S>> moves = () -> new Moves<>(nodes, laws, requests, pruning, task.bounds);
-        workers = new Workers<>(Stream.generate(
-                        () -> new Worker<>(moves.get(), new Prints(nodes, laws, task.bounds.nodes())))
+        workers = new Workers<>(Stream.generate(() -> new Worker<>(moves.get(), new Prints(nodes, laws, size)))
                 .limit(task.threads)
                 .toList());
         replay = new Replay<>(task, observers, nodes, moves.get());
-        combinations = new Combinations<>(task, nodes, workers, replay, findings);
+        endings = new Endings<>(task, nodes, laws, workers, replay, findings);
+        goals = new Goals<>(task.goals, nodes, size, workers, replay, findings);
     }
 
     /** Searches until something ends it, and returns what that was. */
@@ -70,7 +75,7 @@ final class Search<S, M extends Message> implements AutoCloseable {
             largest = 0;
             count();
         }
-        return findings.violations.isEmpty() ? end.get() : Exploration.End.VIOLATION;
+        return findings.violations.isEmpty() && findings.inEnding.isEmpty() ? end.get() : Exploration.End.VIOLATION;
     }
 
     /** Searches from the first state on. Returns nothing if that must be repeated. */
@@ -80,7 +85,7 @@ final class Search<S, M extends Message> implements AutoCloseable {
             frontier.endLevel();
             boolean exact = pruning.check();
             boolean isOver = frontier.blocks() == 0 || hasFailed();
-            if (isOver || depth == task.bounds.get(Bound.DEPTH)) {
+            if (isOver || depth >= maxDepth()) {
                 // A failure that was found before the first doubt is the shortest.
                 boolean isFinal = exact || (checked >= depth && (hasFailed() || !isOver));
                 return Optional.of(isOver ? Exploration.End.COMPLETE : Exploration.End.DEPTH)
@@ -105,6 +110,16 @@ final class Search<S, M extends Message> implements AutoCloseable {
         }
     }
 
+    /** After a failure in an ending, the search looks only for one that is at most as long. */
+    private int maxDepth() {
+        return Math.min(
+                task.bounds.get(Bound.DEPTH),
+                findings.inEnding
+                        .filter(any -> !task.keepsGoing)
+                        .map(Exploration.Violation::steps)
+                        .orElse(Integer.MAX_VALUE));
+    }
+
     private boolean hasFailed() {
         return !broken.isEmpty() && !task.keepsGoing;
     }
@@ -112,8 +127,10 @@ final class Search<S, M extends Message> implements AutoCloseable {
     private void begin() {
         frontier = new Frontier();
         steps = 0;
+        needsCombinations = true;
         broken.clear();
         combinations.beginAgain();
+        goals.beginAgain();
         Worker<S> worker = workers.own();
         Moves<S> moves = worker.moves;
         moves.begin();
@@ -121,14 +138,15 @@ final class Search<S, M extends Message> implements AutoCloseable {
         if (moves.next[Moves.MEMORY] < 0) {
             fail(replay.violation(laws.name(moves.next[Moves.MEMORY]), List.of()));
         } else {
-            add(moves.next, 0, moves.length, worker.prints.of(moves.next, moves.length), worker.prints.ofNodes, 0);
+            add(moves.next, 0, moves.length, worker.prints.of(moves), worker.prints.ofNodes, 0);
             endBatch();
         }
     }
 
     private void expand(int blocks) {
         List<States> batch = Stream.generate(frontier::take).limit(blocks).toList();
-        workers.run(blocks, (worker, block) -> worker.expand(batch.get(block), frontier.seen, found.get(block)));
+        workers.run(blocks, (worker, block) -> worker.expand(batch.get(block), found.get(block)));
+        batch.forEach(frontier::release);
         laws.checkSeparate();
         for (Worker.Found successors : found.subList(0, blocks)) {
             for (Worker.Breach breach : successors.breaches) {
@@ -141,6 +159,7 @@ final class Search<S, M extends Message> implements AutoCloseable {
             }
             States states = successors.states;
             long[] details = successors.details;
+            frontier.seen.fetch(details, 3, states.size());
             for (int state = 0, place = 0; state < states.size(); state++, place += 3) {
                 int start = states.start(state);
                 add(
@@ -170,15 +189,20 @@ final class Search<S, M extends Message> implements AutoCloseable {
     }
 
     private void add(int[] numbers, int start, int length, long print, long ofNodes, long origin) {
-        if (frontier.add(numbers, start, length, print, (int) (origin >>> 32), (int) origin)) {
-            combinations.add(numbers, start, ofNodes, frontier.paths.size() - 1);
+        if (frontier.add(numbers, start, length, print, (int) (origin >>> 32), (int) origin) && needsCombinations) {
+            long key = ofNodes + laws.acknowledged(numbers[start + Moves.MEMORY]);
+            combinations.add(numbers, start, Moves.NODES + size, key, frontier.paths.size() - 1);
         }
     }
 
     private void endBatch() {
-        combinations
-                .check(frontier.paths, task.bounds.has(Switch.PROGRESS) && isWanted(Exploration.PROGRESS))
-                .ifPresent(this::fail);
+        boolean checksProgress = task.bounds.has(Switch.PROGRESS);
+        goals.check(combinations, frontier.paths);
+        if (checksProgress && isWanted(Exploration.PROGRESS)) {
+            endings.check(combinations, frontier.paths).ifPresent(this::fail);
+        }
+        combinations.clear();
+        needsCombinations = checksProgress || !goals.areReached();
         count();
     }
 
@@ -186,7 +210,7 @@ final class Search<S, M extends Message> implements AutoCloseable {
         findings.progress = new Progress(Math.max(largest, frontier.paths.size()), frontier.waiting(), steps, checked);
         findings.idleLaws = laws.idle();
         findings.nodeStates = nodes.size();
-        findings.rememberedBytes = frontier.seen.bytes() + frontier.paths.bytes() + combinations.bytes();
+        findings.rememberedBytes = frontier.seen.bytes() + frontier.paths.bytes() + endings.bytes();
     }
 
     @Override

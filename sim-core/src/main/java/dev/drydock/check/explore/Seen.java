@@ -12,6 +12,9 @@ final class Seen {
     private final long[][] tables = new long[1 << TABLE_BITS][16];
     private final int[] sizes = new int[1 << TABLE_BITS];
 
+    /** Only keeps the compiler from removing the reads of {@link #fetch}. */
+    int fetched;
+
     /** Spreads a number over all bits: the last step of SplitMix64. */
     static long mix(long number) {
         long z = number + 0x9e3779b97f4a7c15L;
@@ -23,6 +26,23 @@ final class Seen {
     boolean contains(long print) {
         long[] table = tables[tableOf(print)];
         return table[slot(table, print)] != 0;
+    }
+
+    /**
+     * Brings the places of fingerprints into the processor's cache. Here the reads overlap; one by one, each would wait
+     * for memory.
+     *
+     * @param stride the distance from one fingerprint to the next in the array
+     */
+    void fetch(long[] prints, int stride, int count) {
+        long any = 0;
+        for (int place = 0; place < stride * count; place += stride) {
+            long[] table = tables[tableOf(prints[place])];
+            any ^= table[(int) prints[place] & (table.length - 1)];
+        }
+        if (any == 1) {
+            fetched++;
+        }
     }
 
     /** Adds a fingerprint, and returns true if it is new. */

@@ -5,27 +5,25 @@ import java.util.Arrays;
 /** A list of states of the group, packed one after the other. {@link Moves} says what the numbers of a state mean. */
 final class States {
     /** The number in {@link Paths} of the first state; the others follow it. */
-    final int first;
+    int first;
 
     int[] numbers;
     private int[] ends;
     private int size;
 
     States() {
-        this(0, new int[1 << 10], new int[1 << 6], 0);
+        this(1 << 10, 1 << 6);
     }
 
-    private States(int first, int[] numbers, int[] ends, int size) {
-        this.first = first;
-        this.numbers = numbers;
-        this.ends = ends;
-        this.size = size;
+    private States(int numbers, int states) {
+        this.numbers = new int[numbers];
+        ends = new int[states];
     }
 
     void add(int[] from, int start, int length) {
         int end = start(size) + length;
         if (end > numbers.length) {
-            numbers = Arrays.copyOf(numbers, Math.max(end, 2 * numbers.length));
+            numbers = Arrays.copyOf(numbers, end + end / 8);
         }
         if (size == ends.length) {
             ends = Arrays.copyOf(ends, 2 * size);
@@ -50,8 +48,8 @@ final class States {
         size = 0;
     }
 
-    /** Returns a copy without room for more, whose first state has this number. */
-    States packed(int firstNumber) {
-        return new States(firstNumber, Arrays.copyOf(numbers, start(size)), Arrays.copyOf(ends, size), size);
+    /** Returns an empty list with room for as much as this one holds. */
+    States alike() {
+        return new States(start(size), size);
     }
 }

@@ -26,6 +26,9 @@ final class Transition<S> {
     /** Bits such as {@link NodeStep#APPLIES}, and those of this class. */
     final int deeds;
 
+    /** The place of the last write that it acknowledges, or of that of an {@link Ending}; 0 if there is none. */
+    final int acknowledged;
+
     final List<Sight<S>> sights;
     /** The simple name of the exception that the protocol threw; otherwise null. */
     final String thrown;
@@ -37,13 +40,23 @@ final class Transition<S> {
     boolean matters;
     boolean kept;
 
-    Transition(int id, int stimulus, int from, int to, int[] sent, int deeds, List<Sight<S>> sights, String thrown) {
+    Transition(
+            int id,
+            int stimulus,
+            int from,
+            int to,
+            int[] sent,
+            int deeds,
+            int acknowledged,
+            List<Sight<S>> sights,
+            String thrown) {
         this.id = id;
         this.stimulus = stimulus;
         this.from = from;
         this.to = to;
         this.sent = sent;
         this.deeds = deeds;
+        this.acknowledged = acknowledged;
         this.sights = sights;
         this.thrown = thrown;
     }

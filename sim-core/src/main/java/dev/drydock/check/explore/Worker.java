@@ -35,13 +35,13 @@ final class Worker<S> {
         this.prints = prints;
     }
 
-    void expand(States block, Seen seen, Found found) {
+    void expand(States block, Found found) {
         found.states.clear();
         found.breaches.clear();
         found.steps = 0;
         Arrays.fill(recent, 0);
         moves.deeds = 0;
-        Moves.Visitor visitor = () -> keep(seen, found);
+        Moves.Visitor visitor = () -> keep(found);
         for (int state = 0; state < block.size(); state++) {
             parent = block.first + state;
             moves.visit(block.numbers, block.start(state), block.length(state), visitor);
@@ -49,22 +49,19 @@ final class Worker<S> {
         found.deeds = moves.deeds;
     }
 
-    private void keep(Seen seen, Found found) {
+    private void keep(Found found) {
         found.steps++;
         int memory = moves.next[Moves.MEMORY];
         if (memory < 0) {
             found.breaches.add(new Breach(parent, moves.number, memory));
             return;
         }
-        long print = prints.of(moves.next, moves.length);
+        long print = prints.of(moves);
         int slot = (int) print & (recent.length - 1);
         if (recent[slot] == print) {
             return;
         }
         recent[slot] = print;
-        if (seen.contains(print)) {
-            return;
-        }
         int place = 3 * found.states.size();
         if (place == found.details.length) {
             found.details = Arrays.copyOf(found.details, 2 * place);

@@ -40,6 +40,7 @@ public final class ClientLaws {
     private final Map<String, List<ClientRequest>> writers = new TreeMap<>();
 
     private final transient Consumer<String> violations;
+    private transient int answeredReads;
 
     /** Starts to watch a run, and reports each violation as a law and a sentence. */
     public ClientLaws(Consumer<String> violations) {
@@ -49,6 +50,11 @@ public final class ClientLaws {
     /** Number of acknowledged writes. */
     int acknowledgedWrites() {
         return acknowledgedWrites.size();
+    }
+
+    /** Number of answers to reads. */
+    int answeredReads() {
+        return answeredReads;
     }
 
     /** Whether a write of this client, or of one with a higher number, has been acknowledged. */
@@ -117,6 +123,7 @@ public final class ClientLaws {
     public void answered(ClientRequest request, int position) {
         int before = owed.getOrDefault(request.id(), 0);
         if (request.command().readOnly()) {
+            answeredReads++;
             if (position < before) {
                 violations.accept("Linearizable Reads: a read saw " + position + " commands, but " + before
                         + " had been acknowledged before");

@@ -44,7 +44,7 @@ public record Counterexample(String law, String violation, List<Action> actions)
             RandomSchedule schedule = new RandomSchedule(group, odds, seed);
             try {
                 schedule.run(events);
-            } catch (RuntimeException thrown) {
+            } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
                 return Optional.of(shrink(groups, schedule.actions(), Reducer.lawOf(thrown)));
             }
             return group.violations().stream()

@@ -61,6 +61,13 @@ public record Failure(String law, String violation, int members, int spares, Lis
         return List.copyOf(lines);
     }
 
+    /** Number of its events, without those that start all nodes or make disks slow. */
+    public int steps() {
+        return (int) events.stream()
+                .filter(event -> !(event instanceof Action.StartAll || event instanceof Action.SlowDisks))
+                .count();
+    }
+
     /** Whether the protocol threw an exception, which takes the place of the law. */
     public boolean isException() {
         return law.matches("\\S*(Exception|Error)");

@@ -154,6 +154,11 @@ public final class Group<S, M extends Message> {
         return laws().acknowledgedWrites();
     }
 
+    /** Number of answers to reads. */
+    public int answeredReads() {
+        return laws().answeredReads();
+    }
+
     /** The running node that reported leadership in the highest term. */
     public Optional<Integer> leader() {
         return nodes.stream()

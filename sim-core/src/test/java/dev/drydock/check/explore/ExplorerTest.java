@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.check.explore.Counters.Added;
 import dev.drydock.check.explore.Counters.Count;
+import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.InputException;
@@ -142,6 +143,56 @@ class ExplorerTest {
                 .endsWith("$ expect progress");
     }
 
+    /** One node, which acknowledges every write at once, stores nothing, and throws an exception at this write. */
+    private static Counters serving(int last) {
+        Protocol<Count, Added> protocol = new Counters.Plain() {
+            @Override
+            public Count step(Count state, Input<Added> input, Effects<Added> effects) {
+                if (!(input instanceof Input.Request<Added>(ClientRequest request))) {
+                    return state;
+                } else if (state.value() + 1 == last) {
+                    throw new AssertionError("too many");
+                }
+                effects.applyAndReply(state.value() + 1L, request);
+                return state.plus();
+            }
+        };
+        return new Counters(protocol, SAFE.laws());
+    }
+
+    private static final SearchBounds ONE_WRITE = BOUNDS.with(Bound.MEMBERS, 1).with(Bound.WRITES, 1);
+
+    @Test
+    void aLostWriteIsFoundAlthoughTheBoundsAllowNoLaterRequest() {
+        SearchBounds crash = ONE_WRITE.with(Bound.CRASHES, 1);
+        assertThat(Explorer.of(serving(9)).with(ONE_WRITE).run().status()).isEqualTo(Status.HELD);
+        assertThat(Explorer.of(serving(9))
+                        .with(crash.with(Switch.PROGRESS, false))
+                        .run()
+                        .violations())
+                .isEmpty();
+
+        Exploration result = Explorer.of(serving(9)).with(crash).run();
+        assertThat(result.status()).isEqualTo(Status.BROKEN);
+        assertThat(result.violations().getFirst().inEnding()).isTrue();
+        assertThat(result.violations().getFirst().failure().commands())
+                .containsExactly("start", "write n1 a", "crash n1", "start n1", "write n1 b");
+    }
+
+    @Test
+    void anExceptionInAnEndingHasItsStepsAndGivesWayToOneWithinTheBounds() {
+        Exploration.Violation beyond =
+                Explorer.of(serving(2)).with(ONE_WRITE).run().violations().getFirst();
+        assertThat(beyond.failure().violation()).isEqualTo("AssertionError: too many");
+        assertThat(beyond.failure().commands()).containsExactly("start", "write n1 a", "write n1 b");
+
+        Exploration within =
+                Explorer.of(serving(2)).with(ONE_WRITE.with(Bound.WRITES, 2)).run();
+        assertThat(within.violations())
+                .extracting(Exploration.Violation::inEnding)
+                .containsExactly(false);
+    }
+
     @Test
     void aGoalAboutOneNodeIsReachedAlthoughNodesAreFolded() {
         Exploration result = Explorer.of(SAFE)
@@ -224,6 +275,31 @@ class ExplorerTest {
         int[] calls = {0};
         assertThatThrownBy(Explorer.of(stepping((state, effects) -> extra(state, calls[0]++)))::run)
                 .hasMessageContaining("must give the same result");
+    }
+
+    @Test
+    void refusesAStateWhoseEqualsIgnoresAField() {
+        record Careless(int timeouts) {
+            @Override
+            public boolean equals(Object other) {
+                return other instanceof Careless;
+            }
+
+            @Override
+            public int hashCode() {
+                return 0;
+            }
+        }
+        Protocol<Count, Added> careless = new Counters.Plain() {
+            @Override
+            public Count step(Count state, Input<Added> input, Effects<Added> effects) {
+                Careless own = new Careless(input instanceof Input.Timeout<Added> ? 1 : 0);
+                return ExplorerTest.extra(super.step(state, input, effects), own);
+            }
+        };
+        assertThatThrownBy(Explorer.of(new Counters(careless, SAFE.laws()))::run)
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining("equals");
     }
 
     private static Count extra(Count state, Object extra) {

@@ -1,7 +1,5 @@
 package dev.drydock.cli.explore;
 
-import dev.drydock.check.explore.Exploration;
-import dev.drydock.check.schedule.Failure;
 import dev.drydock.record.Verdict;
 import java.util.List;
 import java.util.Locale;
@@ -34,13 +32,5 @@ record Answer(
     /** Returns words such as {@code 1,200 states}. */
     static String counted(long count, String one, String many) {
         return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : many);
-    }
-
-    /** Returns what a failure does, such as {@code raft breaks Election Safety}. */
-    static String deed(Subject<?, ?, ?> subject, Failure failure) {
-        return subject.name()
-                + (failure.isException()
-                        ? " throws " + failure.law()
-                        : failure.law().equals(Exploration.PROGRESS) ? " gets stuck" : " breaks " + failure.law());
     }
 }

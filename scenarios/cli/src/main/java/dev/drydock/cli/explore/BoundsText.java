@@ -58,7 +58,7 @@ record BoundsText(SearchBounds bounds, boolean administrable, boolean hasTerms) 
             parts.add("slow disks");
         }
         parts.add("clocks");
-        if (bounds.get(Bound.READS) == 0 && bounds.get(Bound.CRASHES) + bounds.get(Bound.CORRUPTIONS) > 0) {
+        if (bounds.get(Bound.WRITES) > 0 && !bounds.has(Switch.PROGRESS)) {
             parts.add("durability (a lost write shows only in a later read or write)");
         }
         return parts;

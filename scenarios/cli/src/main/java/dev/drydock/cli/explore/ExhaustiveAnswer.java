@@ -3,6 +3,7 @@ package dev.drydock.cli.explore;
 import dev.drydock.check.explore.Exploration;
 import dev.drydock.check.explore.Explorer;
 import dev.drydock.check.schedule.Failure;
+import dev.drydock.check.schedule.Group;
 import dev.drydock.player.own.StateGoal;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
@@ -88,7 +89,7 @@ final class ExhaustiveAnswer {
     private String headline() {
         if (violation().isPresent()) {
             Exploration.Violation found = violation().get();
-            String deed = Answer.deed(subject, found.failure())
+            String deed = subject.deed(found.failure())
                     + (found.steps() == 0 ? " at the start" : " after " + steps(found.steps()));
             return found.readsClock()
                     ? "Undecided: " + deed
@@ -97,7 +98,10 @@ final class ExhaustiveAnswer {
                     : "Failed: " + deed
                             + (result.isShortest(found)
                                     ? ". No shorter schedule within these bounds breaks a law."
-                                    : ". The search was stopped before it knew the shortest way.");
+                                    : ". The search was stopped before it knew the shortest way.")
+                            + (found.inEnding()
+                                    ? " The check of progress found this one, so it may exceed the bounds."
+                                    : "");
         } else if (result.end() != Exploration.End.COMPLETE) {
             return "Stopped at depth " + result.progress().depth() + ", not complete: " + whyStopped()
                     + ". No violation in the " + states() + " so far.";
@@ -108,8 +112,21 @@ final class ExhaustiveAnswer {
                     + states() + " within these bounds.";
         }
         return result.status() == Verdict.Status.HELD
-                ? "Passed: " + all + "."
+                ? "Passed: " + all + "." + idleLaws()
                 : "Not checked: " + String.join("; ", result.gaps()) + ". There is " + all + " otherwise.";
+    }
+
+    /** Returns a sentence on the laws that had nothing to check. Those of clients count if the protocol has any. */
+    private String idleLaws() {
+        boolean servesClients = subject.spec().provider().searchBounds().get(Bound.WRITES) > 0;
+        List<Verdict> laws = result.laws().stream()
+                .filter(law -> !law.name().equals(Exploration.PROGRESS))
+                .filter(law -> servesClients || !Group.CLIENT_LAWS.contains(law.name()))
+                .toList();
+        long idle =
+                laws.stream().filter(law -> law.status() != Verdict.Status.HELD).count();
+        String noWrites = servesClients && result.bounds().get(Bound.WRITES) == 0 ? " Nothing was written." : "";
+        return noWrites + (idle == 0 ? "" : " " + idle + " of " + laws.size() + " laws had nothing to check.");
     }
 
     private Optional<Watch.Reason> reason() {

@@ -81,6 +81,8 @@ public record ExploreJson(
             @Json("Number of writes that were acknowledged.")
             long acknowledgedWrites,
 
+            @Json("Number of reads that were answered.") long answeredReads,
+
             @Json("How often each kind of fault happened.") Map<String, Long> faults) {}
 
     record Violation(

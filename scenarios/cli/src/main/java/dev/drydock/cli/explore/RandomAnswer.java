@@ -1,6 +1,5 @@
 package dev.drydock.cli.explore;
 
-import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Reduction;
@@ -74,7 +73,8 @@ record RandomAnswer(
                 Answer.counted(limits.members(), "member", "members") + ", seed " + seed + ": " + schedules(tried)
                         + ", "
                         + events(tried) + ", "
-                        + Answer.counted(tried.acknowledgedWrites(), "acknowledged write", "acknowledged writes")));
+                        + Answer.counted(tried.acknowledgedWrites(), "acknowledged write", "acknowledged writes") + ", "
+                        + Answer.counted(tried.answeredReads(), "answered read", "answered reads")));
         if (found.isEmpty()) {
             rows.add(new Answer.Row(
                     "faults",
@@ -95,9 +95,11 @@ record RandomAnswer(
                         tried.schedules(),
                         tried.events(),
                         tried.acknowledgedWrites(),
+                        tried.answeredReads(),
                         faults())),
                 leftOut(),
-                found.map(each -> ExploreJson.violation(subject, each.failure(), steps(each))));
+                found.map(each -> ExploreJson.violation(
+                        subject, each.failure(), each.failure().steps())));
         return new Answer(
                 status(),
                 headline(),
@@ -122,12 +124,6 @@ record RandomAnswer(
         return all;
     }
 
-    private static int steps(Reduction reduction) {
-        return (int) reduction.failure().events().stream()
-                .filter(event -> !(event instanceof Action.StartAll || event instanceof Action.SlowDisks))
-                .count();
-    }
-
     /** Returns why finding nothing says too little; empty if it is what was asked for. */
     private Optional<String> gap() {
         boolean servesClients = subject.bounds().get(Bound.WRITES) > 0;
@@ -141,9 +137,11 @@ record RandomAnswer(
         } else if (tried.halts() > 0) {
             return Optional.of("Undecided: nodes halted " + Answer.counted(tried.halts(), "time", "times")
                     + " although their journals were intact");
+        } else if (servesClients && tried.acknowledgedWrites() == 0) {
+            return Optional.of("Not checked: no write was acknowledged");
         }
-        return servesClients && tried.acknowledgedWrites() == 0
-                ? Optional.of("Not checked: no write was acknowledged")
+        return servesClients && tried.answeredReads() == 0
+                ? Optional.of("Not checked: no read was answered")
                 : Optional.empty();
     }
 
@@ -154,8 +152,8 @@ record RandomAnswer(
     }
 
     private String headline() {
-        return found.map(each -> "Failed: " + Answer.deed(subject, each.failure()) + " after "
-                        + Answer.counted(steps(each), "step", "steps") + ". " + each.claim())
+        return found.map(each -> "Failed: " + subject.deed(each.failure()) + " after "
+                        + Answer.counted(each.failure().steps(), "step", "steps") + ". " + each.claim())
                 .orElseGet(() -> gap().map(why -> why + ". ").orElse("") + "No violation in " + schedules(tried)
                         + (gap().isEmpty() ? ". That is no proof: others may have one." : "."));
     }

@@ -1,12 +1,15 @@
 package dev.drydock.cli.explore;
 
+import dev.drydock.check.explore.Exploration;
 import dev.drydock.check.schedule.Failure;
+import dev.drydock.check.schedule.Group;
 import dev.drydock.player.own.GroupOptions;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
+import dev.drydock.protocol.Watchers;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.ShortStory;
 import dev.drydock.report.text.TextStyle;
@@ -47,6 +50,25 @@ record Subject<S, M extends Message, O extends Record>(
     /** The protocol with its options, as they were typed. */
     String words() {
         return (name() + " " + String.join(" ", options)).strip();
+    }
+
+    /** Returns what a failure does, such as {@code raft breaks Election Safety}. */
+    String deed(Failure failure) {
+        if (failure.isException()) {
+            return (isThrownByLaw(failure) ? "a law of " : "") + name() + " throws " + failure.law();
+        }
+        return name() + (failure.law().equals(Exploration.PROGRESS) ? " gets stuck" : " breaks " + failure.law());
+    }
+
+    private boolean isThrownByLaw(Failure failure) {
+        Group<S, M> group = new StoryGroups<>(spec).open(failure.members(), failure.spares());
+        try {
+            failure.events().forEach(event -> event.perform(group));
+            return false;
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
+            return Stream.of(thrown.getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(Watchers.class.getName()));
+        }
     }
 
     /** Returns the script of a failure. Below each command is what it does, which the player leaves out. */

@@ -82,6 +82,14 @@ class ExploreCommandTest {
     }
 
     @Test
+    void aPassSaysWhatItLeftUnchecked() {
+        assertThat(words(explore("raft --timeouts 1 --writes 0").out()))
+                .containsPattern("^Passed: .* bounds. Nothing was written. \\d+ of 13 laws had nothing to check");
+        assertThat(words(explore("raft --timeouts 1 --no-progress").out())).containsPattern("left out .*durability");
+        assertThat(explore("two-phase-commit").out()).doesNotContain("nothing to check", "durability");
+    }
+
+    @Test
     void randomSchedulesAreNoProof() {
         Done done = explore("raft --random --schedules 64 --crashes 0");
         assertThat(done.status()).isEqualTo(Exit.OK);

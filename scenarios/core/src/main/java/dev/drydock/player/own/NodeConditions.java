@@ -59,10 +59,15 @@ final class NodeConditions {
                 view.get().facts().stream().map(StateView.Fact::name).toList();
         String line = String.join(" ", words) + " ";
         return facts.stream()
-                .filter(fact -> line.startsWith(fact + " "))
+                .filter(fact -> line.startsWith(fact + " ") && !meansWrite(fact, words.getLast()))
                 .max(Comparator.comparingInt(String::length))
                 .map(fact -> fact(fact, words.subList(fact.split(" ").length, words.size())))
                 .orElseGet(() -> ofLog(first, rest, facts));
+    }
+
+    /** Whether a word such as {@code committed} is about a write, although a fact that counts has the same name. */
+    private boolean meansWrite(String fact, String last) {
+        return WORDS.contains(fact) && view.get().fact(fact).matches("[0-9]+") && !last.matches("[<>=!]*[0-9]+");
     }
 
     private Condition is(String what, BooleanSupplier test) {

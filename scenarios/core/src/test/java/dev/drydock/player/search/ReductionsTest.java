@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ class ReductionsTest {
     private record Reach(Set<List<?>> combinations, Map<String, Integer> broken, Exploration result) {}
 
     private static <S, M extends Message> Reach search(World<S, M, ?> world) {
-        Set<List<?>> combinations = new HashSet<>();
+        Set<List<?>> combinations = ConcurrentHashMap.newKeySet();
         Exploration result = world.with(Switch.PROGRESS, false)
                 .explorer()
                 .keepGoing()

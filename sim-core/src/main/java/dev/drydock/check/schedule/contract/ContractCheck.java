@@ -37,7 +37,7 @@ public record ContractCheck(String name, String promise, Examination examination
         Finding finding;
         try {
             finding = examination.run();
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             finding = Finding.broken("it threw " + thrown);
         }
         return finding.verdict(name);

@@ -60,6 +60,7 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
     private long schedules;
     private long events;
     private long writes;
+    private long reads;
     private long distinct;
     private long halts;
 
@@ -89,7 +90,7 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
 
     /** Returns what has been tried so far. */
     public Coverage coverage() {
-        return new Coverage(schedules, events, writes, distinct, faults, halts);
+        return new Coverage(schedules, events, writes, reads, distinct, faults, halts);
     }
 
     /** Opens a group of the protocol whose nodes are all down, in which a failure can be repeated or reduced. */
@@ -166,6 +167,7 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
         schedules++;
         events += walk.newEvents();
         writes += walk.newWrites();
+        reads += walk.newReads();
         halts += walk.newHalts();
         faults.replaceAll((fault, count) -> count + walk.faults.getOrDefault(fault, 0L));
         for (Walk.Sighting sighting : walk.sightings) {

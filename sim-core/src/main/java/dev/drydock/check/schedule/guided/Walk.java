@@ -46,6 +46,7 @@ final class Walk<S, M extends Message> {
     private boolean stepped;
     private int repeatedEvents;
     private int repeatedWrites;
+    private int repeatedReads;
     private int repeatedHalts;
     private Throwable thrown;
 
@@ -62,6 +63,7 @@ final class Walk<S, M extends Message> {
         repeating = false;
         repeatedEvents = events.size();
         repeatedWrites = group.acknowledged();
+        repeatedReads = group.answeredReads();
         repeatedHalts = observer.halts();
     }
 
@@ -153,6 +155,10 @@ final class Walk<S, M extends Message> {
 
     int newWrites() {
         return group.acknowledged() - repeatedWrites;
+    }
+
+    int newReads() {
+        return group.answeredReads() - repeatedReads;
     }
 
     int newHalts() {

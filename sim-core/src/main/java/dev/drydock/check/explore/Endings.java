@@ -1,0 +1,83 @@
+package dev.drydock.check.explore;
+
+import dev.drydock.protocol.Message;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Tries an {@link Ending} for each combination of the nodes' states. There are far fewer of those than states. */
+final class Endings<S, M extends Message> {
+    private static final int ENDINGS_IN_TASK = 32;
+    private static final int MAX_NODES = 200_000;
+
+    private final Nodes<S, M> searched;
+    private final Laws<S> laws;
+    private final Workers<S> workers;
+    private final Replay<S, M> replay;
+    private final Findings findings;
+    private final int size;
+    /** The fingerprints of the combinations that need no further ending. */
+    private final Seen ended = new Seen();
+    /** The states of nodes in endings, most of which are beyond the bounds. They are only a cache. */
+    private Nodes<S, M> nodes;
+
+    Endings(
+            Explorer<S, M> task,
+            Nodes<S, M> searched,
+            Laws<S> laws,
+            Workers<S> workers,
+            Replay<S, M> replay,
+            Findings findings) {
+        this.searched = searched;
+        this.laws = laws;
+        this.workers = workers;
+        this.replay = replay;
+        this.findings = findings;
+        size = task.bounds.nodes();
+        nodes = searched.unfolded();
+    }
+
+    /** Returns the first combination without progress. The first other failure goes into the findings. */
+    Optional<Exploration.Violation> check(Combinations batch, Paths paths) {
+        if (nodes.size() > MAX_NODES) {
+            nodes = searched.unfolded();
+        }
+        int[] open = IntStream.range(0, batch.size())
+                .filter(each -> !ended.contains(batch.print(each)))
+                .toArray();
+        Ending.Outcome[] outcomes = new Ending.Outcome[open.length];
+        workers.run(Math.ceilDiv(open.length, ENDINGS_IN_TASK), (worker, task) -> {
+            Ending<S> ending = new Ending<>(searched, nodes, size);
+            int end = Math.min(open.length, (task + 1) * ENDINGS_IN_TASK);
+            for (int each = task * ENDINGS_IN_TASK; each < end; each++) {
+                outcomes[each] = run(ending, batch, open[each]);
+            }
+        });
+        for (int each = 0; each < open.length; each++) {
+            if (outcomes[each] != Ending.Outcome.PROGRESS) {
+                List<Integer> way = paths.to(batch.state(open[each]));
+                Optional<Exploration.Violation> stuck =
+                        outcomes[each] == Ending.Outcome.STUCK ? replay.stuck(way) : Optional.empty();
+                if (stuck.isPresent()) {
+                    return stuck;
+                } else if (outcomes[each] == Ending.Outcome.FAULT && findings.inEnding.isEmpty()) {
+                    Ending<S> ending = new Ending<>(searched, nodes, size);
+                    run(ending, batch, open[each]);
+                    findings.inEnding = Optional.of(replay.inEnding(way, ending.moves()));
+                }
+            }
+            findings.endings += ended.add(batch.print(open[each])) ? 1 : 0;
+        }
+        return Optional.empty();
+    }
+
+    private Ending.Outcome run(Ending<S> ending, Combinations batch, int combination) {
+        int[] numbers = batch.states.numbers;
+        int start = batch.states.start(combination);
+        return ending.run(numbers, start, laws.acknowledged(numbers[start + Moves.MEMORY]));
+    }
+
+    long bytes() {
+        return ended.bytes();
+    }
+}
