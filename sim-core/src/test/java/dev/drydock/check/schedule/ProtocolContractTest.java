@@ -140,7 +140,9 @@ class ProtocolContractTest {
         assertThatThrownBy(() -> new ProtocolContract<>(running(any -> new Copies(Mistake.HASTY_LEADER))).run())
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("Keeps Its Laws")
-                .hasMessageContaining("Durable Before Answered");
+                .hasMessageContaining("Durable Before Answered")
+                .hasMessageMatching(
+                        "(?s).*Durable Before Answered.*Perhaps for the same reason.*\\$ expect not broken.*");
     }
 
     private static ContractCheck keepsItsLaws(ProtocolContract<?, ?, ?> contract) {

@@ -22,6 +22,8 @@ final class Promises<S, M extends Message, O extends Record> {
 
     private static final int ENDLESS = 10_000;
 
+    private static final int GUIDED = 2_000;
+
     /** Sessions of the clients here, above those of random schedules. */
     private static final long SESSIONS = 1_000_000;
 
@@ -59,6 +61,11 @@ final class Promises<S, M extends Message, O extends Record> {
     }
 
     private Finding eachSeed(Story<S, M> story) {
+        return eachSeed(story, false);
+    }
+
+    /** These schedules cannot be reduced, so a failure comes with the script of a guided search, if that finds one. */
+    private Finding eachSeed(Story<S, M> story, boolean corrupts) {
         Tried tried = new Tried();
         List<Integer> sizes = subject.sizes();
         for (int seed = 0; seed < schedules; seed++) {
@@ -70,7 +77,10 @@ final class Promises<S, M extends Message, O extends Record> {
                     .or(play::broken)
                     .map(text -> "in a group of " + group.size() + " (seed " + number + "): " + text);
             if (problem.isPresent()) {
-                return Finding.broken(problem.get());
+                return Finding.broken(problem.get()
+                        + subject.searchGuided(GUIDED, corrupts)
+                                .map(told -> "\nPerhaps for the same reason, a law is broken " + told)
+                                .orElse(""));
             }
             tried.add(group.size(), group);
         }
@@ -220,15 +230,17 @@ final class Promises<S, M extends Message, O extends Record> {
     }
 
     Finding haltsSafely() {
-        return eachSeed(play -> {
-            Group<S, M> group = play.group();
-            play.schedule().run(EVENTS);
-            play.schedule().heal();
-            int ruined = 1 + play.dice().below(group.size());
-            group.crash(ruined);
-            group.corrupt(ruined, group.node(ruined).journal().size() / 2);
-            play.schedule().heal();
-            return Optional.empty();
-        });
+        return eachSeed(
+                play -> {
+                    Group<S, M> group = play.group();
+                    play.schedule().run(EVENTS);
+                    play.schedule().heal();
+                    int ruined = 1 + play.dice().below(group.size());
+                    group.crash(ruined);
+                    group.corrupt(ruined, group.node(ruined).journal().size() / 2);
+                    play.schedule().heal();
+                    return Optional.empty();
+                },
+                true);
     }
 }

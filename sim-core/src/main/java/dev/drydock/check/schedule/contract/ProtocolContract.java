@@ -85,7 +85,8 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
     private Finding keepsItsLaws(Odds odds) {
         Finding plain = subject.search(odds, schedules, EVENTS, any -> subject.protocol());
         return plain.isKept()
-                ? subject.searchGuided(schedules)
+                ? subject.searchGuided(schedules, false)
+                        .map(Finding::broken)
                         .orElseGet(() -> plain.and(Finding.counted(schedules, "guided schedule")))
                 : plain;
     }

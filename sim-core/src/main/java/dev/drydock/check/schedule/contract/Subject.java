@@ -99,8 +99,8 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
                 Optional<Counterexample> found = new Counterexample.Search(groups, odds, seed, 1, events).run();
                 if (found.isPresent()) {
                     Reducer.Groups any = (members, more) -> group(members, more, around.apply(this::protocol));
-                    return broken(new Reducer(any, found.get().law())
-                            .reduce(size, spares, found.get().actions()));
+                    return Finding.broken(story(new Reducer(any, found.get().law())
+                            .reduce(size, spares, found.get().actions())));
                 }
                 tried.add(size, opened.get(0));
             }
@@ -109,15 +109,17 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
     }
 
     /**
-     * Runs guided schedules in a group of the first size, and reduces the first that breaks a law. Corrupt journals and
-     * operators have their own checks.
+     * Runs guided schedules without operators in a group of the first size, and tells the first that breaks a law.
+     *
+     * @param corrupts whether journals can be corrupted
      */
-    Optional<Finding> searchGuided(int schedules) {
-        Limits limits = Limits.of(sizes().getFirst()).without(Fault.CORRUPTION, Fault.OPERATOR);
-        GuidedSearch<S, M, O> search = new GuidedSearch<>(provider, options, limits, 1);
+    Optional<String> searchGuided(int schedules, boolean corrupts) {
+        Limits all = Limits.of(sizes().getFirst()).without(Fault.OPERATOR);
+        GuidedSearch<S, M, O> search =
+                new GuidedSearch<>(provider, options, corrupts ? all : all.without(Fault.CORRUPTION), 1);
         Reducer.Groups groups = (members, spares) -> group(members, spares, protocol());
         return search.run(schedules)
-                .map(found -> broken(new Reducer(groups, found.law()).reduce(found.members(), 0, found.events())));
+                .map(found -> story(new Reducer(groups, found.law()).reduce(found.members(), 0, found.events())));
     }
 
     private Group<S, M> group(int members, int spares, Protocol<S, M> protocol) {
@@ -125,7 +127,7 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
         return PlainGroups.open(members, spares, protocol, provider.invariants());
     }
 
-    private Finding broken(Reduction reduction) {
+    private String story(Reduction reduction) {
         Failure failure = reduction.failure();
         List<String> lines = new ArrayList<>();
         lines.add("in a group of " + failure.members() + ", after these events:");
@@ -135,7 +137,7 @@ record Subject<S, M extends Message, O extends Record>(ProtocolProvider<S, M, O>
         if (!options.equals(provider.defaults())) {
             lines.add("# First add your options to the line with 'group': " + options);
         }
-        return Finding.broken(String.join("\n", lines));
+        return String.join("\n", lines);
     }
 
     /** Gives most schedules to the first size: in a small group, fewer events must coincide to show a mistake. */
