@@ -52,27 +52,34 @@ for each in /usr/bin/*; do [ "$each" = /usr/bin/etcd ] || echo "$each"; done | x
 ends 3 env PATH="$package/bin:$PWD/bin" "${live[@]}" --system etcd
 complains 'apt-get install etcd-server'
 
-# A system of a plug-in, which acknowledges writes that it does not make.
+# A system of a plug-in, which acknowledges writes that it does not make. Then it cannot start again, and the first trial is kept.
 mkdir -p classes/META-INF/services
 echo Forgetful >classes/META-INF/services/dev.drydock.live.system.StoreSystem
-cat >Forgetful.java <<'JAVA'
+cat >Forgetful.java <<JAVA
+import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.plan.*;
 import dev.drydock.live.system.*;
+import java.io.*;
 import java.util.Optional;
 
 public class Forgetful implements StoreSystem, StoreSystem.Client {
+    static final File USED = new File("$PWD/used");
     public String id() { return "forgetful"; }
-    public RealSystem nodes(StorePlan plan) { return Systems.store("etcd").nodes(plan); }
+    public RealSystem nodes(StorePlan plan) {
+        if (USED.exists()) throw new FleetException("it runs only once");
+        return Systems.store("etcd").nodes(plan);
+    }
     public Client client(StorePlan plan, Address node) { return this; }
     public Optional<String> read(String key) { return Optional.empty(); }
-    public void write(String key, String value) {}
+    public void write(String key, String value) throws IOException { USED.createNewFile(); }
     public boolean compareAndSet(String key, String expected, String value) { return false; }
 }
 JAVA
 "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 21 -cp "$package/lib/*" -d classes Forgetful.java
 "$JAVA_HOME/bin/jar" cf forgetful.jar -C classes .
-ends 1 "${live[@]}" --plugin forgetful.jar --system forgetful --fleet local --no-compare --set duration=4s --set 'faults=[]' \
-  --set network.latency=0ms --set nodes.group.count=1
-holds "$(verdict linearizable broken)"
+ends 3 "${live[@]}" --plugin forgetful.jar --system forgetful --fleet local --no-compare --set duration=4s --set 'faults=[]' \
+  --set network.latency=0ms --set nodes.group.count=1 --no-proof --trials 2
+complains 'it runs only once'
+holds "$(verdict linearizable broken) and .interrupted" real/run.json
 
 echo "real stores: all is well"

@@ -232,12 +232,15 @@ public final class DockerFleet implements ProcessFleet {
         return run;
     }
 
-    /** Removes everything that belongs to the run, and closes the connection to the engine. */
+    /** Removes everything that belongs to the run, or notes what is left, and closes the connection to the engine. */
     @Override
     public void close() {
         containers.forEach(DockerProcess::forget);
         try {
             guard.remove();
+        } catch (FleetException left) {
+            // What was measured is still right.
+            options.notes().accept(left.getMessage() + "; drydock live clean tries again");
         } finally {
             engine.close();
         }

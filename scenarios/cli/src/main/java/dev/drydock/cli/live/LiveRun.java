@@ -103,14 +103,13 @@ record LiveRun(
         }
         Runner runner = sides.live().runnerOn(live, options.trials);
         stop.whileMeasuring(runner, live);
-        try (monitor) {
-            runner.run(1);
-        }
+        Optional<FleetException> failure = measure(runner, monitor);
         if (runner.done() == 0) {
             return nothingMeasured();
         }
         RunRecord whole = sides.live().record(runner);
-        RunRecord ended = live.cutShort()
+        RunRecord ended = failure.map(each -> "The next trial could not run: " + each.getMessage())
+                .or(live::cutShort)
                 .map(sentence -> whole.stopped(List.of(sentence)))
                 .orElse(whole);
         RunRecord record = ended.noting(live.measurements().notes());
@@ -124,7 +123,23 @@ record LiveRun(
         }
         junit.write(() -> RunTests.of(record));
         kept.monitor().report(results, kept.folder());
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
         return Exit.of(record);
+    }
+
+    /** Runs the trials. Returns a failure of the machine or of Docker if it came after some had finished. */
+    private Optional<FleetException> measure(Runner runner, LiveMonitor monitor) {
+        try (monitor) {
+            runner.run(1);
+            return Optional.empty();
+        } catch (FleetException failure) {
+            if (runner.done() == 0 || stop.isAsked() || failure.getCause() instanceof ProcessErrorException) {
+                throw failure;
+            }
+            return Optional.of(failure);
+        }
     }
 
     private boolean compares() {
