@@ -101,8 +101,9 @@ final class ComparedMeasures {
 
     private Compared median(String name, List<Double> theirs, List<Double> ours) {
         ComparedSide left = ComparedSide.median(theirs);
-        ComparedSide right =
-                ours.size() < ENOUGH_TRIALS ? ComparedSide.medianLike(ours, theirs) : ComparedSide.median(ours);
+        ComparedSide right = ours.size() < ENOUGH_TRIALS
+                ? ComparedSide.medianLike(ours, theirs).orWider(ComparedSide.median(ours))
+                : ComparedSide.median(ours);
         double tolerance = tolerances.ofLeaderlessMedian();
         return judged(new Named(name, Unit.NANOSECONDS, middle(theirs), middle(ours)), left, right, tolerance);
     }
@@ -152,7 +153,7 @@ final class ComparedMeasures {
                         .orWider(likeSimulated);
             }
         }
-        return likeSimulated;
+        return likeSimulated.orWider(ComparedSide.mean(ours.samples()));
     }
 
     /** Returns the blocks of one kind of operation; for {@code all} those of all kinds together. */

@@ -16,12 +16,16 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.stats.Summaries;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -48,6 +52,34 @@ class LiveComparerTest {
         assertThat(variant.kinds())
                 .singleElement()
                 .satisfies(kind -> assertThat(kind.distance()).isLessThan(0.03));
+    }
+
+    @Test
+    void aFewLiveTrialsThatDifferDecideNothingHoweverSteadyTheSimulationIs() {
+        VariantRecord steady = new Runs(1, 1).variant(new TreeMap<>(), 20);
+        VariantRecord live = new Runs(2, 1).variant(new TreeMap<>(), 3);
+        assertThat(throughput(steady, live, 99, 100, 101)).isEqualTo(Status.INSIDE);
+        assertThat(throughput(steady, live, 80, 100, 120)).isEqualTo(Status.UNDECIDED);
+    }
+
+    private static Status throughput(VariantRecord simulated, VariantRecord live, double... trials) {
+        MeasureSummary summary = Summaries.summarise(
+                Measures.named(Measures.THROUGHPUT).orElseThrow(),
+                Arrays.stream(trials).boxed().toList(),
+                0.95);
+        VariantRecord changed = new VariantRecord(
+                live.settings(),
+                live.traceHash(),
+                live.trialsDone(),
+                List.of(summary),
+                live.verdicts(),
+                live.expectations(),
+                live.trials(),
+                live.latencies());
+        return new ComparedMeasures(simulated, changed, List.of(), Tolerances.DEFAULT, 0.95)
+                .measures()
+                .getLast()
+                .status();
     }
 
     @Test
