@@ -109,6 +109,18 @@ final class Cluster<S, M extends Message> {
         return membership.majority(member -> nodes.get(member.number() - 1).isRunning());
     }
 
+    /** Returns one of the nodes that halted without a disk's fault, if the group lacks a majority only because of them. */
+    Optional<SimNode<S, M>> haltedForNothing() {
+        boolean wouldRun = membership.majority(member -> {
+            SimNode<S, M> node = nodes.get(member.number() - 1);
+            return node.isRunning() || node.ownHalt().isPresent();
+        });
+        return nodes.stream()
+                .filter(node -> node.ownHalt().isPresent())
+                .findFirst()
+                .filter(any -> wouldRun && !majorityRuns());
+    }
+
     /**
      * Returns the time of the last disturbance: an event of a node's container, a halt, the start or end of a fault,
      * or a request of the operator or its end; -1 if there was none.

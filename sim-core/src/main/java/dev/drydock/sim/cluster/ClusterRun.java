@@ -298,8 +298,13 @@ public final class ClusterRun<S, M extends Message> implements Part {
 
     private Verdict progress() {
         boolean hindered = !cluster.majorityRuns() || cluster.network.isPartitioned();
-        return new ClientProgress(cluster.lastDisturbance(), hindered, disturbance())
-                .verdict(cluster.recorder.operations, end);
+        return cluster.haltedForNothing()
+                .map(node -> Verdict.broken(
+                        ClientProgress.NAME,
+                        "too few nodes run, because some halted although no disk had a fault; " + node.name()
+                                + " says: " + node.ownHalt().orElseThrow()))
+                .orElseGet(() -> new ClientProgress(cluster.lastDisturbance(), hindered, disturbance())
+                        .verdict(cluster.recorder.operations, end));
     }
 
     private String disturbance() {

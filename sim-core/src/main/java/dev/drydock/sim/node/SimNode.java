@@ -80,6 +80,10 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private boolean paused;
     private boolean halted;
     private boolean booting;
+    private boolean hasFailedWrite;
+
+    /** Null unless it has halted although no disk had a fault. */
+    private String ownHalt;
 
     /** Whether the state machine is at work, which it is until {@link #blockedUntil}. */
     private boolean blocked;
@@ -160,6 +164,15 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         return halted;
     }
 
+    /** Returns why its protocol has halted it, if that was not because of a disk's fault. */
+    public Optional<String> ownHalt() {
+        return Optional.ofNullable(ownHalt).filter(any -> halted);
+    }
+
+    void writeFailed() {
+        hasFailedWrite = true;
+    }
+
     /** Returns the number of times the node has gone down. */
     public int downs() {
         return epoch;
@@ -208,6 +221,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         up = true;
         starting = false;
         halted = false;
+        hasFailedWrite = false;
         processorFreeAt = simulation.now();
         forget();
         List<JournalRecord> journal = disk.read();
@@ -523,6 +537,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     private void haltIf(String reason) {
         if (reason != null) {
+            boolean diskFailed =
+                    hasFailedWrite || disk.condition() == Start.Condition.CORRUPT || replicas.hasForgotten();
+            ownHalt = diskFailed ? null : reason;
             goDown(false);
             halted = true;
             events.became(Kind.HALTED, reason);

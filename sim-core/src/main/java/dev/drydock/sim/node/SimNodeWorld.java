@@ -44,6 +44,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     @Override
     public long append(JournalRecord record) {
         if (!disk.append(record)) {
+            node.writeFailed();
             return FULL;
         }
         tracing.tell(What.PERSIST, node.name(), "-", record);

@@ -183,6 +183,33 @@ class TrialTest {
     }
 
     @Test
+    void nodesThatHaltWithoutAFaultMakeNoProgress() {
+        Primary.Provider halting = new Primary.Provider() {
+            @Override
+            public Protocol<Primary.State, Primary.Tick> create(Primary.Options options) {
+                Protocol<Primary.State, Primary.Tick> own = super.create(options);
+                return new Protocol<>() {
+                    @Override
+                    public Primary.State start(Start start, Effects<Primary.Tick> effects) {
+                        effects.halt("it will not");
+                        return own.start(start, effects);
+                    }
+
+                    @Override
+                    public Primary.State step(
+                            Primary.State state, Input<Primary.Tick> input, Effects<Primary.Tick> effects) {
+                        return state;
+                    }
+                };
+            }
+        };
+        ClusterSpec spec = Clusters.of(ProtocolSpec.of(halting), new ArrivalSpec.Constant(100), SECOND);
+        var progress = Trial.run(spec, 1, 1).record().verdicts().getLast();
+        assertThat(progress.status()).isEqualTo(Status.BROKEN);
+        assertThat(progress.detail()).endsWith("n1 says: it will not");
+    }
+
+    @Test
     void aRunInWhichNothingSucceedsAfterTheLastFaultMakesNoProgress() {
         ClusterSpec spec = Clusters.of(Primary.careful(), new ArrivalSpec.Constant(100), 2 * SECOND)
                 .with(List.of(Clusters.at(SECOND, new Fault.Crash(new NodeSelector.Leader(), false))));
