@@ -47,7 +47,7 @@ public final class StateLaws implements Invariant<RaftState> {
     }
 
     private static Optional<String> broken(NodeId node, String law) {
-        return law.isEmpty() ? Optional.empty() : Optional.of(node + " breaks this law: " + law);
+        return law.isEmpty() ? Optional.empty() : Optional.of(node + " breaks the rule that " + law);
     }
 
     private static String brokenLaw(RaftState state, NodeMap<Progress> checked) {

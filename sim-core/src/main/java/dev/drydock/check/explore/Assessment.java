@@ -112,6 +112,9 @@ final class Assessment {
         if (bounds.get(Bound.READS) > 0 && !did(findings, NodeStep.ANSWERS_READ)) {
             gaps.add("no read is answered within these bounds");
         }
+        if (bounds.get(Bound.CORRUPTIONS) == 0 && did(findings, NodeStep.HALTS)) {
+            gaps.add("a node halts although its journal is intact");
+        }
         if (gaps.isEmpty()
                 && laws.stream().noneMatch(law -> lack(law.name(), findings).isEmpty())) {
             gaps.add("no law has anything to check within these bounds");

@@ -100,7 +100,8 @@ public final class ClientLaws {
                 checkOnce(node, held.get(place), common);
             } else if (!common.get(place).equals(held.get(place))) {
                 violations.accept("One Order: " + node + " applied " + held.get(place) + " as number " + (place + 1)
-                        + " of " + part + ", where another node applied " + common.get(place));
+                        + (part.equals(Word.read().part()) ? "" : " of " + part) + ", where " + common.get(place)
+                        + " had been applied");
                 return;
             }
         }

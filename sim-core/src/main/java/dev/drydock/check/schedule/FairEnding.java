@@ -15,9 +15,11 @@ public final class FairEnding {
     public static final String LAW = "Progress";
     /** What is wrong if that does not happen. */
     public static final String NO_PROGRESS =
-            "from here on no new write is acknowledged within 10 s, although all nodes run and no message is lost";
+            "from here on no new write is acknowledged, although all nodes run and no message is lost";
 
     private static final long PATIENCE_NANOS = 10_000_000_000L;
+    /** The patience is longer if it would not cover the longest timer this often. */
+    private static final int TIMEOUTS = 4;
     /** Timers may be due at once for ever, and then no time passes. */
     private static final int MAX_ROUNDS = 20_000;
     /** Without any timer, clients try this often. */
@@ -42,9 +44,9 @@ public final class FairEnding {
             Group<?, ?> group, Function<String, Command> write, BooleanSupplier acknowledged) {
         group.mend();
         group.startAll();
-        long end = group.nowNanos() + PATIENCE_NANOS;
+        long began = group.nowNanos();
         int idle = 0;
-        for (int round = 0; round < MAX_ROUNDS && idle < IDLE_ROUNDS && group.nowNanos() < end; round++) {
+        for (int round = 0; round < MAX_ROUNDS && idle < IDLE_ROUNDS && isPatient(group, began); round++) {
             group.settleAll();
             group.request(
                     group.leader().orElse(1 + round % group.size()),
@@ -56,5 +58,10 @@ public final class FairEnding {
             idle = group.fireNext() ? 0 : idle + 1;
         }
         return false;
+    }
+
+    private static boolean isPatient(Group<?, ?> group, long began) {
+        long waited = group.nowNanos() - began;
+        return waited < PATIENCE_NANOS || waited / TIMEOUTS < group.longestTimerNanos();
     }
 }

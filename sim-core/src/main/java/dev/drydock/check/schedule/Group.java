@@ -50,6 +50,7 @@ public final class Group<S, M extends Message> {
     private final Dice dice = new Dice(0);
     private Optional<Consumer<String>> transcript = Optional.empty();
     private long nowNanos;
+    private long longestTimerNanos;
 
     /**
      * Creates a group whose nodes are all down.
@@ -421,8 +422,14 @@ public final class Group<S, M extends Message> {
         return steps.violations().clientLaws();
     }
 
+    /** The upper end of the longest timer that any node has set. */
+    long longestTimerNanos() {
+        return longestTimerNanos;
+    }
+
     /** Returns when a timer that is set to this range now will fire. */
     long draw(long minNanos, long maxNanos) {
+        longestTimerNanos = Math.max(longestTimerNanos, maxNanos);
         return nowNanos + minNanos + dice.below(maxNanos - minNanos + 1);
     }
 }

@@ -105,10 +105,28 @@ final class Shrinking {
             List<Step> commands = shortest.byPosition();
             place = Math.min(place, commands.size()) - 1;
             shorter |= shortest.acceptsChanged(without(commands, place))
+                    || acceptsWithEarlierMessage(without(commands, place), place)
                     || (commands.get(place).event() instanceof Action.Ask
                             && shortest.acceptsChanged(withoutClient(commands, place)));
         }
         return shorter;
+    }
+
+    /** Tries one later command on the message before its own, which may be an equal one that was sent earlier. */
+    private boolean acceptsWithEarlierMessage(List<Step> commands, int from) {
+        for (int place = from; place < commands.size() && commands.size() <= SMALL; place++) {
+            if (commands.get(place).event() instanceof Action.OneMessage one && one.which() > 1) {
+                List<Step> changed = new ArrayList<>(commands);
+                changed.set(
+                        place,
+                        commands.get(place)
+                                .with(new Action.OneMessage(one.fate(), one.from(), one.to(), one.which() - 1)));
+                if (shortest.acceptsChanged(changed)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Removes a request from a script, in which {@code again} names a client by its place among all clients. */

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.check.explore.Counters.Added;
 import dev.drydock.check.explore.Counters.Count;
+import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.FairEnding;
+import dev.drydock.check.schedule.PlainGroups;
+import dev.drydock.check.schedule.Reducer;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.Input;
@@ -191,6 +195,52 @@ class ExplorerTest {
         assertThat(within.violations())
                 .extracting(Exploration.Violation::inEnding)
                 .containsExactly(false);
+    }
+
+    @Test
+    void aNodeThatHaltsWithoutAFaultDoesNotPass() {
+        Counters halting = stepping((state, effects) -> {
+            if (state.value() == 2) {
+                effects.halt("impossible");
+            }
+            return state;
+        });
+        assertThat(Explorer.of(halting).run().gaps()).containsExactly("a node halts although its journal is intact");
+    }
+
+    @Test
+    void aStoryHasNoStepThatOnlySendsAMessageAgain() {
+        Protocol<Count, Added> repeating = new Counters.Plain() {
+            @Override
+            public Count step(Count state, Input<Added> input, Effects<Added> effects) {
+                effects.setTimer(Counters.Timer.ADD, 1, 1);
+                Count next = super.step(state, input, effects);
+                return input instanceof Input.Timeout<Added> ? state : next;
+            }
+        };
+        Action timeout = new Action.Timeout(1, Counters.Timer.ADD);
+        List<Action> twice =
+                List.of(new Action.StartAll(), timeout, timeout, new Action.OneMessage(Action.Fate.DELIVER, 1, 2, 2));
+        Reducer reducer = new Reducer(
+                (members, spares) -> PlainGroups.open(2, 0, repeating, List.of(Counters.atMost(0))), "At Most");
+        assertThat(reducer.reduce(2, 0, twice).failure().commands()).containsOnlyOnce("timeout n1 add");
+    }
+
+    @Test
+    void anEndingWaitsForSlowTimers() {
+        Protocol<Count, Added> slow = new Counters.Plain() {
+            @Override
+            public Count step(Count state, Input<Added> input, Effects<Added> effects) {
+                if (input instanceof Input.Request<Added>(ClientRequest request) && state.value() > 2) {
+                    effects.applyAndReply(1, request);
+                } else if (input instanceof Input.Timeout<Added>) {
+                    effects.setTimer(Counters.Timer.ADD, 30_000_000_000L, 30_000_000_000L);
+                }
+                return super.step(state, input, effects);
+            }
+        };
+        assertThat(FairEnding.acknowledgesWrite(PlainGroups.open(1, 0, slow, List.of())))
+                .isTrue();
     }
 
     @Test

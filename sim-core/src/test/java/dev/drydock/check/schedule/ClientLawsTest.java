@@ -81,7 +81,7 @@ class ClientLawsTest {
         assertThat(violations).isEmpty();
         laws.applied(N2, "k", List.of("k:a", "k:c"), 1);
         assertThat(violations)
-                .containsExactly("One Order: n2 applied k:c as number 2 of k, where another node applied k:b");
+                .containsExactly("One Order: n2 applied k:c as number 2 of k, where k:b had been applied");
     }
 
     @Test

@@ -28,7 +28,7 @@ public final class StateLaws implements Invariant<MultiPaxosState> {
     }
 
     private static Optional<String> broken(NodeId node, String law) {
-        return law.isEmpty() ? Optional.empty() : Optional.of(node + " breaks this law: " + law);
+        return law.isEmpty() ? Optional.empty() : Optional.of(node + " breaks the rule that " + law);
     }
 
     private static String brokenLaw(MultiPaxosState state) {

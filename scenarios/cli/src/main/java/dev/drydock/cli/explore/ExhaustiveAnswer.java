@@ -95,13 +95,7 @@ final class ExhaustiveAnswer {
                     ? "Undecided: " + deed
                             + ", but only with clocks that stand still. It reads clocks, which this search"
                             + " does not move; --random does."
-                    : "Failed: " + deed
-                            + (result.isShortest(found)
-                                    ? ". No shorter schedule within these bounds breaks a law."
-                                    : ". The search was stopped before it knew the shortest way.")
-                            + (found.inEnding()
-                                    ? " The check of progress found this one, so it may exceed the bounds."
-                                    : "");
+                    : "Failed: " + deed + ". " + howShort(found);
         } else if (result.end() != Exploration.End.COMPLETE) {
             return "Stopped at depth " + result.progress().depth() + ", not complete: " + whyStopped()
                     + ". No violation in the " + states() + " so far.";
@@ -114,6 +108,15 @@ final class ExhaustiveAnswer {
         return result.status() == Verdict.Status.HELD
                 ? "Passed: " + all + "." + idleLaws()
                 : "Not checked: " + String.join("; ", result.gaps()) + ". There is " + all + " otherwise.";
+    }
+
+    private String howShort(Exploration.Violation found) {
+        if (found.inEnding()) {
+            return "The check of progress found this, so it may exceed the bounds, and need not be the shortest way.";
+        }
+        return result.isShortest(found)
+                ? "No shorter schedule within these bounds breaks a law."
+                : "The search was stopped before it knew the shortest way.";
     }
 
     /** Returns a sentence on the laws that had nothing to check. Those of clients count if the protocol has any. */

@@ -1,6 +1,7 @@
 package dev.drydock.cli.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.check.schedule.guided.Limits;
 import dev.drydock.protocol.ClientRequest;
@@ -28,8 +29,12 @@ class FaultyProtocolTest {
     public record None() {}
 
     /** One node, whose state counts its writes. It answers no read. */
-    private record Writer(int nodeThrowsAt, int lawThrowsAt)
+    private record Writer(int nodeThrowsAt, int lawThrowsAt, boolean hasDisplay)
             implements ProtocolProvider<Integer, Message, None>, Protocol<Integer, Message>, Invariant<Integer> {
+        Writer(int nodeThrowsAt, int lawThrowsAt) {
+            this(nodeThrowsAt, lawThrowsAt, true);
+        }
+
         @Override
         public Integer start(Start start, Effects<Message> effects) {
             return 0;
@@ -89,12 +94,14 @@ class FaultyProtocolTest {
 
         @Override
         public Display<Integer, Message> display() {
-            return new Display<>() {
-                @Override
-                public StateView view(Integer writes, StateView.Window window) {
-                    return StateView.of(List.of(new StateView.Fact("committed", writes.toString())));
-                }
-            };
+            return !hasDisplay
+                    ? new Display<>() {}
+                    : new Display<>() {
+                        @Override
+                        public StateView view(Integer writes, StateView.Window window) {
+                            return StateView.of(List.of(new StateView.Fact("committed", writes.toString())));
+                        }
+                    };
         }
     }
 
@@ -127,6 +134,12 @@ class FaultyProtocolTest {
         Answer answer = RandomAnswer.search(subject(new Writer(-1, -1)), new Limits(1, 0, Set.of()), 1, 64, 1, watch());
         assertThat(answer.status()).isEqualTo(Verdict.Status.UNDECIDED);
         assertThat(answer.headline()).startsWith("Not checked: no read was answered");
+    }
+
+    @Test
+    void aGoalAboutALogIsRefusedIfTheProtocolShowsNone() {
+        assertThatThrownBy(() -> headline(new Writer(-1, -1, false), "n1 has w1"))
+                .hasMessageContaining("this protocol shows none");
     }
 
     @Test

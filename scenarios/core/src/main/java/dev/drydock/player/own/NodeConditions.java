@@ -113,6 +113,12 @@ final class NodeConditions {
                             ? "nothing must follow '" + first + "'"
                             : "a node has no '" + first + "'" + Nearest.hint(first, known));
         }
+        if (!first.equals("applied")
+                && facts.equals(List.of("state"))
+                && entries().isEmpty()) {
+            throw new InputException("'" + first
+                    + "' needs a log, but this protocol shows none; override Display.view, and return its entries");
+        }
         if (rest.isEmpty()) {
             throw new InputException("'" + first + "' must be followed by "
                     + (first.equals("log") ? "the terms of the entries, or by 'empty'" : "a write, such as x=1"));
