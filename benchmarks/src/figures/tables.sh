@@ -118,7 +118,7 @@ table_explore() {
     awk '/states, stored/ { states = $1 } /elapsed time/ { time = $4 } /total actual memory/ { bytes = $1 * 2 ^ 20 }
       END { printf "%d %s %s\n", states, time, bytes / states }' pan.txt
   ) | search_row 'the same in SPIN, on one core'
-  program search.SearchSpeed raft writes=2 timeouts=1 crashes=1 | search_row 'Raft: 2 writes, 1 timeout, 1 crash'
+  program search.SearchSpeed raft writes=2 timeouts=1 crashes=1 slow_disks | search_row 'Raft: 2 writes, 1 timeout, 1 crash, slow disks'
   program search.SearchSpeed multi-paxos | search_row 'Multi-Paxos: 1 write, 2 timeouts'
 }
 

@@ -5,13 +5,14 @@ import dev.drydock.check.explore.Explorer;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
+import dev.drydock.protocol.SearchBounds.Switch;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Protocols;
 import java.util.Locale;
 
 /**
  * Times one complete search, and prints its states, its seconds and the bytes for each state that is only remembered.
- * Arguments: a protocol, and bounds such as {@code members=9}.
+ * Arguments: a protocol, and bounds such as {@code members=9} or {@code slow_disks}.
  */
 public final class SearchSpeed {
     private SearchSpeed() {}
@@ -22,7 +23,9 @@ public final class SearchSpeed {
         SearchBounds bounds = provider.searchBounds();
         for (int place = 1; place < arguments.length; place++) {
             String[] parts = arguments[place].toUpperCase(Locale.ROOT).split("=", 2);
-            bounds = bounds.with(Bound.valueOf(parts[0]), Integer.parseInt(parts[1]));
+            bounds = parts.length == 1
+                    ? bounds.with(Switch.valueOf(parts[0]), true)
+                    : bounds.with(Bound.valueOf(parts[0]), Integer.parseInt(parts[1]));
         }
         long began = System.nanoTime();
         Exploration result = Explorer.of(provider).with(bounds).run();

@@ -9,7 +9,7 @@ import java.util.Arrays;
 final class Combinations {
     final States states = new States();
 
-    private final long[] recent = new long[1 << 16];
+    private final long[] recent = new long[1 << 14];
     /** Two numbers for each combination: that of its state in {@link Paths}, and its fingerprint. */
     private long[] details = new long[2 << 6];
 

@@ -20,17 +20,13 @@ final class Frontier {
 
     private long taken;
 
-    /** Adds a state with the move that led to it, and returns true, unless it has been seen. */
-    boolean add(int[] numbers, int start, int length, long print, int parent, int move) {
-        if (!seen.add(print)) {
-            return false;
-        }
+    /** Adds a state that was new to {@link #seen}, with the move that led to it. */
+    void add(int[] numbers, int start, int length, int parent, int move) {
         paths.add(parent, move);
         open.add(numbers, start, length);
         if (open.size() == BLOCK) {
             endLevel();
         }
-        return true;
     }
 
     /** Lets the next state begin a block. */

@@ -40,6 +40,9 @@ final class Nodes<S, M extends Message> {
     private final Table<Stimulus.Cause, Stimulus> stimuli = new Table<>();
     private final Map<Node<S>, Node<S>> adopted = new ConcurrentHashMap<>();
     private final boolean hasLaws;
+    /** What the protocol's fields held at first. */
+    private final List<Optional<Contents>> fields;
+
     private int steps;
 
     Nodes(ProtocolProvider<S, M, ?> provider, Protocol<S, M> protocol, SearchBounds bounds, Symmetry symmetry) {
@@ -57,6 +60,7 @@ final class Nodes<S, M extends Message> {
         this.hasLaws = hasLaws;
         this.provider = provider;
         this.protocol = protocol;
+        fields = Purity.fieldsOf(protocol);
         this.bounds = bounds;
         this.symmetry = symmetry;
         members = IntStream.rangeClosed(1, bounds.get(Bound.MEMBERS))
@@ -201,7 +205,6 @@ final class Nodes<S, M extends Message> {
         int id = steps++;
         boolean checks = hasLaws && Purity.isDue(id);
         Optional<Contents> before = checks ? Purity.read(node.value.state(), stimulus.cause) : Optional.empty();
-        List<Optional<Contents>> fields = checks ? Purity.fieldsOf(protocol) : List.of();
         NodeStep<S, M> step = stepOf(node);
         NodeValue<S> value;
         long term;
@@ -218,7 +221,6 @@ final class Nodes<S, M extends Message> {
             NodeStep<S, M> again = stepOf(node);
             Purity.checkRepeated(List.of(value, step.sent), () -> List.of(again.take(stimulus.cause), again.sent));
             Purity.checkEqual(value.state(), after.value.state());
-            Purity.checkKeepsNothing(fields, protocol);
         }
         int[] sent = step.sent.stream()
                 .filter(envelope -> envelope.to().number() <= bounds.nodes())
@@ -281,6 +283,11 @@ final class Nodes<S, M extends Message> {
                         change.members().stream().map(rename).sorted().toList());
         };
         return new Stimulus.Request(new ClientRequest(request.id(), renamed));
+    }
+
+    /** Throws an {@link InputException} if a step has changed a field of the protocol. */
+    void checkKeepsNothing() {
+        Purity.checkKeepsNothing(fields, protocol);
     }
 
     /** Number of distinct states of single nodes so far. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * A breadth-first search, which begins again if {@link Pruning} has taken out a message too early. The threads expand a
- * batch of states while the set of seen states stays as it is; then one thread adds the successors in order. So the states
+ * batch of states, and then each looks up a share of the fingerprints; one thread adds the new states in order. So the states
  * have the same order with any number of threads.
  */
 final class Search<S, M extends Message> implements AutoCloseable {
@@ -138,7 +138,8 @@ final class Search<S, M extends Message> implements AutoCloseable {
         if (moves.next[Moves.MEMORY] < 0) {
             fail(replay.violation(laws.name(moves.next[Moves.MEMORY]), List.of()));
         } else {
-            add(moves.next, 0, moves.length, worker.prints.of(moves), worker.prints.ofNodes, 0);
+            frontier.seen.add(worker.prints.of(moves));
+            add(moves.next, 0, moves.length, worker.prints.ofNodes, 0);
             endBatch();
         }
     }
@@ -147,8 +148,12 @@ final class Search<S, M extends Message> implements AutoCloseable {
         List<States> batch = Stream.generate(frontier::take).limit(blocks).toList();
         workers.run(blocks, (worker, block) -> worker.expand(batch.get(block), found.get(block)));
         batch.forEach(frontier::release);
+        nodes.checkKeepsNothing();
         laws.checkSeparate();
-        for (Worker.Found successors : found.subList(0, blocks)) {
+        List<Worker.Found> all = found.subList(0, blocks);
+        int parts = Math.min(blocks, task.threads);
+        workers.run(parts, (worker, part) -> all.forEach(successors -> successors.sift(frontier.seen, part, parts)));
+        for (Worker.Found successors : all) {
             for (Worker.Breach breach : successors.breaches) {
                 String law = laws.name(breach.law());
                 if (isWanted(law)) {
@@ -159,16 +164,15 @@ final class Search<S, M extends Message> implements AutoCloseable {
             }
             States states = successors.states;
             long[] details = successors.details;
-            frontier.seen.fetch(details, 3, states.size());
-            for (int state = 0, place = 0; state < states.size(); state++, place += 3) {
-                int start = states.start(state);
-                add(
-                        states.numbers,
-                        start,
-                        states.length(state),
-                        details[place],
-                        details[place + 1],
-                        details[place + 2]);
+            for (int state = 0; state < states.size(); state++) {
+                if (successors.isNew[state]) {
+                    add(
+                            states.numbers,
+                            states.start(state),
+                            states.length(state),
+                            details[3 * state + 1],
+                            details[3 * state + 2]);
+                }
             }
             steps += successors.steps;
             findings.deeds |= successors.deeds;
@@ -188,8 +192,9 @@ final class Search<S, M extends Message> implements AutoCloseable {
         findings.violations.put(violation.failure().law(), violation);
     }
 
-    private void add(int[] numbers, int start, int length, long print, long ofNodes, long origin) {
-        if (frontier.add(numbers, start, length, print, (int) (origin >>> 32), (int) origin) && needsCombinations) {
+    private void add(int[] numbers, int start, int length, long ofNodes, long origin) {
+        frontier.add(numbers, start, length, (int) (origin >>> 32), (int) origin);
+        if (needsCombinations) {
             long key = ofNodes + laws.acknowledged(numbers[start + Moves.MEMORY]);
             combinations.add(numbers, start, Moves.NODES + size, key, frontier.paths.size() - 1);
         }

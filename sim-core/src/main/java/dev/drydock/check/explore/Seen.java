@@ -3,7 +3,7 @@ package dev.drydock.check.explore;
 import java.util.Arrays;
 
 /**
- * A set of 64-bit fingerprints, in 10 to 20 bytes for each. It is divided into many tables, so that growing needs little
+ * A set of 64-bit fingerprints, in 12 to 24 bytes for each. It is divided into many tables, so that growing needs little
  * extra memory. Any number of threads may read it while none adds.
  */
 final class Seen {
@@ -11,9 +11,6 @@ final class Seen {
 
     private final long[][] tables = new long[1 << TABLE_BITS][16];
     private final int[] sizes = new int[1 << TABLE_BITS];
-
-    /** Only keeps the compiler from removing the reads of {@link #fetch}. */
-    int fetched;
 
     /** Spreads a number over all bits: the last step of SplitMix64. */
     static long mix(long number) {
@@ -28,21 +25,9 @@ final class Seen {
         return table[slot(table, print)] != 0;
     }
 
-    /**
-     * Brings the places of fingerprints into the processor's cache. Here the reads overlap; one by one, each would wait
-     * for memory.
-     *
-     * @param stride the distance from one fingerprint to the next in the array
-     */
-    void fetch(long[] prints, int stride, int count) {
-        long any = 0;
-        for (int place = 0; place < stride * count; place += stride) {
-            long[] table = tables[tableOf(prints[place])];
-            any ^= table[(int) prints[place] & (table.length - 1)];
-        }
-        if (any == 1) {
-            fetched++;
-        }
+    /** Returns which of some parts holds a fingerprint. Each part can be added to by another thread. */
+    static int partOf(long print, int parts) {
+        return (tableOf(print) * parts) >>> TABLE_BITS;
     }
 
     /** Adds a fingerprint, and returns true if it is new. */
@@ -54,7 +39,7 @@ final class Seen {
             return false;
         }
         table[slot] = stored(print);
-        if (++sizes[which] > table.length - table.length / 5 - 1) {
+        if (++sizes[which] > table.length - table.length / 3 - 1) {
             long[] larger = new long[2 * table.length];
             for (long each : table) {
                 if (each != 0) {

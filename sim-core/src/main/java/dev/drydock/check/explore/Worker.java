@@ -10,16 +10,28 @@ final class Worker<S> {
     /** A move that breaks the law with this number. */
     record Breach(int state, int move, int law) {}
 
-    /** The successors of a block of states that were new when the batch began, in the order of their moves. */
+    /** The successors of a block of states, in the order of their moves. */
     static final class Found {
         final States states = new States();
         final List<Breach> breaches = new ArrayList<>();
         /** Three numbers for each state: its fingerprint, that of its nodes, and its parent with the move. */
         long[] details = new long[3 << 6];
 
+        /** Whether each is the first with its fingerprint. */
+        boolean[] isNew = new boolean[1 << 6];
+
         int steps;
         /** Those of {@link Moves#deeds}. */
         int deeds;
+
+        /** Adds the fingerprints that belong to one part of a set, and notes which were new. */
+        void sift(Seen seen, int part, int parts) {
+            for (int state = 0; state < states.size(); state++) {
+                if (Seen.partOf(details[3 * state], parts) == part && seen.add(details[3 * state])) {
+                    isNew[state] = true;
+                }
+            }
+        }
     }
 
     final Moves<S> moves;
@@ -39,6 +51,7 @@ final class Worker<S> {
         found.states.clear();
         found.breaches.clear();
         found.steps = 0;
+        Arrays.fill(found.isNew, false);
         Arrays.fill(recent, 0);
         moves.deeds = 0;
         Moves.Visitor visitor = () -> keep(found);
@@ -65,6 +78,7 @@ final class Worker<S> {
         int place = 3 * found.states.size();
         if (place == found.details.length) {
             found.details = Arrays.copyOf(found.details, 2 * place);
+            found.isNew = new boolean[2 * found.isNew.length];
         }
         found.details[place] = print;
         found.details[place + 1] = prints.ofNodes;
