@@ -1,7 +1,6 @@
 package dev.drydock.live.fleet.docker;
 
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Image;
 import dev.drydock.live.fleet.ExistingRun;
 import dev.drydock.live.fleet.FleetException;
@@ -92,12 +91,12 @@ public final class DockerRuns implements AutoCloseable {
         return tags == null || tags.length == 0 || tags[0].startsWith("<none>") ? image.getId() : tags[0];
     }
 
-    /** Removes an image. Returns false if a container uses it, or it has been removed already. */
+    /** Removes an image. Returns false if a container uses it, or another run removes it too. */
     private static boolean isRemoved(DockerEngine engine, String image) {
         try {
             engine.client().removeImageCmd(image).exec();
             return true;
-        } catch (NotFoundException | ConflictException e) {
+        } catch (DockerException e) {
             return false;
         }
     }
