@@ -80,6 +80,7 @@ JAVA
 ends 3 "${live[@]}" --plugin forgetful.jar --system forgetful --fleet local --no-compare --set duration=4s --set 'faults=[]' \
   --set network.latency=0ms --set nodes.group.count=1 --no-proof --trials 2
 complains 'it runs only once'
-holds "$(verdict linearizable broken) and .interrupted" real/run.json
+holds "$(verdict linearizable broken)"
+holds '.interrupted and .variants[0].trialsDone == 1' real/run.json
 
 echo "real stores: all is well"
