@@ -7,12 +7,12 @@ import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Role;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Looks for a fair ending of a state that makes progress. All messages in flight are lost, and then nothing fails any
  * more: every later message arrives, every write finishes, timers fire in a quiet network, and a client keeps trying a
- * new write, which must take effect after all that were acknowledged. A state with messages needs no ending of its own, because the states that they lead to have theirs.
+ * new write, which must take effect after all that were acknowledged. A state with messages needs no ending of its own,
+ * because the states that they lead to have theirs.
  *
  * <p>This is the quick attempt, on numbered states and without clocks.
  */
@@ -36,9 +36,6 @@ final class Ending<S> {
     private final int write;
     private final int[] group;
     private final int[] queue = new int[MAX_STEPS / 2];
-    /** For each step, the index of its node. */
-    private final int[] actors = new int[MAX_STEPS];
-
     private final Transition<?>[] taken = new Transition<?>[MAX_STEPS];
     private int queued;
     private int steps;
@@ -81,9 +78,11 @@ final class Ending<S> {
 
     /** Returns the steps of the last run. */
     List<Replay.Move> moves() {
-        return IntStream.range(0, steps)
-                .mapToObj(step -> new Replay.Move(
-                        actors[step] + 1, nodes.stimulus(taken[step].stimulus), taken[step].does(NodeStep.READS_CLOCK)))
+        return Arrays.stream(taken, 0, steps)
+                .map(step -> new Replay.Move(
+                        nodes.node(step.from).value.number(),
+                        nodes.stimulus(step.stimulus),
+                        step.does(NodeStep.READS_CLOCK)))
                 .toList();
     }
 
@@ -123,7 +122,6 @@ final class Ending<S> {
         }
         Transition<S> step = nodes.step(nodes.node(group[at]), stimulus);
         group[at] = step.to;
-        actors[steps] = at;
         taken[steps++] = step;
         if (step.thrown != null) {
             outcome = Outcome.FAULT;
