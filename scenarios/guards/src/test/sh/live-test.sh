@@ -282,7 +282,7 @@ YAML
     and ([.measured[].events[] | select(.what == "READY") | .revision] | unique | length == 2)'
 
   ends 0 drydock live clean
-  prints 'no leftovers|^removed image|^skipped: run .* in use'
+  prints 'no leftovers|^skipped: run .* in use'
   ! grep -q '^removed .* of run' "$work/out" || fail "the runs above must leave nothing behind"
 fi
 
