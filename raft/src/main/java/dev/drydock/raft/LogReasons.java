@@ -57,6 +57,10 @@ final class LogReasons {
             case AppendEntriesReply append
             when append.success() -> "hears that " + from + " still follows it (Raft §5.2)";
             case AppendEntriesReply append
+            when Replication.hasForgotten(before, append) ->
+                "cannot help " + from
+                        + ", which has lost entries that it had confirmed: matchIndex never decreases (Raft Figure 2)";
+            case AppendEntriesReply append
             when !before.concernedBy(append.prevLogIndex()) ->
                 "has nothing to do: it has learned more about " + from + "'s log since";
             case AppendEntriesReply append ->

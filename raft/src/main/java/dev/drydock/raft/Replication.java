@@ -107,10 +107,21 @@ final class Replication {
                     ? LogReasons.counts(state.withRole(updated), updated, state.commitIndex())
                     : LogReasons.reply(state, from, reply, before, learned));
         }
+        if (hasForgotten(before, reply)) {
+            // The same probe would be rejected again, once in every round trip.
+            return counted;
+        }
         Progress sent = sendEntries(counted, counted.log(), from, learned, effects);
         return sent.sent() == learned.sent()
                 ? counted
                 : counted.withRole(updated.withProgress(updated.progress().with(from, sent)));
+    }
+
+    /** Whether a follower lacks entries that it had confirmed, without knowing that it has lost any. */
+    static boolean hasForgotten(Progress before, FollowerReply reply) {
+        return reply instanceof AppendEntriesReply append
+                && !append.success()
+                && before.isContradictedBy(append.prevLogIndex(), append.sequence());
     }
 
     /** Whether counting may commit entries: not for a copy of committed ones, unless the majorities are new. */

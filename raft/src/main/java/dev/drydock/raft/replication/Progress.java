@@ -170,6 +170,14 @@ public record Progress(
     }
 
     /**
+     * Whether a rejection shows that the follower has lost entries that it had confirmed: it answers a probe that follows
+     * the known match, or a later message.
+     */
+    public boolean isContradictedBy(long prevLogIndex, long sequence) {
+        return probing && probe > 0 && sequence >= probe && prevLogIndex <= matchIndex;
+    }
+
+    /**
      * Returns the progress after a new rejection: the leader probes at this index, or at the known match if that is
      * later.
      */
