@@ -29,6 +29,7 @@ final class ComparedMeasures {
     private final List<LatencyBlock> blocks;
     private final Tolerances tolerances;
     private final double confidence;
+    private final boolean ofRealStore;
     private final Map<String, BlockQuantile> quantiles = new HashMap<>();
 
     /**
@@ -39,7 +40,9 @@ final class ComparedMeasures {
             VariantRecord measured,
             List<LatencyBlock> blocks,
             Tolerances tolerances,
-            double confidence) {
+            double confidence,
+            boolean ofRealStore) {
+        this.ofRealStore = ofRealStore;
         this.simulated = simulated;
         this.measured = measured;
         this.blocks = blocks;
@@ -102,7 +105,7 @@ final class ComparedMeasures {
     private Compared median(String name, List<Double> theirs, List<Double> ours) {
         ComparedSide left = ComparedSide.median(theirs);
         ComparedSide right = ours.size() < ENOUGH_TRIALS
-                ? ComparedSide.medianLike(ours, theirs).orWider(ComparedSide.median(ours))
+                ? outage(ComparedSide.medianLike(ours, theirs).orWider(ComparedSide.median(ours)), ours.size())
                 : ComparedSide.median(ours);
         double tolerance = tolerances.ofLeaderlessMedian();
         return judged(new Named(name, Unit.NANOSECONDS, middle(theirs), middle(ours)), left, right, tolerance);
@@ -153,7 +156,14 @@ final class ComparedMeasures {
                         .orWider(likeSimulated);
             }
         }
-        return likeSimulated.orWider(ComparedSide.mean(ours.samples()));
+        ComparedSide side = likeSimulated.orWider(ComparedSide.mean(ours.samples()));
+        return ours.measure().unit() == Unit.NANOSECONDS
+                ? outage(side, ours.samples().size())
+                : side;
+    }
+
+    private ComparedSide outage(ComparedSide side, int samples) {
+        return ofRealStore ? side.orWider(RealStore.outage(side.value(), samples)) : side;
     }
 
     /** Returns the blocks of one kind of operation; for {@code all} those of all kinds together. */

@@ -64,7 +64,7 @@ final class Diagnosis {
         boolean slower = notable(median, modelMedian) || notable(tail, modelTail);
         boolean faster = notable(modelMedian, median) || notable(modelTail, tail);
         if (slower || faster) {
-            add(
+            suggestions.add(new Suggestion(
                     cause,
                     slower,
                     subject + " took " + TimeText.text(median) + " at the median and " + TimeText.text(tail)
@@ -72,7 +72,8 @@ final class Diagnosis {
                             + (model.isNone()
                                     ? "the model assumes 0."
                                     : "the model assumes " + TimeText.text(modelMedian) + " and "
-                                            + TimeText.text(modelTail) + "."));
+                                            + TimeText.text(modelTail) + "."),
+                    cause.addsOnce() ? 2 * Math.max(tail, modelTail) : Double.POSITIVE_INFINITY));
         }
     }
 

@@ -10,6 +10,7 @@ import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.LiveRecord;
+import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -96,10 +97,13 @@ public final class LiveComparer {
         List<LatencyBlock> blocks = input.blocks().stream()
                 .filter(block -> block.variant() == number)
                 .toList();
-        ComparedMeasures compared = new ComparedMeasures(simulated, measured, blocks, tolerances, CONFIDENCE);
+        Optional<RealStore> store = RealStore.of(input.measured(), measured);
+        ComparedMeasures compared =
+                new ComparedMeasures(simulated, measured, blocks, tolerances, CONFIDENCE, store.isPresent());
         String label = VariantMatching.label(input.measured(), measured);
         incomplete.addAll(IncompleteMeasures.notes(label, simulated, measured, tolerances));
         List<Suggestion> reasons = new ArrayList<>(suggestions);
+        store.ifPresent(real -> reasons.addAll(real.suggestions()));
         WarmUp.of(simulated, measured, input.measured().warmupNanos()).ifPresent(reasons::add);
         return new OfVariant(
                 label,
@@ -122,10 +126,13 @@ public final class LiveComparer {
                 .map(service -> compared.name().substring(service.length() + 1))
                 .orElse(compared.name());
         boolean slower = compared.measured().value() > compared.simulated().value();
+        double difference =
+                Math.abs(compared.measured().value() - compared.simulated().value());
         boolean rate = measure.equals(Measures.THROUGHPUT) || measure.equals(Measures.GOODPUT);
         return reasons.stream()
                 .filter(reason -> reason.cause().explains(measure))
                 .filter(reason -> reason.slower() == (slower != rate))
+                .filter(reason -> compared.unit() != Unit.NANOSECONDS || difference <= reason.maxNanos())
                 .map(Suggestion::sentence)
                 .toList();
     }
@@ -157,6 +164,11 @@ public final class LiveComparer {
                                 + " trial and by twentieths of each, and every measure is assumed to vary at least as much"
                                 + " as in the simulated run."
                         : "Intervals are bootstrap intervals over the trials of both runs.");
+        if (few
+                && input.measured().variants().stream()
+                        .anyMatch(each -> RealStore.of(input.measured(), each).isPresent())) {
+            notes.add(RealStore.ASSUMPTION);
+        }
         notes.add("A measure is inside its tolerance if its whole interval is, outside if none of the interval is, and"
                 + " otherwise undecided.");
         notes.addAll(incomplete);

@@ -18,6 +18,7 @@ import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.SystemNote;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.LiveFiles;
@@ -62,6 +63,43 @@ class LiveComparerTest {
         assertThat(throughput(steady, live, 80, 100, 120)).isEqualTo(Status.UNDECIDED);
     }
 
+    @Test
+    void oneOutageOfARealStoreDecidesNothingHoweverSteadyItsModelIs() {
+        Runs.Made simulated = new Runs(1, 1).run(20);
+        for (double scale : List.of(1.0, 1.7)) {
+            Runs.Made own = new Runs(2, scale).run(1);
+            OfVariant real = compare(simulated, ofZooKeeper(own), Runs.NOTHING_SEEN)
+                    .variants()
+                    .getFirst();
+            assertThat(real.named("leaderless.total").orElseThrow().status()).isEqualTo(Status.UNDECIDED);
+            assertThat(real.faults().getFirst().status()).isEqualTo(Status.UNDECIDED);
+        }
+        LiveComparison far = compare(simulated, ofZooKeeper(new Runs(2, 5).run(1)), Runs.NOTHING_SEEN);
+        assertThat(far.variants().getFirst().faults().getFirst().status()).isEqualTo(Status.OUTSIDE);
+        assertThat(far.notes()).contains(RealStore.ASSUMPTION);
+        assertThat(far.variants().getFirst().named("write.p50").orElseThrow().suggestions())
+                .anyMatch(why -> why.contains("ZooKeeper 3.8.0 needs for its disk"));
+    }
+
+    private static Runs.Made ofZooKeeper(Runs.Made live) {
+        return new Runs.Made(live.run().noting(List.of(SystemNote.of("ZooKeeper 3.8.0", ""))), live.blocks());
+    }
+
+    @Test
+    void aDelayThatIsTooShortIsNoCause() {
+        for (long start : List.of(100_000_000L, Runs.SECOND)) {
+            List<Sampled> sampled = List.of(new Sampled(Kind.START, "n1", 1, List.of(start)));
+            LiveRecord live = new LiveRecord("Docker", List.of(), sampled, List.of(), List.of());
+            assertThat(compared(2, 1, live)
+                            .variants()
+                            .getFirst()
+                            .faults()
+                            .getFirst()
+                            .suggestions())
+                    .hasSize(start == Runs.SECOND ? 1 : 0);
+        }
+    }
+
     private static Status throughput(VariantRecord simulated, VariantRecord live, double... trials) {
         MeasureSummary summary = Summaries.summarise(
                 Measures.named(Measures.THROUGHPUT).orElseThrow(),
@@ -76,7 +114,7 @@ class LiveComparerTest {
                 live.expectations(),
                 live.trials(),
                 live.latencies());
-        return new ComparedMeasures(simulated, changed, List.of(), Tolerances.DEFAULT, 0.95)
+        return new ComparedMeasures(simulated, changed, List.of(), Tolerances.DEFAULT, 0.95, false)
                 .measures()
                 .getLast()
                 .status();

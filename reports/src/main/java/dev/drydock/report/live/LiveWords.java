@@ -31,7 +31,7 @@ final class LiveWords {
         return Measures.named(compared.name())
                 .map(Measure::title)
                 .orElseGet(() -> Character.isDigit(compared.name().charAt(0))
-                        ? "Leaderless time after the " + ordinal(compared)
+                        ? "Leaderless in all after the " + ordinal(compared)
                         : compared.name());
     }
 

@@ -73,7 +73,7 @@ final class StoreMembers {
                 choice.note((nodes.name() + " " + version).strip()),
                 "Of the settings under nodes, " + nodes.name() + " got the count and the timeouts; the others"
                         + (choice.ownNetworks() ? "" : ", and the latency between nodes,")
-                        + " apply only to the simulation.",
+                        + " apply only to the simulation. Its elections and messages are not measured.",
                 "Clients of " + nodes.name()
                         + " give up a write whose outcome is unknown; simulated clients repeat it.");
     }
