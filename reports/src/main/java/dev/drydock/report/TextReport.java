@@ -263,13 +263,18 @@ public final class TextReport {
                 .mapToInt(expectation -> expectation.text().length())
                 .max()
                 .orElse(0);
+        List<Verdict> verdicts = RunOutcome.furtherChecks(variant);
         for (Expectation expectation : variant.expectations()) {
+            boolean isRepeated = verdicts.stream()
+                    .anyMatch(law -> law.status() == Verdict.Status.BROKEN
+                            && expectation.detail().equals(law.name() + ": " + law.detail()));
             String padding = " ".repeat(longest - expectation.text().length() + 3);
             verdict(
                     expectation.status(),
-                    expectation.text() + padding + detail(index, expectation.text(), expectation.detail()));
+                    expectation.text()
+                            + padding
+                            + (isRepeated ? "see below" : detail(index, expectation.text(), expectation.detail())));
         }
-        List<Verdict> verdicts = RunOutcome.furtherChecks(variant);
         for (Verdict verdict : verdicts) {
             if (verdict.status() != Verdict.Status.HELD) {
                 verdict(verdict.status(), verdict.name() + ": " + detail(index, verdict.name(), verdict.detail()));

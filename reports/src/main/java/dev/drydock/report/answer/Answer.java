@@ -73,6 +73,8 @@ public final class Answer {
                 : OF_OUTAGES.contains(run.comparing().measure());
         Stream<String> caveats = Stream.of(
                         DiskLossAnswer.ofExpected(run).stream(),
+                        DiskLossAnswer.stillBehind(run).stream(),
+                        DiskLossAnswer.harmlessLies(run).stream(),
                         Caveats.otherLosses(run, answer),
                         Caveats.causes(run, answer),
                         Caveats.leaderElsewhere(run, answer).stream(),

@@ -267,7 +267,8 @@ final class Caveats {
                         + (open.size() > MOST_NAMED ? " and " + (open.size() - MOST_NAMED) + " more" : ""));
     }
 
-    private static String with(RunRecord run, List<VariantRecord> some) {
+    /** Returns words such as {@code with count = 3, }; nothing for all variants. */
+    static String with(RunRecord run, List<VariantRecord> some) {
         return some.size() == run.variants().size() ? "" : "with " + new SettingWords(run).of(some) + ", ";
     }
 }

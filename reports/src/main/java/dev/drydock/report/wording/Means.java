@@ -154,7 +154,8 @@ public final class Means {
         if (Overload.affects(summary.measure(), variant)) {
             reasons.add(Overload.REASON);
         }
-        LeftOut.of(summary.measure(), variant).ifPresent(out -> reasons.add(out.clause() + " and are not counted."));
+        LeftOut.of(summary.measure(), variant)
+                .ifPresent(out -> reasons.add(out.clause() + " and are not counted (" + LeftOut.SIGN.strip() + ")."));
         return reasons;
     }
 

@@ -156,21 +156,23 @@ public final class RunOutcome {
         long held = statuses.stream().filter(Verdict.Status.HELD::equals).count();
         String nouns = all == 1 ? noun : noun + "s";
         if (held == all) {
-            return (all == 1 ? "the " + noun + " was " + good : "all " + all + " " + nouns + " were " + good)
+            return (every(all) + nouns + (all == 1 ? " was " : " were ") + good)
                     .replace("was held", "held")
                     .replace("were held", "held");
         }
         long undecided =
                 statuses.stream().filter(Verdict.Status.UNDECIDED::equals).count();
         long broken = all - held - undecided;
-        String failed = broken < all
-                ? broken + " of " + all + " " + nouns + " failed"
-                : (all == 1 ? "the " : "all " + all + " ") + nouns + " failed";
+        String failed = broken < all ? broken + " of " + all + " " + nouns + " failed" : every(all) + nouns + " failed";
         return undecided == 0
                 ? failed
                 : broken == 0
                         ? (all == 1 ? "the " : undecided + " of " + all + " ") + nouns + " could not be decided"
                         : failed + ", " + undecided + " could not be decided";
+    }
+
+    private static String every(int count) {
+        return count == 1 ? "the " : count == 2 ? "both " : "all " + count + " ";
     }
 
     /** Capitalises the first letter. */

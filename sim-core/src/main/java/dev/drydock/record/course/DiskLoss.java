@@ -16,6 +16,9 @@ public record DiskLoss(long nanos, String what) {
     /** Begins the name of a fault that empties disks; the names of their nodes follow. */
     public static final String WIPE = "wipe ";
 
+    /** Begins the name of a fault that makes disks lie. */
+    public static final String LYING = "lying disk ";
+
     /** The remark of a node that went down with a lying disk. */
     public static final String LIED = "lost writes that its lying disk had confirmed";
 

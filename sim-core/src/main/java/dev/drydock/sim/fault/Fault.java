@@ -327,7 +327,7 @@ public sealed interface Fault {
             implements OfNodes {
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
-            return faults.began("lying disk " + names(nodes), faults.damage(nodes, Damage.LYING_DISK, 1));
+            return faults.began(DiskLoss.LYING + names(nodes), faults.damage(nodes, Damage.LYING_DISK, 1));
         }
     }
 
