@@ -12,7 +12,7 @@ final class Endings<S, M extends Message> {
 
     private final Nodes<S, M> searched;
     private final Laws<S> laws;
-    private final Workers<S> workers;
+    private final Workers workers;
     private final Replay<S, M> replay;
     private final Findings findings;
     private final int size;
@@ -25,7 +25,7 @@ final class Endings<S, M extends Message> {
             Explorer<S, M> task,
             Nodes<S, M> searched,
             Laws<S> laws,
-            Workers<S> workers,
+            Workers workers,
             Replay<S, M> replay,
             Findings findings) {
         this.searched = searched;
@@ -46,7 +46,7 @@ final class Endings<S, M extends Message> {
                 .filter(each -> !ended.contains(batch.print(each)))
                 .toArray();
         Ending.Outcome[] outcomes = new Ending.Outcome[open.length];
-        workers.run(Math.ceilDiv(open.length, ENDINGS_IN_TASK), (worker, task) -> {
+        workers.run(Math.ceilDiv(open.length, ENDINGS_IN_TASK), task -> {
             Ending<S> ending = new Ending<>(searched, nodes, size);
             int end = Math.min(open.length, (task + 1) * ENDINGS_IN_TASK);
             for (int each = task * ENDINGS_IN_TASK; each < end; each++) {

@@ -18,7 +18,7 @@ final class Goals<S> {
     private final List<SearchGoal<S>> all;
     private final Nodes<S, ?> nodes;
     private final int size;
-    private final Workers<S> workers;
+    private final Workers workers;
     private final Replay<S, ?> replay;
     private final Findings findings;
     /** The goals that the current pass has reached. */
@@ -28,7 +28,7 @@ final class Goals<S> {
             List<SearchGoal<S>> all,
             Nodes<S, ?> nodes,
             int size,
-            Workers<S> workers,
+            Workers workers,
             Replay<S, ?> replay,
             Findings findings) {
         this.all = all;
@@ -51,7 +51,7 @@ final class Goals<S> {
     void check(Combinations batch, Paths paths) {
         int tasks = areReached() ? 0 : Math.ceilDiv(batch.size(), COMBINATIONS_IN_TASK);
         List<List<Hit>> hits = new ArrayList<>(Collections.nCopies(tasks, List.of()));
-        workers.run(tasks, (worker, task) -> hits.set(task, hits(batch, task * COMBINATIONS_IN_TASK)));
+        workers.run(tasks, task -> hits.set(task, hits(batch, task * COMBINATIONS_IN_TASK)));
         for (Hit hit : hits.stream().flatMap(List::stream).toList()) {
             if (!reached.get(hit.goal())) {
                 reached.set(hit.goal());

@@ -24,10 +24,6 @@ final class Laws<S> {
     private final List<String> broken = new ArrayList<>();
     private final Table<List<Integer>, Joint> joints = new Table<>();
     private final StepCache jointSteps = new StepCache(19);
-    /** By the memory of one observer, times their number, plus its index. */
-    private final StepCache ownSteps = new StepCache(19);
-    /** By step and 0, one bit for each observer that looks at it. Those beyond the 30th share its bit. */
-    private final StepCache lookers = new StepCache(17);
     /** The bits of the observers that have looked at a step. */
     private int exercised;
 
@@ -65,6 +61,9 @@ final class Laws<S> {
 
     /** Returns the memory after a step. */
     int after(int memory, Transition<S> step) {
+        if (step.lookers == 0) {
+            return memory;
+        }
         int known = jointSteps.get(memory, step.id);
         if (known == StepCache.UNKNOWN) {
             known = compute(memory, step);
@@ -84,7 +83,7 @@ final class Laws<S> {
         int looking = lookers(step);
         for (int place = 0; place < parts.length; place++) {
             if ((looking & bit(place)) != 0) {
-                parts[place] = after(place, parts[place], step);
+                parts[place] = all.get(place).after(parts[place], step);
                 if (parts[place] < 0) {
                     return parts[place];
                 }
@@ -105,21 +104,9 @@ final class Laws<S> {
         return joints.get(memory).acknowledged;
     }
 
-    private int after(int place, int memory, Transition<S> step) {
-        int key = memory * all.size() + place;
-        int known = ownSteps.get(key, step.id);
-        if (known == StepCache.UNKNOWN) {
-            synchronized (nodes.lock) {
-                known = all.get(place).after(memory, step);
-            }
-            ownSteps.put(key, step.id, known);
-        }
-        return known;
-    }
-
     private int lookers(Transition<S> step) {
-        int looking = lookers.get(step.id, 0);
-        if (looking == StepCache.UNKNOWN) {
+        int looking = step.lookers;
+        if (looking == Transition.UNSEEN) {
             synchronized (nodes.lock) {
                 looking = 0;
                 for (int renaming = 0; renaming < nodes.symmetry.size(); renaming++) {
@@ -130,8 +117,10 @@ final class Laws<S> {
                     }
                 }
                 exercised |= step.stimulus == nodes.restart.id ? 0 : looking;
+                for (int renaming = 0; renaming < nodes.symmetry.size(); renaming++) {
+                    nodes.image(step, renaming).lookers = looking;
+                }
             }
-            lookers.put(step.id, 0, looking);
         }
         return looking;
     }

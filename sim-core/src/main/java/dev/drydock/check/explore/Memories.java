@@ -47,6 +47,7 @@ final class Memories<S> {
     private final Nodes<S, ?> nodes;
     private final List<String> broken;
     private final Table<Contents, Memory<S>> memories = new Table<>();
+    private final StepCache steps = new StepCache(17);
     private final List<Kept<S>> kept = new ArrayList<>(Collections.nCopies(KEPT, null));
 
     /** @param broken gets the names of broken laws; the first has the number -1, the second -2, and so on */
@@ -65,8 +66,19 @@ final class Memories<S> {
         return first;
     }
 
-    /** Returns the number of the memory after a step, or that of a broken law. Needs the lock. */
+    /** Returns the number of the memory after a step, or that of a broken law. */
     int after(int memory, Transition<S> step) {
+        int known = steps.get(memory, step.id);
+        if (known != StepCache.UNKNOWN) {
+            return known;
+        }
+        synchronized (nodes.lock) {
+            known = steps.get(memory, step.id);
+            return known != StepCache.UNKNOWN ? known : learn(memory, step);
+        }
+    }
+
+    private int learn(int memory, Transition<S> step) {
         int[] images = new int[nodes.symmetry.size()];
         for (int renaming = 0; renaming < images.length; renaming++) {
             Memory<S> before = memories.image(memories.get(memory), renaming);
@@ -75,6 +87,9 @@ final class Memories<S> {
         }
         if (images[0] >= 0) {
             nodes.symmetry.link(renaming -> memories.get(images[renaming]));
+        }
+        for (int renaming = 0; renaming < images.length; renaming++) {
+            steps.put(image(memory, renaming), nodes.image(step, renaming).id, images[renaming]);
         }
         return images[0];
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Lists the states that can follow a state of the group. Each thread has its own.
+ * Lists the states that can follow a state of the group. Only one thread may use it.
  *
  * <p>A state is a row of numbers: the memory of the laws, two with a byte for each kind of event that has been counted,
  * the state of each node, and the messages in flight. No move loses a message, since it may as well stay in flight, and
@@ -80,6 +80,10 @@ final class Moves<S> {
     private long stateNodesPrint;
     private long stateMessagesPrint;
     private long counts;
+
+    /** Whether the bounds allow another request or fault. */
+    private boolean hasInputs;
+
     private Visitor visitor;
 
     @SuppressWarnings("unchecked") // Java has no arrays of generic types.
@@ -117,6 +121,12 @@ final class Moves<S> {
         System.arraycopy(numbers, start, state, 0, count);
         stateLength = count;
         counts = ((long) state[COUNTS] << 32) | (state[COUNTS + 1] & 0xffffffffL);
+        hasInputs = allows(counts, WRITES)
+                || allows(counts, READS)
+                || allows(counts, RETRIES)
+                || allows(counts, CHANGES)
+                || allows(counts, CRASHES)
+                || allows(counts, CORRUPTIONS);
         visitor = each;
         number = 0;
         stateNodesPrint = 0;
@@ -156,6 +166,13 @@ final class Moves<S> {
             move(at, nodes.sync.id, FREE, -1);
         }
         moves(at, own.timeouts, own.timeouts.length, TIMEOUTS);
+        if (hasInputs) {
+            visitInputs(at, own);
+        }
+    }
+
+    /** Visits the moves of clients, operators and faults. */
+    private void visitInputs(int at, Node<S> own) {
         if (allows(counts, WRITES)) {
             move(at, requests.writes[used(counts, WRITES)].id, WRITES, -1);
         }
@@ -233,7 +250,7 @@ final class Moves<S> {
 
     private void advance(int place, Transition<S> own) {
         next[place] = own.to;
-        nodesPrint += Prints.ofNode(own.to) - Prints.ofNode(own.from);
+        nodesPrint += own.printChange;
     }
 
     /** Takes out what can no longer matter, of the messages to a node and those from a place on. */

@@ -15,6 +15,8 @@ final class Prints {
     private final Laws<?> laws;
     private final int size;
     private final long[] sums;
+    private long lastCounts;
+    private long ofLastCounts = Seen.mix(Seen.mix(0));
 
     Prints(Nodes<?, ?> nodes, Laws<?> laws, int size) {
         this.nodes = nodes;
@@ -34,7 +36,7 @@ final class Prints {
     /** Returns the fingerprint of the state after the current move. */
     long of(Moves<?> moves) {
         int[] state = moves.next;
-        long counts = Seen.mix(Seen.mix(((long) state[1] << 32) ^ (state[2] & 0xffffffffL)));
+        long counts = ofCounts(((long) state[1] << 32) ^ (state[2] & 0xffffffffL));
         if (sums.length == 1) {
             ofNodes = moves.nodesPrint;
             return ofNodes + moves.messagesPrint + Seen.mix(MEMORY | state[Moves.MEMORY]) + counts;
@@ -59,6 +61,15 @@ final class Prints {
         // A minimum is not spread evenly.
         ofNodes = Seen.mix(least);
         return ofNodes + rest + counts;
+    }
+
+    /** Most moves use up no bound. */
+    private long ofCounts(long counts) {
+        if (counts != lastCounts) {
+            lastCounts = counts;
+            ofLastCounts = Seen.mix(Seen.mix(counts));
+        }
+        return ofLastCounts;
     }
 
     private long rest(int[] state, int length, int renaming) {

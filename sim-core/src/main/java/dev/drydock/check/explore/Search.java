@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * A breadth-first search, which begins again if {@link Pruning} has taken out a message too early. The threads expand a
- * batch of states, and then each looks up a share of the fingerprints; one thread adds the new states in order. So the states
- * have the same order with any number of threads.
+ * batch of states, and then each looks up a share of the fingerprints; one thread adds the new states in order. So the
+ * states have the same order with any number of threads.
  */
 final class Search<S, M extends Message> implements AutoCloseable {
     private static final int BLOCKS_IN_BATCH = 32;
@@ -27,13 +27,13 @@ final class Search<S, M extends Message> implements AutoCloseable {
     private final Nodes<S, M> nodes;
     private final Laws<S> laws;
     private final Pruning<S> pruning;
-    private final Workers<S> workers;
+    private final Workers workers;
     private final Replay<S, M> replay;
     private final Combinations combinations = new Combinations();
     private final Endings<S, M> endings;
     private final Goals<S> goals;
-    private final List<Worker.Found> found =
-            Stream.generate(Worker.Found::new).limit(BLOCKS_IN_BATCH).toList();
+    private final Supplier<Moves<S>> moves;
+    private final List<Successors> found;
 
     // Of the current pass.
     private Frontier frontier;
@@ -54,10 +54,11 @@ final class Search<S, M extends Message> implements AutoCloseable {
         laws = new Laws<>(observers, nodes);
         pruning = new Pruning<>(nodes);
         Requests requests = new Requests(nodes, task.bounds);
-        Supplier<Moves<S>> moves = () -> new Moves<>(nodes, laws, requests, pruning, task.bounds);
-        workers = new Workers<>(Stream.generate(() -> new Worker<>(moves.get(), new Prints(nodes, laws, size)))
-                .limit(task.threads)
-                .toList());
+        moves = () -> new Moves<>(nodes, laws, requests, pruning, task.bounds);
+        workers = new Workers(task.threads);
+        found = Stream.generate(() -> new Successors(Math.min(task.threads, BLOCKS_IN_BATCH)))
+                .limit(BLOCKS_IN_BATCH)
+                .toList();
         replay = new Replay<>(task, observers, nodes, moves.get());
         endings = new Endings<>(task, nodes, laws, workers, replay, findings);
         goals = new Goals<>(task.goals, nodes, size, workers, replay, findings);
@@ -131,30 +132,34 @@ final class Search<S, M extends Message> implements AutoCloseable {
         broken.clear();
         combinations.beginAgain();
         goals.beginAgain();
-        Worker<S> worker = workers.own();
-        Moves<S> moves = worker.moves;
-        moves.begin();
-        findings.deeds |= moves.deeds;
-        if (moves.next[Moves.MEMORY] < 0) {
-            fail(replay.violation(laws.name(moves.next[Moves.MEMORY]), List.of()));
+        Moves<S> first = moves.get();
+        first.begin();
+        findings.deeds |= first.deeds;
+        if (first.next[Moves.MEMORY] < 0) {
+            fail(replay.violation(laws.name(first.next[Moves.MEMORY]), List.of()));
         } else {
-            frontier.seen.add(worker.prints.of(moves));
-            add(moves.next, 0, moves.length, worker.prints.ofNodes, 0);
+            Prints prints = new Prints(nodes, laws, size);
+            frontier.seen.add(prints.of(first));
+            frontier.add(first.next, 0, first.length, 0, 0);
+            combine(first.next, 0, prints.ofNodes, 0);
             endBatch();
         }
     }
 
     private void expand(int blocks) {
         List<States> batch = Stream.generate(frontier::take).limit(blocks).toList();
-        workers.run(blocks, (worker, block) -> worker.expand(batch.get(block), found.get(block)));
+        workers.run(
+                blocks,
+                block -> new Expansion(moves.get(), new Prints(nodes, laws, size), found.get(block))
+                        .expand(batch.get(block)));
         batch.forEach(frontier::release);
         nodes.checkKeepsNothing();
         laws.checkSeparate();
-        List<Worker.Found> all = found.subList(0, blocks);
+        List<Successors> all = found.subList(0, blocks);
         int parts = Math.min(blocks, task.threads);
-        workers.run(parts, (worker, part) -> all.forEach(successors -> successors.sift(frontier.seen, part, parts)));
-        for (Worker.Found successors : all) {
-            for (Worker.Breach breach : successors.breaches) {
+        workers.run(parts, part -> all.forEach(successors -> successors.sift(frontier.seen, part, parts)));
+        for (Successors successors : all) {
+            for (Successors.Breach breach : successors.breaches) {
                 String law = laws.name(breach.law());
                 if (isWanted(law)) {
                     List<Integer> way = frontier.paths.to(breach.state());
@@ -162,21 +167,37 @@ final class Search<S, M extends Message> implements AutoCloseable {
                     fail(replay.violation(law, way));
                 }
             }
-            States states = successors.states;
-            long[] details = successors.details;
-            for (int state = 0; state < states.size(); state++) {
-                if (successors.isNew[state]) {
-                    add(
-                            states.numbers,
-                            states.start(state),
-                            states.length(state),
-                            details[3 * state + 1],
-                            details[3 * state + 2]);
-                }
-            }
+            successors.findFirsts(parts);
             steps += successors.steps;
             findings.deeds |= successors.deeds;
         }
+        int first = frontier.paths.size();
+        List<Runnable> jobs = List.of(() -> all.forEach(this::enqueue), () -> combine(all, first));
+        workers.run(needsCombinations ? 2 : 1, job -> jobs.get(job).run());
+    }
+
+    private void enqueue(Successors successors) {
+        States states = successors.states;
+        for (int state : successors.firsts) {
+            long origin = successors.origin(state);
+            frontier.add(
+                    states.numbers, states.start(state), states.length(state), (int) (origin >>> 32), (int) origin);
+        }
+    }
+
+    /** @param first the number of the first of the new states */
+    private void combine(List<Successors> all, int first) {
+        int number = first;
+        for (Successors successors : all) {
+            for (int state : successors.firsts) {
+                combine(successors.states.numbers, successors.states.start(state), successors.ofNodes(state), number++);
+            }
+        }
+    }
+
+    private void combine(int[] numbers, int start, long ofNodes, int state) {
+        long key = ofNodes + laws.acknowledged(numbers[start + Moves.MEMORY]);
+        combinations.add(numbers, start, Moves.NODES + size, key, state);
     }
 
     private boolean isWanted(String law) {
@@ -190,14 +211,6 @@ final class Search<S, M extends Message> implements AutoCloseable {
         }
         broken.add(violation.failure().law());
         findings.violations.put(violation.failure().law(), violation);
-    }
-
-    private void add(int[] numbers, int start, int length, long ofNodes, long origin) {
-        frontier.add(numbers, start, length, (int) (origin >>> 32), (int) origin);
-        if (needsCombinations) {
-            long key = ofNodes + laws.acknowledged(numbers[start + Moves.MEMORY]);
-            combinations.add(numbers, start, Moves.NODES + size, key, frontier.paths.size() - 1);
-        }
     }
 
     private void endBatch() {

@@ -25,9 +25,31 @@ final class Seen {
         return table[slot(table, print)] != 0;
     }
 
-    /** Returns which of some parts holds a fingerprint. Each part can be added to by another thread. */
-    static int partOf(long print, int parts) {
-        return (tableOf(print) * parts) >>> TABLE_BITS;
+    /**
+     * Adds those of the first fingerprints that belong to one of some parts, and returns a bit for each that was new. Each
+     * part can be added to by another thread.
+     */
+    long[] addAll(long[] prints, int count, int part, int parts) {
+        long[] news = new long[Math.ceilDiv(count, 64)];
+        for (int word = 0; word < news.length; word++) {
+            long own = 0;
+            for (int bit = Math.min(64, count - 64 * word) - 1; bit >= 0; bit--) {
+                own = (own << 1) | (((((tableOf(prints[64 * word + bit]) * parts) >>> TABLE_BITS) ^ part) - 1) >>> 31);
+            }
+            // Most are found at once. No branch depends on these reads, so the processor waits for all of them
+            // together.
+            long unknown = 0;
+            for (long left = own; left != 0; left &= left - 1) {
+                long print = prints[64 * word + Long.numberOfTrailingZeros(left)];
+                long[] table = tables[tableOf(print)];
+                long difference = table[(int) print & (table.length - 1)] ^ stored(print);
+                unknown |= Long.lowestOneBit(left) & ((difference | -difference) >> 63);
+            }
+            for (long left = unknown; left != 0; left &= left - 1) {
+                news[word] |= add(prints[64 * word + Long.numberOfTrailingZeros(left)]) ? Long.lowestOneBit(left) : 0;
+            }
+        }
+        return news;
     }
 
     /** Adds a fingerprint, and returns true if it is new. */

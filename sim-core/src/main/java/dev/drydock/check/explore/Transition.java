@@ -13,6 +13,9 @@ final class Transition<S> {
     /** It has a term above 0. */
     static final int HAS_TERM = 1 << 11;
 
+    /** Its {@link #lookers} until they are known. */
+    static final int UNSEEN = -1;
+
     /** Numbers the steps of a search. */
     final int id;
 
@@ -21,6 +24,8 @@ final class Transition<S> {
     final int from;
 
     final int to;
+    /** What it adds to the fingerprint of the nodes. */
+    final long printChange;
     /** The numbers of the messages that it sends. */
     final int[] sent;
     /** Bits such as {@link NodeStep#APPLIES}, and those of this class. */
@@ -32,6 +37,9 @@ final class Transition<S> {
     final List<Sight<S>> sights;
     /** The simple name of the exception that the protocol threw; otherwise null. */
     final String thrown;
+
+    /** A bit for each observer of {@link Laws} that looks at it. Those beyond the 30th share its bit. */
+    int lookers = UNSEEN;
 
     // What Pruning knows: it has heard of this step; its message may be missing here; that message can have an effect
     // later; so it stays in flight.
@@ -54,6 +62,7 @@ final class Transition<S> {
         this.stimulus = stimulus;
         this.from = from;
         this.to = to;
+        this.printChange = Prints.ofNode(to) - Prints.ofNode(from);
         this.sent = sent;
         this.deeds = deeds;
         this.acknowledged = acknowledged;

@@ -6,37 +6,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /** Shares numbered tasks among threads, one of which is the caller's. */
-final class Workers<S> implements AutoCloseable {
-
-    /** Does the task with a number. */
-    interface Task<S> {
-        void run(Worker<S> worker, int number);
-    }
-
-    private final List<Worker<S>> all;
+final class Workers implements AutoCloseable {
+    private final int count;
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("explore-", 1).factory());
 
-    Workers(List<Worker<S>> all) {
-        this.all = all;
-    }
-
-    /** The worker of the caller's thread. */
-    Worker<S> own() {
-        return all.getFirst();
+    Workers(int count) {
+        this.count = count;
     }
 
     /** Returns when all tasks are done, or throws what the task with the lowest number has thrown. */
-    void run(int tasks, Task<S> task) {
+    void run(int tasks, IntConsumer task) {
         AtomicInteger next = new AtomicInteger();
         Throwable[] thrown = new Throwable[tasks];
-        Consumer<Worker<S>> work = worker -> {
+        Runnable work = () -> {
             for (int number = next.getAndIncrement(); number < tasks; number = next.getAndIncrement()) {
                 try {
-                    task.run(worker, number);
+                    task.accept(number);
                 } catch (RuntimeException | Error failure) {
                     thrown[number] = failure;
                     next.set(tasks);
@@ -44,10 +33,10 @@ final class Workers<S> implements AutoCloseable {
             }
         };
         List<CompletableFuture<Void>> others = new ArrayList<>();
-        for (Worker<S> worker : all.subList(1, Math.clamp(tasks, 1, all.size()))) {
-            others.add(CompletableFuture.runAsync(() -> work.accept(worker), threads));
+        for (int other = 1; other < Math.min(tasks, count); other++) {
+            others.add(CompletableFuture.runAsync(work, threads));
         }
-        work.accept(own());
+        work.run();
         others.forEach(CompletableFuture::join);
         for (Throwable failure : thrown) {
             if (failure instanceof RuntimeException exception) {

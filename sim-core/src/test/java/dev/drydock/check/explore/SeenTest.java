@@ -2,9 +2,15 @@ package dev.drydock.check.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SeenTest {
     @Test
@@ -21,5 +27,24 @@ class SeenTest {
                 .isEmpty();
         assertThat(seen.bytes()).isLessThanOrEqualTo(20L * count);
         assertThat(List.of(seen.add(0), seen.add(0))).containsExactly(true, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 7})
+    void eachNewFingerprintIsNewToExactlyOnePartAtItsFirstPlace(int parts) {
+        long[] prints = new SplittableRandom(parts)
+                .longs(5_001, 0, 2_000)
+                .map(Seen::mix)
+                .toArray();
+        Set<Long> known = new HashSet<>();
+        List<Integer> firsts = IntStream.range(0, prints.length - 1)
+                .filter(place -> known.add(prints[place]))
+                .boxed()
+                .toList();
+        Seen seen = new Seen();
+        assertThat(IntStream.range(0, parts)
+                        .flatMap(part -> BitSet.valueOf(seen.addAll(prints, prints.length - 1, part, parts)).stream()))
+                .containsExactlyInAnyOrderElementsOf(firsts);
+        assertThat(seen.addAll(prints, prints.length - 1, 0, 1)).containsOnly(0);
     }
 }

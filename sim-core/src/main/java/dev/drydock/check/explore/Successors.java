@@ -1,0 +1,84 @@
+package dev.drydock.check.explore;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The successors of a block of states, in the order of their moves. */
+final class Successors {
+    /** A move that breaks the law with this number. */
+    record Breach(int state, int move, int law) {}
+
+    final States states = new States();
+    final List<Breach> breaches = new ArrayList<>();
+
+    /** The states that were the first with their fingerprints, in order. */
+    int[] firsts = {};
+
+    int steps;
+
+    /** Those of {@link Moves#deeds}. */
+    int deeds;
+
+    private long[] prints = new long[1 << 6];
+
+    /** Two numbers for each state: the fingerprint of its nodes, and its parent with the move. */
+    private long[] details = new long[2 << 6];
+
+    /** For each part of the set of fingerprints, a bit for each state that was new to it. */
+    private final long[][] news;
+
+    Successors(int parts) {
+        news = new long[parts][];
+    }
+
+    void clear() {
+        states.clear();
+        breaches.clear();
+        Arrays.fill(news, null);
+    }
+
+    /** Adds the state after the current move. */
+    void add(Moves<?> moves, long print, long ofNodes, long origin) {
+        int state = states.size();
+        if (state == prints.length) {
+            prints = Arrays.copyOf(prints, 2 * state);
+            details = Arrays.copyOf(details, 4 * state);
+        }
+        prints[state] = print;
+        details[2 * state] = ofNodes;
+        details[2 * state + 1] = origin;
+        states.add(moves.next, 0, moves.length);
+    }
+
+    /** Adds the fingerprints that belong to one part of a set, and notes which were new. */
+    void sift(Seen seen, int part, int parts) {
+        news[part] = seen.addAll(prints, states.size(), part, parts);
+    }
+
+    /** Sets {@link #firsts}, after all parts have been sifted. */
+    void findFirsts(int parts) {
+        long[] bits = news[0];
+        int count = 0;
+        for (int word = 0; word < bits.length; word++) {
+            for (int part = 1; part < parts; part++) {
+                bits[word] |= news[part][word];
+            }
+            count += Long.bitCount(bits[word]);
+        }
+        firsts = new int[count];
+        for (int word = 0, place = 0; word < bits.length; word++) {
+            for (long left = bits[word]; left != 0; left &= left - 1) {
+                firsts[place++] = 64 * word + Long.numberOfTrailingZeros(left);
+            }
+        }
+    }
+
+    long ofNodes(int state) {
+        return details[2 * state];
+    }
+
+    long origin(int state) {
+        return details[2 * state + 1];
+    }
+}
