@@ -6,6 +6,7 @@ import dev.drydock.record.SystemNote;
 import dev.drydock.record.VariantRecord;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * What is known beforehand about a real store, which runs other code than the simulation.
@@ -29,7 +30,8 @@ record RealStore(String name) {
 
     /** Returns the mean of too few outages to show how they vary. */
     static ComparedSide outage(double nanos, int samples) {
-        return new ComparedSide(nanos, random -> nanos * Math.exp(SPREAD * random.nextGaussian() / Math.sqrt(samples)));
+        return new ComparedSide(
+                nanos, random -> nanos * FastMath.exp(SPREAD * random.nextGaussian() / Math.sqrt(samples)));
     }
 
     List<Suggestion> suggestions() {
