@@ -77,10 +77,11 @@ public class Forgetful implements StoreSystem, StoreSystem.Client {
 JAVA
 "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 21 -cp "$package/lib/*" -d classes Forgetful.java
 "$JAVA_HOME/bin/jar" cf forgetful.jar -C classes .
+# An interrupted run does not replace a complete one.
 ends 3 "${live[@]}" --plugin forgetful.jar --system forgetful --fleet local --no-compare --set duration=4s --set 'faults=[]' \
   --set network.latency=0ms --set nodes.group.count=1 --no-proof --trials 2
 complains 'it runs only once'
 holds "$(verdict linearizable broken)"
-holds '.interrupted and .variants[0].trialsDone == 1' real/run.json
+holds '.interrupted and .variants[0].trialsDone == 1' real-interrupted/run.json
 
 echo "real stores: all is well"
