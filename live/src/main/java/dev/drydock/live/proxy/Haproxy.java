@@ -227,7 +227,14 @@ final class Haproxy implements ProxySystem {
                     "close connections at an age",
                     "replace balancer.connections.maxAge by maxRequests");
             pool.size().ifPresent(size -> {
+                settings.refuseIf(
+                        part.caller().deadlineNanos().isPresent(),
+                        "count the wait for a connection towards a deadline",
+                        "remove caller.deadline or balancer.connections.size");
                 settings.note("passes over servers whose connections are all busy, and keeps one queue for all");
+                if (part.caller().timeoutNanos().isPresent()) {
+                    settings.note("applies the timeout twice: to the wait for a connection, and again to the answer");
+                }
                 options.append(" maxconn ").append(size);
             });
             pool.maxIdle().ifPresent(most -> options.append(" pool-max-conn ").append(most));

@@ -202,6 +202,13 @@ class ProxyMembersTest {
                         "slowstart 5000ms maxconn 4 pool-max-conn 2 max-reuse 8 pool-purge-delay 3000ms");
     }
 
+    @Test
+    void haproxyRefusesADeadlineThatWouldBeginAgainAfterItsQueue() {
+        String balancer = "policy: round-robin, " + POOL + "size: 2 }";
+        assertThatThrownBy(() -> configuration("haproxy", balancer, WEIGHTED + ", caller: { deadline: 300ms }"))
+                .hasMessageContaining("remove caller.deadline or balancer.connections.size");
+    }
+
     /** Lets the real program test the configuration, and returns its text. */
     private String accepted(ProxyPart part) throws IOException {
         ProxySystem system = system(part.system());
