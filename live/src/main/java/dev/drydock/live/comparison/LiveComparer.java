@@ -18,6 +18,7 @@ import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares a simulated run with a live one. The result is a function of the records. */
 public final class LiveComparer {
@@ -144,9 +145,15 @@ public final class LiveComparer {
         Optional<String> chosen =
                 Optional.ofNullable(input.measured().comparing()).map(Comparing::measure);
         List<String> measures = chosen.map(List::of).orElse(RANKING);
-        return measures.stream()
-                .flatMap(measure -> Rankings.of(input.simulated(), input.measured(), measure, CONFIDENCE).stream())
+        // In most scenarios no variant loses requests, which is not worth a sentence.
+        Optional<Ranking> byLosses = ranking(Measures.LOST)
+                .filter(ranking -> chosen.isEmpty() && !ranking.pairs().isEmpty());
+        return Stream.concat(byLosses.stream(), measures.stream().flatMap(measure -> ranking(measure).stream()))
                 .toList();
+    }
+
+    private Optional<Ranking> ranking(String measure) {
+        return Rankings.of(input.simulated(), input.measured(), measure, CONFIDENCE);
     }
 
     private List<String> notes(List<OfVariant> variants) {

@@ -19,6 +19,7 @@ import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.SystemNote;
+import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.LiveFiles;
@@ -243,6 +244,42 @@ class LiveComparerTest {
         VariantRecord slower = new Runs(3, 2).variant(named("fast"), 10);
         assertThat(ranked(List.of(fast, slow), List.of(slow, fast))).containsExactly(Agreement.AGREES);
         assertThat(ranked(List.of(fast, slow), List.of(slow, slower))).containsExactly(Agreement.CONTRADICTS);
+    }
+
+    @Test
+    void variantsAreRankedByLostRequestsIfTheSimulationTellsThemApart() {
+        assertThat(compare(losing(0, 0.25), losing(0.25, 0), Runs.NOTHING_SEEN).rankings())
+                .singleElement()
+                .satisfies(ranking -> {
+                    assertThat(ranking.measure()).isEqualTo(Measures.LOST);
+                    assertThat(ranking.pairs().getFirst().agreement()).isEqualTo(Agreement.CONTRADICTS);
+                });
+        assertThat(compare(losing(0, 0), losing(0.25, 0), Runs.NOTHING_SEEN).rankings())
+                .isEmpty();
+    }
+
+    private static Runs.Made losing(double first, double second) {
+        return new Runs.Made(Runs.run(List.of(losing("a", first), losing("b", second))), List.of());
+    }
+
+    private static VariantRecord losing(String policy, double share) {
+        VariantRecord base = new Runs(1, 1).variant(named(policy), 4);
+        List<Double> shares = List.of(share, 1.01 * share, 1.02 * share, share);
+        MeasureSummary lost = Summaries.summarise(Measures.named(Measures.LOST).orElseThrow(), shares, 0.95);
+        List<TrialRecord> trials = base.trials().stream()
+                .map(each -> new TrialRecord(
+                        each.number(),
+                        each.seed(),
+                        "0",
+                        1,
+                        60 * Runs.SECOND,
+                        new TreeMap<>(Map.of(Measures.LOST, shares.get(each.number() - 1))),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of()))
+                .toList();
+        return new VariantRecord(base.settings(), "0", 4, List.of(lost), List.of(), List.of(), trials, new TreeMap<>());
     }
 
     private static List<Agreement> ranked(List<VariantRecord> simulated, List<VariantRecord> measured) {
