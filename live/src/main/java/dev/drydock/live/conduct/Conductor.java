@@ -255,7 +255,9 @@ public final class Conductor {
             Optional<LiveOperator> operator = plan.group().map(group -> start(group, world));
             plan.serverFaults()
                     .forEach((service, faults) -> faults.start(
-                            world, new LiveServers(service, plan.members(), processes, counting::read), logbook));
+                            world,
+                            new LiveServers(service, plan.members(), processes, logbook, counting::read),
+                            logbook));
             world.runUntil(window.durationNanos());
             load.end();
             plan.group().ifPresent(group -> group.faults().missing().forEach(logbook::addMissing));

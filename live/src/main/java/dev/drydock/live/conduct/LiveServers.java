@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.ServerMeans;
+import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.ServerPart;
@@ -9,8 +10,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,16 +25,21 @@ final class LiveServers implements ServerMeans {
     private final List<String> balancers;
 
     private final Processes processes;
+    private final RunLog log;
     private final Runnable readCounters;
     /** Conditions of the servers that faults have changed. */
     private final SortedMap<Integer, Condition> conditions = new TreeMap<>();
+
+    // Crashed servers whose processes still exist.
+    private final Set<String> frozen = ConcurrentHashMap.newKeySet();
+    private final Set<String> closed = ConcurrentHashMap.newKeySet();
 
     /**
      * Finds the servers of a service among the members of a run.
      *
      * @param readCounters reads the counters of all processes; runs before every change
      */
-    LiveServers(String service, List<Member> members, Processes processes, Runnable readCounters) {
+    LiveServers(String service, List<Member> members, Processes processes, RunLog log, Runnable readCounters) {
         this.servers = members.stream()
                 .filter(member -> member.part() instanceof ServerPart server
                         && server.service().equals(service))
@@ -48,6 +56,7 @@ final class LiveServers implements ServerMeans {
                 .map(Member::name)
                 .toList();
         this.processes = processes;
+        this.log = log;
         this.readCounters = readCounters;
     }
 
@@ -72,20 +81,17 @@ final class LiveServers implements ServerMeans {
                 .toArray();
     }
 
-    /** A silent crash is one of the machine, so the server's agent dies too. */
     private void change(Member member, Condition condition) {
         String server = member.name();
-        List<String> agent = member.host().stream().toList();
-        if (condition.down() && condition.silent()) {
-            processes.inParallel(
-                    Stream.concat(Stream.of(server), agent.stream()).toList(), each -> processes.kill(each, ""));
-            return;
-        }
-        processes.startStopped(agent);
         if (condition.down()) {
-            processes.kill(server, "");
+            crash(member, condition);
             return;
         }
+        if (frozen.remove(server)) {
+            processes.kill(server, "");
+        }
+        closed.remove(server);
+        processes.startStopped(member.host().stream().toList());
         // Before a pause the server stops the clocks of its requests, because the machine's clock keeps running.
         processes.set(server, "/control/server", condition);
         processes.startStopped(List.of(server));
@@ -93,6 +99,36 @@ final class LiveServers implements ServerMeans {
             processes.pause(server);
         } else {
             processes.unpause(server);
+        }
+    }
+
+    /**
+     * Connections to a crashed server must be refused, and must hang if the crash is silent. A kill does only one of the two,
+     * which depends on the fleet; for the other, the server closes its port or is frozen. A server with a registry is always
+     * killed, because that is what the registry must see.
+     */
+    private void crash(Member member, Condition condition) {
+        String server = member.name();
+        List<String> agent = member.host().stream().toList();
+        boolean isKilled = ((ServerPart) member.part()).registry().isPresent()
+                || !processes.isUp(server)
+                || condition.silent() == processes.container(server).takesAddressAlong();
+        if (isKilled && condition.silent()) {
+            // The whole machine dies.
+            processes.inParallel(
+                    Stream.concat(Stream.of(server), agent.stream()).toList(), each -> processes.kill(each, ""));
+        } else if (isKilled) {
+            processes.startStopped(agent);
+            processes.kill(server, "");
+        } else if (condition.silent()) {
+            frozen.add(server);
+            processes.pause(server);
+        } else {
+            processes.set(server, "/control/server", condition);
+            processes.unpause(server);
+            if (closed.add(server)) {
+                log.log(What.DOWN, server, "");
+            }
         }
     }
 }

@@ -16,6 +16,11 @@ public interface FleetProcess {
     /** Kills the process with SIGKILL. */
     void kill();
 
+    /** Returns true if a kill takes the process's address away, so that new connections hang instead of being refused. */
+    default boolean takesAddressAlong() {
+        return false;
+    }
+
     /** Sends SIGTERM, and SIGKILL if the process is still running after this time. */
     void stop(long graceNanos);
 

@@ -24,13 +24,10 @@ final class ServerControl {
             });
         });
         context.control().register("/control/server", body -> {
-            Condition next = body == null ? null : condition(body);
-            return loop.call(() -> {
-                if (next != null) {
-                    server.condition(next);
-                }
-                return server.queue().condition();
-            });
+            if (body != null) {
+                server.change(condition(body));
+            }
+            return loop.call(() -> server.queue().condition());
         });
         context.control()
                 .register(
@@ -67,8 +64,9 @@ final class ServerControl {
         ObjectNode whole = Plans.json().valueToTree(Condition.WELL);
         body.properties().forEach(each -> whole.set(each.getKey(), each.getValue()));
         Condition condition = Plans.json().treeToValue(whole, Condition.class);
-        if (condition.down()) {
-            throw new IllegalArgumentException("a server cannot stop itself; kill its container instead");
+        if (condition.down() && condition.silent()) {
+            throw new IllegalArgumentException(
+                    "a server cannot fall silent by itself; kill or pause its process instead");
         }
         return condition;
     }

@@ -20,6 +20,7 @@ import dev.drydock.live.process.ProcessContext;
 import dev.drydock.protocol.balance.Admission;
 import dev.drydock.protocol.balance.Ended;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -44,7 +45,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     private final Events events;
     private Optional<Registrant> registrant = Optional.empty();
     private int open;
-    private HttpPort port;
+    private volatile HttpPort port;
 
     private ServerProcess(Loop loop, ProcessContext context, ServerPart part) {
         this.loop = loop;
@@ -76,12 +77,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         Loop loop = new Loop("server", InternalErrors::report);
         try {
             ServerProcess server = loop.call(() -> new ServerProcess(loop, context, part));
-            server.port = HttpPort.open(
-                    loop,
-                    part.address(),
-                    part.limits(),
-                    server::handle,
-                    (who, why) -> context.events().emit(What.REFUSED, who + ": " + why));
+            server.listen();
             server.registrant = part.registry().map(link -> Registrant.start(part, link));
             ServerControl.registerAll(context, loop, server);
             loop.execute(server.notices::start);
@@ -90,6 +86,15 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             loop.close();
             throw e;
         }
+    }
+
+    private void listen() throws IOException {
+        port = HttpPort.open(
+                loop,
+                part.address(),
+                part.limits(),
+                this::handle,
+                (who, why) -> events.emit(What.REFUSED, who + ": " + why));
     }
 
     private void handle(Exchange exchange) throws HttpException {
@@ -179,8 +184,28 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         notices.idle();
     }
 
-    /** Changes the condition of the server, and with it its registration. */
-    void condition(Condition next) {
+    /** Changes the condition of the server, which has no port while it is down. For any thread except the loop's. */
+    synchronized void change(Condition next) {
+        boolean wasDown = loop.call(() -> {
+            boolean down = queue.condition().down();
+            condition(next);
+            if (next.down() && !down) {
+                port.close();
+            }
+            return down;
+        });
+        if (wasDown && !next.down()) {
+            try {
+                listen();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            events.emit(What.STARTED, "");
+        }
+    }
+
+    /** Also changes its registration. */
+    private void condition(Condition next) {
         if (registrant.isPresent()) {
             events.emit(What.CONDITION, Plans.json().writeValueAsString(next));
             registrant.get().became(next);

@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
+import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.service.TestServers;
+import dev.drydock.sim.fault.NodeMeans;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveServersTest {
     private static final Address NOWHERE = new Address("127.0.0.1", 9);
@@ -22,10 +26,17 @@ class LiveServersTest {
 
     private final ControlPorts ports = new ControlPorts();
     private LiveServers servers;
+    private volatile boolean isContainer;
 
     @BeforeEach
     void start() throws Exception {
-        ports.add("api-s1", List.of("/control/server"));
+        FleetProcess first = new IdleProcess("api-s1") {
+            @Override
+            public boolean takesAddressAlong() {
+                return isContainer;
+            }
+        };
+        ports.add(first, List.of("/control/server"));
         ports.add("api-s2", List.of("/control/server"));
         ports.add("api-b1", List.of("/control/servers"));
         List<ServerPlace> places = List.of(
@@ -35,7 +46,7 @@ class LiveServersTest {
                 new Member("api-b1", Member.Kind.BALANCER, TestServers.among("random", places), AT, Member.Limits.NONE),
                 new Member("api-s1", Member.Kind.SERVER, TestServers.server(0), AT, Member.Limits.NONE),
                 new Member("api-s2", Member.Kind.SERVER, TestServers.server(1), AT, Member.Limits.NONE));
-        servers = new LiveServers("api", members, ports.processes, () -> {});
+        servers = new LiveServers("api", members, ports.processes, ports.logbook, () -> {});
     }
 
     @AfterEach
@@ -102,5 +113,37 @@ class LiveServersTest {
         assertThat(listed()).isEqualTo("[1]");
         setTroubles();
         assertThat(listed()).isEqualTo("[0,1]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerIsKilledIfThatHasTheEffectOfItsCrash(boolean silent) {
+        isContainer = silent;
+        setTroubles(new Trouble.Crash(silent));
+        assertThat(ports.processes.isUp("api-s1")).isFalse();
+        setTroubles();
+        assertThat(ports.processes.lives("api-s1")).isEqualTo(2);
+    }
+
+    @Test
+    void aCrashedContainerKeepsItsAddressAndClosesItsPort() {
+        isContainer = true;
+        setTroubles(new Trouble.Pause());
+        setTroubles(new Trouble.Pause(), new Trouble.Crash(false));
+        assertThat(ports.processes.isRunning("api-s1")).isTrue();
+        assertThat(ports.lastBody("api-s1", "/control/server").get("down").asBoolean())
+                .isTrue();
+        setTroubles();
+        assertThat(ports.lastBody("api-s1", "/control/server").get("down").asBoolean())
+                .isFalse();
+    }
+
+    @Test
+    void aLocalProcessIsFrozenForASilentCrashAndReplacedAfterwards() {
+        setTroubles(new Trouble.Crash(true));
+        assertThat(ports.processes.state("api-s1")).isEqualTo(NodeMeans.State.PAUSED);
+        setTroubles();
+        assertThat(ports.processes.lives("api-s1")).isEqualTo(2);
+        assertThat(ports.processes.isRunning("api-s1")).isTrue();
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.live.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.balance.admission.AdmissionOptions;
 import dev.drydock.balance.limit.FixedLimit;
@@ -14,6 +15,7 @@ import dev.drydock.live.plan.ServerPart.Manner;
 import dev.drydock.live.service.HttpRules;
 import dev.drydock.live.service.TestServers;
 import dev.drydock.live.service.TestServers.TestProcess;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
@@ -231,6 +233,19 @@ class ServerProcessTest {
     }
 
     @Test
+    void breaksAndRefusesConnectionsWhileItIsDown() throws Exception {
+        TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
+        var held = harbour.work(server.at(), VERY_LONG);
+        harbour.awaitCounter(server, "requests", 1);
+        harbour.control(server, "/control/server", condition(new Trouble.Crash(false)));
+        assertThatThrownBy(held::get).hasCauseInstanceOf(IOException.class);
+        assertThatThrownBy(harbour.work(server.at(), MILLI)::get).hasCauseInstanceOf(IOException.class);
+        harbour.control(server, "/control/server", "{}");
+        assertThat(harbour.work(server.at(), MILLI).get().statusCode()).isEqualTo(200);
+        assertThat(harbour.counter(server, "requests")).isEqualTo(2);
+    }
+
+    @Test
     void beginsToCountWhenTheRunBegins() throws Exception {
         TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
         harbour.work(server.at(), MILLI).get();
@@ -257,9 +272,9 @@ class ServerProcessTest {
                     .isEqualTo(401);
         }
         assertThat(harbour.work(server.at(), MILLI).get().statusCode()).isEqualTo(200);
-        assertThat(harbour.controlled(server, "/control/server", condition(new Trouble.Crash(false)), TestServers.TOKEN)
+        assertThat(harbour.controlled(server, "/control/server", condition(new Trouble.Crash(true)), TestServers.TOKEN)
                         .body())
-                .contains("cannot stop itself");
+                .contains("cannot fall silent");
         // The controller stops the clocks of the requests before it freezes the process.
         assertThat(harbour.controlled(server, "/control/server", condition(new Trouble.Pause()), TestServers.TOKEN)
                         .statusCode())

@@ -59,6 +59,11 @@ final class DockerProcess implements FleetProcess {
     }
 
     @Override
+    public boolean takesAddressAlong() {
+        return true;
+    }
+
+    @Override
     public void stop(long graceNanos) {
         if (isRunning()) {
             sample();
