@@ -45,6 +45,10 @@ ends 3 "${live[@]}" --system zookeeper --image "$image"
 complains 'must have the program zookeeper'
 ends 2 "${live[@]}" --system etcd --fleet local
 complains 'leave out --fleet local'
+ends 2 drydock live raft-leader-kill --system etcd --set 'nodes.raft={heartbeat: 500ms}'
+complains 'etcd needs'
+ends 2 "${live[@]}" --system etcd --system-option reads
+complains "--system-option must be KEY=VALUE, not 'reads'"
 ends 2 "${live[@]}" --system etcd3
 complains '--system must be one of etcd, '
 mkdir bin

@@ -24,6 +24,8 @@ final class WrongArguments implements IParameterExceptionHandler {
     private static final Pattern CHOICE =
             Pattern.compile(INVALID + "expected one of \\[(.*)\\] \\(case-insensitive\\) but was '(.*)'");
     private static final Pattern NUMBER = Pattern.compile(INVALID + "'(.*)' is not an? (int|long|double)");
+    private static final Pattern PAIR =
+            Pattern.compile("Value for option option '([^']+)' \\((.*?)\\) should be in KEY=VALUE format but was (.*)");
 
     @Override
     public int handleParseException(ParameterException problem, String[] arguments) {
@@ -58,6 +60,10 @@ final class WrongArguments implements IParameterExceptionHandler {
                     ? "at most " + (number.group(3).equals("int") ? Integer.MAX_VALUE : Long.MAX_VALUE)
                     : number.group(3).equals("double") ? "a number" : "a whole number";
             return number.group(1) + " must be " + must + ", not '" + value + "'";
+        }
+        Matcher pair = PAIR.matcher(message);
+        if (pair.matches()) {
+            return pair.group(1) + " must be " + pair.group(2) + ", not '" + pair.group(3) + "'";
         }
         return message.isEmpty()
                 ? "the command line is invalid"

@@ -20,6 +20,9 @@ import dev.drydock.scenario.live.SystemChoice;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.Setting;
+import dev.drydock.scenario.text.YamlValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,8 +108,7 @@ public final class LiveCommand implements Callable<Integer> {
         options.system(protocols)
                 .flatMap(SystemChoice::store)
                 .flatMap(StoreSystem::preset)
-                .filter(preset -> takesPreset(
-                        given.toRun(scenario.parsed(more), protocols).loaded()))
+                .filter(preset -> takesPreset(given, scenario.parsed(more), protocols))
                 .ifPresent(preset -> more.add("nodes.like=" + preset));
         GivenOptions typed = new GivenOptions(spec);
         ScenarioRun modelled = given.toRun(scenario.parsed(more), protocols).repeatedBy(typed.repeatingCommand(given));
@@ -129,6 +131,24 @@ public final class LiveCommand implements Callable<Integer> {
                         RunPlace.of(identity(given, sides, protocols, typed), out),
                         new LiveStop(interruption))
                 .run();
+    }
+
+    private static boolean takesPreset(GivenScenario given, List<Setting> settings, Protocols protocols) {
+        try {
+            return takesPreset(given.toRun(settings, protocols).loaded());
+        } catch (Mistakes wrong) {
+            // A heartbeat may be valid only beside the preset's timeouts. Real errors are found again.
+            return given.text()
+                    .document(settings)
+                    .root()
+                    .under("nodes")
+                    .filter(nodes -> nodes.under("like").isEmpty())
+                    .flatMap(nodes -> nodes.under("group"))
+                    .flatMap(group -> group.under("protocol"))
+                    .flatMap(YamlValue::text)
+                    .filter("raft"::equals)
+                    .isPresent();
+        }
     }
 
     /** Returns true if every variant has a group of Raft nodes without a preset. Other groups are refused later. */
