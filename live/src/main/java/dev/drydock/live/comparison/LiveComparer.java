@@ -13,6 +13,7 @@ import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.SystemNote;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
@@ -104,7 +105,7 @@ public final class LiveComparer {
         String label = VariantMatching.label(input.measured(), measured);
         incomplete.addAll(IncompleteMeasures.notes(label, simulated, measured, tolerances));
         List<Suggestion> reasons = new ArrayList<>(suggestions);
-        store.ifPresent(real -> reasons.addAll(real.suggestions()));
+        reasons.addAll(store.map(RealStore::suggestions).orElseGet(this::ofRealProxy));
         WarmUp.of(simulated, measured, input.measured().warmupNanos()).ifPresent(reasons::add);
         return new OfVariant(
                 label,
@@ -114,6 +115,14 @@ public final class LiveComparer {
                 explained(compared.measures(), reasons),
                 explained(compared.faults(), reasons),
                 SplitTrials.of(measured, tolerances, CONFIDENCE));
+    }
+
+    private List<Suggestion> ofRealProxy() {
+        return SystemNote.systemOf(input.measured()).stream()
+                .map(proxy -> "The model is not " + proxy + " itself; the notes of the run list the known differences.")
+                .flatMap(
+                        sentence -> Stream.of(true, false).map(slower -> new Suggestion(Cause.PROXY, slower, sentence)))
+                .toList();
     }
 
     private static List<Compared> explained(List<Compared> all, List<Suggestion> reasons) {
