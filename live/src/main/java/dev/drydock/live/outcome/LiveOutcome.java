@@ -43,7 +43,8 @@ public final class LiveOutcome {
         this.costs = new GroupCosts(counts, data.nodes());
         this.replay = new Replay(data, costs);
         for (int i = 0; i < data.services().size(); i++) {
-            services.add(new ServiceOutcome(data.services().get(i), counts, window, DisplayNames.prefix(data, i)));
+            services.add(new ServiceOutcome(
+                    data.services().get(i), counts, data.actions(), window, DisplayNames.prefix(data, i)));
         }
     }
 
@@ -55,6 +56,15 @@ public final class LiveOutcome {
      */
     public static TrialOutcome of(TrialData data) {
         return new LiveOutcome(data).outcome();
+    }
+
+    /** Returns a sentence for each service that lacks measures because of a fault. */
+    public static List<String> notes(TrialData data) {
+        return data.services().stream()
+                .filter(served -> ServiceOutcome.wasPaused(served, data.actions()))
+                .map(served -> "A server of " + served.service()
+                        + " was frozen, so utilisation, imbalance and wasted work are not measured.")
+                .toList();
     }
 
     private TrialOutcome outcome() {

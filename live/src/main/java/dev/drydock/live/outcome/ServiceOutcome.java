@@ -27,6 +27,7 @@ final class ServiceOutcome {
     private final String prefix;
     private final ServiceStats stats;
     private final CallStats calls;
+    private final boolean hasServerTimes;
 
     /**
      * The beginning or the end of a request, or, without a request, of the measured period. The rank orders steps at
@@ -41,15 +42,24 @@ final class ServiceOutcome {
     /**
      * @param prefix of the names of measures: empty, or the service's name and a dot
      */
-    ServiceOutcome(Served served, CounterTotals counts, Window window, String prefix) {
+    ServiceOutcome(Served served, CounterTotals counts, List<ControllerAction> actions, Window window, String prefix) {
         this.served = served;
         this.counts = counts;
         this.window = window;
         this.prefix = prefix;
+        this.hasServerTimes = !wasPaused(served, actions);
         this.stats = new ServiceStats(window);
         this.calls = new CallStats(window);
         steps().forEach(this::replay);
         calls.wasted(window.warmupNanos(), Math.round(growth(this::isServer, CounterReading.WASTED)));
+    }
+
+    /** The counters of a paused server stand still, and it notices closed connections only afterwards. */
+    static boolean wasPaused(Served served, List<ControllerAction> actions) {
+        return actions.stream()
+                .filter(action -> action.what() == ControllerAction.What.PAUSED)
+                .anyMatch(action -> served.servers().stream()
+                        .anyMatch(server -> server.process().equals(action.subject())));
     }
 
     private List<Step> steps() {
@@ -100,13 +110,13 @@ final class ServiceOutcome {
         stats.measure(prefix, measures);
         stats.measureRecovery(prefix, measures);
         calls.measure(prefix, measures);
-        if (!counts.knows(this::isServer, CounterReading.WASTED)) {
+        if (!hasServerTimes || !counts.knows(this::isServer, CounterReading.WASTED)) {
             measures.remove(prefix + Measures.WASTED_WORK);
         }
         if (!counts.knows(this::isBalancer, CounterReading.BREAKER_OPENINGS)) {
             measures.remove(prefix + Measures.BREAKER_OPENINGS);
         }
-        if (counts.knows(this::isServer, CounterReading.BUSY)) {
+        if (hasServerTimes && counts.knows(this::isServer, CounterReading.BUSY)) {
             Utilisation busyness = busyness();
             measures.put(prefix + Measures.UTILISATION, busyness.utilisation());
             busyness.imbalance().ifPresent(value -> measures.put(prefix + Measures.IMBALANCE, value));
@@ -143,7 +153,7 @@ final class ServiceOutcome {
 
     List<ServerLoad> loads() {
         List<ServerLoad> loads = new ArrayList<>();
-        if (!counts.knows(this::isServer, CounterReading.BUSY)) {
+        if (!hasServerTimes || !counts.knows(this::isServer, CounterReading.BUSY)) {
             return loads;
         }
         Utilisation busyness = busyness();

@@ -210,6 +210,27 @@ class LiveOutcomeTest {
         assertThat(outcome.record().loads())
                 .containsExactly(new ServerLoad("api", "s1", 6, 0.5, 1.0), new ServerLoad("api", "s2", 4, 0.25, 0.5));
         assertThat(outcome.latencies()).containsOnlyKeys("sojourn", "wait");
+
+        List<ControllerAction> pause =
+                List.of(new ControllerAction(BEGAN + 500, ControllerAction.What.PAUSED, "api-s2", ""));
+        TrialData paused = new TrialData(
+                1,
+                7,
+                BEGAN,
+                WINDOW,
+                List.of(),
+                List.of(),
+                List.of(),
+                pause,
+                Optional.empty(),
+                List.of(api),
+                List.of(),
+                counted);
+        assertThat(LiveOutcome.of(paused).record().measures())
+                .containsKey(Measures.ERRORS)
+                .doesNotContainKeys(Measures.UTILISATION, Measures.IMBALANCE, Measures.WASTED_WORK);
+        assertThat(LiveOutcome.notes(paused)).singleElement().asString().contains("of api was frozen");
+        assertThat(LiveOutcome.notes(data)).isEmpty();
     }
 
     @Test

@@ -72,7 +72,7 @@ public final class HostMeasurements {
         systemNotes.addAll(sentences);
     }
 
-    /** Notes for the record: that the machine was too busy in some trial, and which real system was measured. */
+    /** Notes for the record: that the machine was too busy in some trial, which real system ran, and what is not measured. */
     public synchronized List<String> notes() {
         return Stream.concat(BusyMachine.note(machines).stream(), systemNotes.stream())
                 .toList();

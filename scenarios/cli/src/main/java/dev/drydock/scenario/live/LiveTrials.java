@@ -145,6 +145,7 @@ public final class LiveTrials implements TrialRunner {
             }
             TrialOutcome outcome = withFinalReads(LiveOutcome.of(material), plan.finalReads(collected));
             seen.noted(plan.systemNotes(collected));
+            seen.noted(LiveOutcome.notes(material));
             LiveRecord measurements = plan.measurements(collected);
             BusyMachine machine = new BusyMachine(
                     measurements,
