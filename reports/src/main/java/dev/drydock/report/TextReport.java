@@ -97,7 +97,7 @@ public final class TextReport {
         run.notes().stream()
                 .filter(note ->
                         !note.startsWith(BusyNote.BEGINNING) && !run.warnings().contains(note))
-                .forEach(note -> line(style.faint(style.shown(TextStyle.wrap(note, style.width(), "")))));
+                .forEach(note -> line(style.faint(TextStyle.wrap(style.shown(note), style.width(), ""))));
         line("");
         text.append(failure.map(first -> first.render(play)).orElse(""));
         if (run.search() == null && !Variants.measures(run).isEmpty()) {

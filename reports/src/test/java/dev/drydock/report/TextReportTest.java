@@ -153,4 +153,13 @@ class TextReportTest {
         assertThat(TextReport.render(run.withVariants(List.of(hostile)), TextStyle.PLAIN))
                 .doesNotContain("\u001b", "\r", "\u009b");
     }
+
+    @Test
+    void wrapsLongNotes() {
+        String text = TextReport.render(
+                SampleRuns.leaderCrash().noting(List.of("A long note. ".repeat(12))), new TextStyle(false, true, 80));
+        assertThat(text.lines().filter(line -> line.contains("long note")))
+                .hasSize(2)
+                .allMatch(line -> line.length() <= 80);
+    }
 }
