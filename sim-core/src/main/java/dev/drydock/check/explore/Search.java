@@ -43,6 +43,8 @@ final class Search<S, M extends Message> implements AutoCloseable {
 
     /** The most states that a pass has had. */
     private long largest;
+    /** The most steps that a pass has taken. */
+    private long longest;
     /** All schedules with up to this number of steps have been checked. */
     private int checked;
 
@@ -69,11 +71,13 @@ final class Search<S, M extends Message> implements AutoCloseable {
         Optional<Exploration.End> end = pass(goesOn);
         while (end.isEmpty()) {
             largest = Math.max(largest, frontier.paths.size());
+            longest = Math.max(longest, steps);
             pruning.beginAgain();
             end = pass(goesOn);
         }
         if (end.get() == Exploration.End.COMPLETE || end.get() == Exploration.End.DEPTH) {
             largest = 0;
+            longest = 0;
             count();
         }
         return findings.violations.isEmpty() && findings.inEnding.isEmpty() ? end.get() : Exploration.End.VIOLATION;
@@ -225,7 +229,8 @@ final class Search<S, M extends Message> implements AutoCloseable {
     }
 
     private void count() {
-        findings.progress = new Progress(Math.max(largest, frontier.paths.size()), frontier.waiting(), steps, checked);
+        findings.progress = new Progress(
+                Math.max(largest, frontier.paths.size()), frontier.waiting(), Math.max(longest, steps), checked);
         findings.idleLaws = laws.idle();
         findings.nodeStates = nodes.size();
         findings.rememberedBytes = frontier.seen.bytes() + frontier.paths.bytes() + endings.bytes();
