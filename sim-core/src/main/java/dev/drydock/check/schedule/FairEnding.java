@@ -15,7 +15,8 @@ public final class FairEnding {
     public static final String LAW = "Progress";
     /** What is wrong if that does not happen. */
     public static final String NO_PROGRESS =
-            "from here on no new write is acknowledged, although all nodes run and no message is lost";
+            "from here on no new write is acknowledged, although all nodes run and no message is lost (the wait ends"
+                    + " after 10 s or four times the longest timer, or after 20,000 timeouts)";
 
     private static final long PATIENCE_NANOS = 10_000_000_000L;
     /** The patience is longer if it would not cover the longest timer this often. */
