@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -202,8 +203,9 @@ final class Contents {
                     parts.add(order.getClass());
                     return;
                 }
-                case Map<?, ?> map -> elements(map.entrySet(), map instanceof SequencedMap<?, ?>);
-                case Collection<?> all -> elements(all, !(all instanceof Set<?>) || all instanceof SequencedSet<?>);
+                case Map<?, ?> map ->
+                    elements(map.entrySet(), map instanceof SequencedMap<?, ?> || hasOrder(map.keySet()));
+                case Collection<?> all -> elements(all, !(all instanceof Set<?> set) || hasOrder(set));
                 case Map.Entry<?, ?> entry -> {
                     read(entry.getKey());
                     read(entry.getValue());
@@ -220,6 +222,13 @@ final class Contents {
                 }
             }
             mutable.accept(object);
+        }
+
+        /** An unmodifiable view shows the order of its set only in its spliterator. */
+        private static boolean hasOrder(Set<?> set) {
+            return set.size() < 2
+                    || set instanceof SequencedSet<?>
+                    || set.spliterator().hasCharacteristics(Spliterator.ORDERED);
         }
 
         private void elements(Collection<?> all, boolean ordered) throws Unreadable {

@@ -77,8 +77,8 @@ final class Purity {
         if (one != other && !read(one).equals(read(other))) {
             throw refusal("equal states, and equal messages, must have the same content, but two objects of "
                     + one.getClass().getName()
-                    + " are equal and differ in a field; let equals compare it, or declare it"
-                    + " transient if it is only a cache");
+                    + " are equal and differ in a field, or in the order of a set or map; let equals compare the field or"
+                    + " declare it transient if it is only a cache, and use a list or a sorted set or map");
         }
     }
 
