@@ -177,6 +177,7 @@ class LectureBrowserTest {
             assertThat(solutions).hasSize(goals);
         }
         browser.evaluate("tap('.hall-foot > button')");
+        await("one('#lecture').hidden");
         assertThat(browser.evaluate("document.querySelectorAll('#course-list em').length")
                         .intValue())
                 .isEqualTo(course.size());
