@@ -18,6 +18,7 @@ import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.SystemNote;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
@@ -256,6 +257,19 @@ class LiveComparerTest {
                 });
         assertThat(compare(losing(0, 0), losing(0.25, 0), Runs.NOTHING_SEEN).rankings())
                 .isEmpty();
+    }
+
+    @Test
+    void aRealProxyIsAPossibleCauseInBothDirections() {
+        RunRecord live = losing(0.5, 0.1).run().noting(List.of(SystemNote.of("haproxy", "")));
+        assertThat(compare(losing(0.1, 0.5), new Runs.Made(live, List.of()), Runs.NOTHING_SEEN)
+                        .variants())
+                .hasSize(2)
+                .allSatisfy(variant -> assertThat(
+                                variant.named(Measures.LOST).orElseThrow().suggestions())
+                        .singleElement()
+                        .asString()
+                        .startsWith("The model is not haproxy itself"));
     }
 
     private static Runs.Made losing(double first, double second) {
