@@ -180,7 +180,10 @@ class LiveOutcomeTest {
                         Map.of("busy.nanos", 100L, "requests", 1L, "present.nanos", 0L, "requests.held", 5L)),
                 counted("api-s1", 1_000, Map.of("busy.nanos", 550L, "requests", 7L, "present.nanos", 900L)),
                 counted("api-s2", 100, Map.of("busy.nanos", 0L, "requests", 0L, "present.nanos", 0L)),
-                counted("api-s2", 1_000, Map.of("busy.nanos", 450L, "requests", 4L, "present.nanos", 450L)),
+                counted(
+                        "api-s2",
+                        1_000,
+                        Map.of("busy.nanos", 450L, "requests", 4L, "present.nanos", 450L, "wasted.nanos", 90L)),
                 counted("api-b1", 1_000, Map.of("probes", 24L)));
         TrialData data = new TrialData(
                 1,
@@ -204,6 +207,7 @@ class LiveOutcomeTest {
                 .containsEntry(Measures.UNFINISHED, 1 / 12.0)
                 .containsEntry(Measures.ARRIVALS, 12 / 900e-9)
                 .containsEntry(Measures.REJECTED, 1 / 11.0);
+        assertThat(measures).containsKey(Measures.WASTED_WORK);
         assertThat(measures.get(Measures.UTILISATION)).isEqualTo(900 / 900.0 / 3);
         assertThat(measures.get(Measures.IMBALANCE)).isEqualTo(0.5 / (1 / 3.0), within(1e-12));
         assertThat(measures.get(Measures.IN_SYSTEM)).isEqualTo((300 + 20 + 20) / 900.0, within(1e-12));
