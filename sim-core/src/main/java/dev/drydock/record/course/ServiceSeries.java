@@ -3,15 +3,12 @@ package dev.drydock.record.course;
 import dev.drydock.record.SeriesPoint;
 import java.util.ArrayList;
 import java.util.List;
-import org.HdrHistogram.Histogram;
 
 /** The results of a service's requests in intervals of equal length. */
 final class ServiceSeries {
-    private static final int SIGNIFICANT_DIGITS = 2;
-
     private final long interval;
     private final long end;
-    private final QuickHistogram spans = new QuickHistogram(SIGNIFICANT_DIGITS);
+    private final IntervalLatencies spans = new IntervalLatencies();
     private final List<SeriesPoint> points = new ArrayList<>();
     private long from;
     private long failed;
@@ -53,19 +50,18 @@ final class ServiceSeries {
     }
 
     private void next() {
-        Histogram latencies = spans.histogram();
-        long ok = latencies.getTotalCount();
+        long ok = spans.count();
         points.add(new SeriesPoint(
                 from,
                 ok,
                 failed,
                 0,
-                latencies.getValueAtPercentile(50),
-                latencies.getValueAtPercentile(99),
-                latencies.getMaxValue(),
+                spans.percentile(50),
+                spans.percentile(99),
+                spans.percentile(100),
                 ok == 0 ? 0 : sum / ok));
         from += interval;
-        latencies.reset();
+        spans.clear();
         sum = 0;
         failed = 0;
     }
