@@ -53,6 +53,6 @@ public record ScriptCommand(String usage, String about) {
 
     /** The words of the usage, without brackets. */
     public List<String> words() {
-        return Arrays.asList(usage.replaceAll("[\\[\\]]", "").split(" "));
+        return Arrays.asList(usage.replace("[", "").replace("]", "").split(" "));
     }
 }

@@ -9,7 +9,6 @@ import dev.drydock.scenario.text.YamlPrinter;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +24,14 @@ final class OptionKeys {
         @Override
         protected RecordForm<?> computeValue(Class<?> type) {
             return form(type.asSubclass(Record.class), options -> {});
+        }
+    };
+
+    /** Java makes new components whenever it is asked for them, and then parses their annotations and links their accessors again. */
+    private static final ClassValue<List<OptionKey>> KEYS = new ClassValue<>() {
+        @Override
+        protected List<OptionKey> computeValue(Class<?> type) {
+            return Arrays.stream(type.getRecordComponents()).map(OptionKey::new).toList();
         }
     };
 
@@ -147,7 +154,7 @@ final class OptionKeys {
     }
 
     private static List<OptionKey> keys(Class<? extends Record> type) {
-        return Arrays.stream(type.getRecordComponents()).map(OptionKey::new).toList();
+        return KEYS.get(type);
     }
 
     /** Returns the record's constant {@code DEFAULTS} or {@code DEFAULT}, if it has one. */
@@ -167,9 +174,8 @@ final class OptionKeys {
     /** Builds a record; throws the IllegalArgumentException of its constructor, if any. */
     static <R extends Record> R build(Class<R> type, Object... parts) {
         try {
-            Class<?>[] types = Arrays.stream(type.getRecordComponents())
-                    .map(RecordComponent::getType)
-                    .toArray(Class<?>[]::new);
+            Class<?>[] types =
+                    keys(type).stream().map(key -> key.component().getType()).toArray(Class<?>[]::new);
             Constructor<R> constructor = type.getDeclaredConstructor(types);
             constructor.setAccessible(true);
             return constructor.newInstance(parts);
