@@ -25,23 +25,29 @@ function unpack(packed) {
   const probabilities = new Uint16Array(LITERAL + (0x300 << (lc + lp))).fill(1024);
 
   let next = 18;
-  let range = 0xffffffff;
-  let code = new DataView(packed.buffer, packed.byteOffset).getUint32(14);
+  // Not in variables, for which browsers would allocate a number at every bit: these exceed their small integers.
+  const RANGE = 0;
+  const CODE = 1;
+  const coder = Uint32Array.of(0xffffffff, new DataView(packed.buffer, packed.byteOffset).getUint32(14));
+
+  function normalize() {
+    if (coder[RANGE] < 0x1000000) {
+      coder[RANGE] <<= 8;
+      coder[CODE] = coder[CODE] << 8 | packed[next++];
+    }
+  }
 
   function bit(index) {
-    if (range < 0x1000000) {
-      range = range * 256;
-      code = (code << 8 | packed[next++]) >>> 0;
-    }
+    normalize();
     const probability = probabilities[index];
-    const bound = (range >>> 11) * probability;
-    if (code < bound) {
-      range = bound;
+    const bound = Math.imul(coder[RANGE] >>> 11, probability) >>> 0;
+    if (coder[CODE] < bound) {
+      coder[RANGE] = bound;
       probabilities[index] = probability + (2048 - probability >> 5);
       return 0;
     }
-    range -= bound;
-    code -= bound;
+    coder[RANGE] -= bound;
+    coder[CODE] -= bound;
     probabilities[index] = probability - (probability >> 5);
     return 1;
   }
@@ -68,14 +74,11 @@ function unpack(packed) {
   function directBits(count) {
     let value = 0;
     for (let i = 0; i < count; i++) {
-      if (range < 0x1000000) {
-        range = range * 256;
-        code = (code << 8 | packed[next++]) >>> 0;
-      }
-      range = range >>> 1;
+      normalize();
+      coder[RANGE] >>>= 1;
       value <<= 1;
-      if (code >= range) {
-        code -= range;
+      if (coder[CODE] >= coder[RANGE]) {
+        coder[CODE] -= coder[RANGE];
         value |= 1;
       }
     }
