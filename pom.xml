@@ -130,6 +130,8 @@
 
     <!-- Most tests are over before Java's second compiler pays for itself. -->
     <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm.args>
+    <!-- For the others. Maven's own options let that compiler take only the hottest methods, and inline less. -->
+    <optimizing.jvm.args>@${maven.multiModuleProjectDirectory}/.mvn/jvm.config</optimizing.jvm.args>
     <!-- More in the modules beside which no other is built. -->
     <test.forks>1</test.forks>
     <!-- Tests with these tags need -Pall: CONTRIBUTING.md. -->

@@ -81,7 +81,7 @@
       <!-- Its slow tests simulate every ready-made scenario, for which Java's second compiler pays for itself. -->
       <id>all</id>
       <properties>
-        <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC</surefire.jvm.args>
+        <surefire.jvm.args>"${optimizing.jvm.args}" -Xmx1g</surefire.jvm.args>
       </properties>
     </profile>
   </profiles>

@@ -95,8 +95,10 @@
               <skip>${skip.products}</skip>
               <executable>java</executable>
               <arguments>
+                <argument>${optimizing.jvm.args}</argument>
                 <argument>-Xmx3g</argument>
-                <argument>-XX:+UseParallelGC</argument>
+                <argument>-Xmn1g</argument>
+                <argument>-Xms2g</argument>
                 <argument>-Decharts.version=${echarts.version}</argument>
                 <argument>-classpath</argument>
                 <classpath/>
@@ -139,7 +141,7 @@
       <!-- Its slow tests simulate every ready-made scenario, for which Java's second compiler pays for itself. -->
       <id>all</id>
       <properties>
-        <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC</surefire.jvm.args>
+        <surefire.jvm.args>"${optimizing.jvm.args}" -Xmx1g</surefire.jvm.args>
       </properties>
     </profile>
   </profiles>

@@ -107,7 +107,8 @@ done
 [ "$(builds)" = 5 ] || fail "two commands for Spark build once"
 
 rm -rf "$tree/scenarios/target" "$work/no-archive"
-"$tree/drydock" validate elections-lan --quiet >/dev/null 2>"$work/err" || :
+# A JVM without its own archive gives up at once.
+JDK_JAVA_OPTIONS=-Xshare:off "$tree/drydock" validate elections-lan --quiet >/dev/null 2>"$work/err" || :
 ! grep -q 'Building\|Preparing' "$work/err" || fail "--quiet into a file is silent, even about a build"
 without_archive
 

@@ -17,8 +17,8 @@ tar xzf "${archive%.zip}.tar.gz" -C "$work"
 package=$(echo "$work"/drydock-*)
 PATH=$package/bin:$PATH
 export XDG_CACHE_HOME=$work/cache COLUMNS=200
-# These runs are over before Java's second compiler pays for itself.
-export DRYDOCK_OPTS=-XX:TieredStopAtLevel=1
+# These runs are over before Java's second compiler pays for itself, and the first pays only for their hottest methods.
+export DRYDOCK_OPTS='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=2000'
 mkdir "$work/my lab"
 cd "$work/my lab"
 
