@@ -66,7 +66,7 @@ stop_lanes() {
 
 # summary STATUS
 summary() {
-  printf '\n=== Elapsed time and processor time; up to three parts run at once\n'
+  printf '\n=== Elapsed time and processor time; up to four parts run at once\n'
   cat "$work/times"
   if [ "$1" = 0 ]; then
     printf '\nPassed, in %d min %d s\n' $((SECONDS / 60)) $((SECONDS % 60))

@@ -12,9 +12,6 @@ export JAVA_HOME LC_ALL=C.UTF-8
 mv "$package" "$work/größer & 100% gedacht"
 package="$work/größer & 100% gedacht"
 PATH=$package/bin:$PATH
-# Without an archive of classes, which would take longer to make than it saves here.
-release=$(cksum <"$JAVA_HOME/release")
-: >"$package/lib/classes-$(cat "$package/lib/built")-${release%% *}.jsa"
 version=$(basename "$package"/repository/dev/drydock/drydock-bom/*)
 url=file://$work/größer%20%26%20100%25%20gedacht/repository
 

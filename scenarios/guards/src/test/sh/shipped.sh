@@ -17,8 +17,21 @@ tar xzf "${archive%.zip}.tar.gz" -C "$work"
 package=$(echo "$work"/drydock-*)
 PATH=$package/bin:$PATH
 export XDG_CACHE_HOME=$work/cache COLUMNS=200
-# These runs are over before Java's second compiler pays for itself, and the first pays only for their hottest methods.
-export DRYDOCK_OPTS='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=2000'
+# These runs are over before Java's second compiler pays for itself.
+export DRYDOCK_OPTS=-XX:TieredStopAtLevel=1
+
+# A first start takes seconds to archive its classes, so the scripts share one archive. Its name is that of the build and the JDK.
+archives=$top/target/class-archives
+mkdir -p "$archives"
+cp "$archives/classes-$(cat "$package/lib/built")"-*.jsa "$package/lib" 2>/dev/null || {
+  drydock --version >/dev/null
+  rm -f "$archives"/*.jsa
+  for each in "$package"/lib/*.jsa; do
+    cp "$each" "$archives/$$"
+    mv "$archives/$$" "$archives/${each##*/}"
+  done
+}
+
 mkdir "$work/my lab"
 cd "$work/my lab"
 
