@@ -26,14 +26,7 @@ class EtcdRaceTest {
         System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
         try {
             EtcdRace.main(
-                    "folder=" + folder,
-                    "clients=2",
-                    "bytes=100",
-                    "before=0",
-                    "warm-up=1",
-                    "seconds=1",
-                    "rounds=1",
-                    "java=-XX:TieredStopAtLevel=1");
+                    "folder=" + folder, "clients=2", "bytes=100", "before=1", "warm-up=2", "seconds=2", "rounds=1");
         } finally {
             System.setOut(before);
         }
