@@ -20,7 +20,8 @@ final class IntervalLatencies {
 
     /** Records a latency, which must not be negative. */
     void record(long nanos) {
-        if (count < FEW) {
+        // The histogram refuses a negative one.
+        if (count < FEW && nanos >= 0) {
             few[(int) count] = nanos;
         } else {
             if (count == FEW) {

@@ -1,6 +1,7 @@
 package dev.drydock.record.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.SplittableRandom;
 import org.HdrHistogram.Histogram;
@@ -26,5 +27,10 @@ class IntervalLatenciesTest {
                 latencies.clear();
             }
         }
+    }
+
+    @Test
+    void refusesANegativeTime() {
+        assertThatIllegalArgumentException().isThrownBy(() -> new IntervalLatencies().record(-1));
     }
 }
