@@ -1,5 +1,6 @@
 package dev.drydock.packages;
 
+import dev.drydock.build.Pom;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

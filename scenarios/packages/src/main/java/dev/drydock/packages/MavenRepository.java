@@ -1,5 +1,6 @@
 package dev.drydock.packages;
 
+import dev.drydock.build.Pom;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.drydock.build.licence;
 
 import dev.drydock.build.ModernJar;
+import dev.drydock.build.Pom;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,7 @@ public final class Libraries {
      * @throws IOException if its licence is not known, or the text of that licence is missing
      */
     public Component of(Path published, Path shipped) throws IOException {
-        Pom pom = Pom.of(published);
+        Pom pom = Pom.ofJar(published);
         String title = pom.group() + ":" + pom.artifact() + " " + pom.version();
         List<String> names = pom.licences();
         Licence licence = names.stream()
