@@ -53,7 +53,7 @@ public final class LatestRun {
     }
 
     /** Returns the folder to which a path named {@value #NAME} points; any other path unchanged. */
-    static Path followed(Path path) {
+    public static Path followed(Path path) {
         Path file = path.getFileName();
         if (file == null || !file.toString().equals(NAME)) {
             return path;

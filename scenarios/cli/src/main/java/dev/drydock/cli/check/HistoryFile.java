@@ -41,7 +41,7 @@ record HistoryFile(String name, Checked history, List<String> notes) {
             return read("standard input", HistoryFileText.of("standard input", System.in), asked, List.of());
         }
         try {
-            Path path = Path.of(name);
+            Path path = HistoryFolder.followed(Path.of(name));
             return Files.isDirectory(path)
                     ? best(HistoryFolder.of(path), asked)
                     : read(path, RunOfHistory.of(path), asked, List.of());

@@ -2,18 +2,23 @@ package dev.drydock.cli.check;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.files.LatestRun;
 import dev.drydock.record.files.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * Histories in a folder, which is that of one run or a parent folder, of which the latest run is used. Jepsen stores
- * runs in {@code store/TEST/TIME} and links to the last one as {@code latest}.
+ * runs in {@code store/TEST/TIME}, Drydock in {@code runs/NAME}; both link to the last one as {@code latest}. If that run
+ * has no whole history, it is refused: an older one never takes its place.
  *
  * @param files candidates for the history, the best first
  * @param notes for the user about the choice
@@ -29,62 +34,79 @@ record HistoryFolder(List<Path> files, List<String> notes) {
             "jepsen.log",
             "jepsen.log.gz");
 
+    private static final String JEPSEN_TEST = "test.jepsen";
+
+    /** Files that mark a run even if it has no whole history. */
+    private static final List<String> OTHER_NAMES = List.of(RunFolder.RUN, RunFolder.HISTORY_START, JEPSEN_TEST);
+
+    private static final List<String> LINKS = List.of(LatestRun.NAME, "current");
     private static final int LEVELS = 2;
 
-    /** @throws InputException if there is none */
+    /** @throws InputException if there is no run, or the latest has no whole history */
     static HistoryFolder of(Path folder) {
-        List<Path> here = histories(folder);
-        if (!here.isEmpty()) {
-            return new HistoryFolder(here, List.of());
+        if (isRun(folder)) {
+            return ofRun(folder, List.of());
         }
-        requireWhole(folder);
+        for (String link : LINKS) {
+            Path linked = followed(folder.resolve(link));
+            if (isRun(linked)) {
+                return ofRun(linked, List.of());
+            }
+        }
         try {
-            for (String link : List.of("latest", "current")) {
-                List<Path> last = histories(folder.resolve(link));
-                if (!last.isEmpty()) {
-                    return new HistoryFolder(last, List.of());
-                }
-                requireWhole(folder.resolve(link));
+            List<Path> runs = inOrder(below(folder, LEVELS));
+            if (runs.isEmpty()) {
+                throw noHistory(folder);
             }
-            List<Path> runs = new ArrayList<>(below(folder, LEVELS));
-            if (!runs.isEmpty()) {
-                runs.sort(Comparator.comparing((Path run) -> run.getFileName().toString())
-                        .thenComparing(Path::toString));
-                requireWhole(runs.getLast());
-                String note = "The folder " + folder + " has " + runs.size() + " runs; this is the latest.";
-                return new HistoryFolder(histories(runs.getLast()), runs.size() > 1 ? List.of(note) : List.of());
-            }
+            String note = "The folder " + folder + " has " + runs.size() + " runs; this is the latest.";
+            return ofRun(runs.getLast(), runs.size() > 1 ? List.of(note) : List.of());
         } catch (IOException e) {
             throw HistoryFile.unreadable(folder.toString(), e);
         }
-        String binary = Files.exists(folder.resolve("test.jepsen"))
-                ? " (test.jepsen can only be read by Jepsen, whose 'analyze' command writes the other files)"
-                : "";
-        throw new InputException(folder + ": this folder must contain history.edn, history.txt or jepsen.log" + binary);
     }
 
-    private static List<Path> histories(Path run) {
-        return NAMES.stream().map(run::resolve).filter(Files::isRegularFile).toList();
+    /** Follows the file that replaces the link {@code latest} where there are no links; returns other paths unchanged. */
+    static Path followed(Path path) {
+        return Files.isSymbolicLink(path) ? path : LatestRun.followed(path);
     }
 
-    private static boolean hasOnlyStart(Path run) {
-        return histories(run).isEmpty() && Files.exists(run.resolve(RunFolder.HISTORY_START));
+    private static HistoryFolder ofRun(Path run, List<String> notes) {
+        List<Path> histories = files(run, NAMES);
+        if (histories.isEmpty()) {
+            throw noHistory(run);
+        }
+        return new HistoryFolder(histories, notes);
     }
 
-    /** Refuses a run whose history was too long to be kept. */
-    private static void requireWhole(Path run) {
-        if (hasOnlyStart(run)) {
-            throw new InputException(run + ": this folder must contain a whole history, not only its beginning in "
+    private static boolean isRun(Path folder) {
+        return !files(folder, NAMES).isEmpty() || !files(folder, OTHER_NAMES).isEmpty();
+    }
+
+    private static List<Path> files(Path run, List<String> names) {
+        return names.stream().map(run::resolve).filter(Files::isRegularFile).toList();
+    }
+
+    private static InputException noHistory(Path run) {
+        if (Files.exists(run.resolve(RunFolder.HISTORY_START))) {
+            return new InputException(run + ": this folder must contain a whole history, not only its beginning in "
                     + RunFolder.HISTORY_START + "; write the whole with drydock replay "
                     + CommandLineText.quoted(run.toString()) + " --history FILE");
         }
+        if (Files.exists(run.resolve(RunFolder.RUN))) {
+            return new InputException(run + ": this run has no history; name a run with " + RunFolder.HISTORY
+                    + ", which is written if a group has clients");
+        }
+        String binary = Files.exists(run.resolve(JEPSEN_TEST))
+                ? " (test.jepsen can only be read by Jepsen, whose 'analyze' command writes the other files)"
+                : "";
+        return new InputException(run + ": this folder must contain history.edn, history.txt or jepsen.log" + binary);
     }
 
     private static List<Path> below(Path folder, int levels) throws IOException {
         List<Path> runs = new ArrayList<>();
         try (Stream<Path> entries = Files.list(folder)) {
-            for (Path entry : entries.filter(Files::isDirectory).sorted().toList()) {
-                if (!histories(entry).isEmpty() || hasOnlyStart(entry)) {
+            for (Path entry : entries.filter(HistoryFolder::isSearched).toList()) {
+                if (isRun(entry)) {
                     runs.add(entry);
                 } else if (levels > 1) {
                     runs.addAll(below(entry, levels - 1));
@@ -92,5 +114,28 @@ record HistoryFolder(List<Path> files, List<String> notes) {
             }
         }
         return runs;
+    }
+
+    /** Leaves out links to the latest run, which would count it twice, and hidden folders, which hold unfinished runs. */
+    private static boolean isSearched(Path entry) {
+        String name = entry.getFileName().toString();
+        return Files.isDirectory(entry)
+                && !name.startsWith(".")
+                && !(LINKS.contains(name) && Files.isSymbolicLink(entry));
+    }
+
+    /** Sorts runs, the latest last. Jepsen names a run by its time; Drydock does not, so the times of files decide. */
+    private static List<Path> inOrder(List<Path> runs) throws IOException {
+        Comparator<Path> order =
+                Comparator.comparing((Path run) -> run.getFileName().toString()).thenComparing(Path::toString);
+        if (runs.stream().anyMatch(run -> Files.exists(run.resolve(RunFolder.RUN)))) {
+            Map<Path, FileTime> written = new HashMap<>();
+            for (Path run : runs) {
+                Path record = run.resolve(RunFolder.RUN);
+                written.put(run, Files.getLastModifiedTime(Files.exists(record) ? record : run));
+            }
+            order = Comparator.<Path, FileTime>comparing(written::get).thenComparing(order);
+        }
+        return runs.stream().sorted(order).toList();
     }
 }
