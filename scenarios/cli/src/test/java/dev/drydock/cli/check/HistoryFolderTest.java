@@ -63,6 +63,7 @@ class HistoryFolderTest {
     void aFileInPlaceOfTheLinkIsFollowed() throws IOException {
         Path latest = run("cache-1", "run.json", "history.edn");
         run("store-1", "run.json", "history.edn");
+        Files.writeString(latest.resolve("history.edn"), Checking.sequence("0 write 1 > ok 1"));
         Path link = Files.writeString(folder.resolve("latest"), "cache-1\n");
 
         assertThat(chosen()).isEqualTo(latest);
