@@ -1,2 +1,2 @@
-/** Benchmarks on real disks and processes: the journal, timers and servers, and a live group compared with etcd. */
+/** Benchmarks of live runs: the codec, the timers of event loops, and a live group compared with etcd. */
 package dev.drydock.bench.live;
