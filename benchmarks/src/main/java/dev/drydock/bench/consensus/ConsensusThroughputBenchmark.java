@@ -21,6 +21,10 @@ import org.openjdk.jmh.annotations.Warmup;
  * has its default options. One operation is one commit, so {@code gc.alloc.rate.norm} is the number of bytes allocated
  * per commit by all nodes.
  *
+ * <p>With many commands in flight, Raft is several times as slow here as in {@link
+ * dev.drydock.bench.raft.RaftThroughputBenchmark}, which lowers {@code maxInflightAppends} so that the leader batches
+ * early.
+ *
  * <p>These commands run every protocol on the class path; the same with memory allocation; and one protocol with five
  * nodes and commands that interfere:
  *

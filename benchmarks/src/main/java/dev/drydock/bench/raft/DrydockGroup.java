@@ -25,7 +25,8 @@ import java.util.List;
  * group is recreated whenever its log is long, because it keeps the whole log.
  *
  * <p>Like the driver of MicroRaft, it neither tracks clients nor fires timers. {@link
- * dev.drydock.bench.consensus.InProcessGroup} does both, for any protocol, and takes time for it.
+ * dev.drydock.bench.consensus.InProcessGroup} does both, for any protocol, which costs Raft about a tenth of
+ * its speed with one command in flight.
  */
 final class DrydockGroup implements RaftGroup {
     private static final int LONGEST_LOG = 50_000;

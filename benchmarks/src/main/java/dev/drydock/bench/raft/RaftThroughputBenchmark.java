@@ -84,6 +84,7 @@ public class RaftThroughputBenchmark {
         group.commit(COMMANDS);
     }
 
+    /** A leader batches commands only beyond this many unanswered messages, so the default would send 64 one by one. */
     private static RaftOptions options() {
         return RaftOptions.DEFAULTS.withMaxInflightAppends(4);
     }
