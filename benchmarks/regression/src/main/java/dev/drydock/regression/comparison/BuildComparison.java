@@ -39,6 +39,7 @@ public final class BuildComparison {
     private final Race race;
     private final List<Benchmark> benchmarks;
     private final List<Benchmark> unmatched;
+    private final boolean anyInCommon;
     private final Measuring measuring;
     private final ComparisonOrigin origin;
     private final Function<ComparedBenchmark, List<String>> reasons;
@@ -63,6 +64,7 @@ public final class BuildComparison {
         this.race = race;
         this.benchmarks = shard.of(race.benchmarks());
         this.unmatched = shard.of(race.unmatched());
+        this.anyInCommon = !race.benchmarks().isEmpty();
         this.measuring = (benchmark, number, progress, clock) ->
                 new PairMeasurement(race, benchmark, number, rule, progress, clock);
         this.origin = origin;
@@ -82,9 +84,10 @@ public final class BuildComparison {
             result.counts().forEach((name, count) -> counts.put(name, count.after()));
             before.put(result.benchmark(), counts);
         }
+        List<Benchmark> common = race.benchmarks().stream().filter(before::containsKey).toList();
         this.race = race;
-        this.benchmarks =
-                shard.of(race.benchmarks().stream().filter(before::containsKey).toList());
+        this.benchmarks = shard.of(common);
+        this.anyInCommon = !common.isEmpty();
         this.unmatched = shard.of(race.benchmarks().stream()
                 .filter(each -> !before.containsKey(each))
                 .toList());
@@ -107,6 +110,11 @@ public final class BuildComparison {
     /** Benchmarks that cannot be compared, because only one build has them. */
     public List<Benchmark> unmatched() {
         return unmatched;
+    }
+
+    /** Returns true if the builds have benchmarks in common, but all of them belong to other shards. */
+    public boolean isLeftToOtherShards() {
+        return anyInCommon && benchmarks.isEmpty();
     }
 
     /** Notes for the user, such as benchmarks that only one build has; the list can grow during the measurement. */

@@ -62,6 +62,7 @@ record BenchComparison(
                                 err, Console.showsProgress(), text.labels(), benchmarks, mostPairs, budget, results),
                         budget),
                 comparison.unmatched().size(),
+                comparison.isLeftToOtherShards(),
                 text.labels(),
                 strict);
         PrintWriter last = results.textStream();

@@ -23,9 +23,10 @@ import java.util.stream.Stream;
  * Summary of all answers of a comparison.
  *
  * @param unmatched number of benchmarks that only one build has
+ * @param leftToOtherShards whether other shards have all benchmarks that can be compared
  * @param strict whether unclear answers fail too
  */
-record BenchSummary(List<BenchmarkOutcome> outcomes, int unmatched, BenchLabels labels, boolean strict) {
+record BenchSummary(List<BenchmarkOutcome> outcomes, int unmatched, boolean leftToOtherShards, BenchLabels labels, boolean strict) {
     /** Above this number of pairs, measuring longer is not worth suggesting. */
     private static final int MAX_SENSIBLE_PAIRS = 100;
 
@@ -40,9 +41,9 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, int unmatched, BenchLabels 
         return isNothingCompared() ? Exit.ENVIRONMENT : Exit.OK;
     }
 
-    /** A shard without benchmarks leaves nothing out. */
+    /** A shard that was given nothing to compare leaves nothing out. */
     private boolean isNothingCompared() {
-        return (!outcomes.isEmpty() || unmatched > 0)
+        return (!outcomes.isEmpty() || (unmatched > 0 && !leftToOtherShards))
                 && compared().stream()
                         .map(Compared::result)
                         .allMatch(result ->
@@ -61,12 +62,15 @@ record BenchSummary(List<BenchmarkOutcome> outcomes, int unmatched, BenchLabels 
      */
     List<String> lines(int all, double seconds, BenchmarkJava java, boolean stopped, Again again) {
         List<String> lines = new ArrayList<>();
-        if (all + unmatched > 1) {
+        if (all + unmatched == 0) {
+            lines.add("This shard has no benchmarks.");
+        } else if (leftToOtherShards) {
+            lines.add("This shard has no benchmarks that both builds have.");
+        } else if (all + unmatched > 1) {
             lines.add("");
             lines.add(sum(all) + "; " + BenchWords.time(seconds) + " on JDK " + java.version());
         } else {
-            lines.add(
-                    all + unmatched == 0 ? "This shard has no benchmarks." : "Measured on JDK " + java.version() + ".");
+            lines.add("Measured on JDK " + java.version() + ".");
         }
         if (stopped) {
             return lines;

@@ -2,6 +2,7 @@ package dev.drydock.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collection;
 import dev.drydock.cli.Done;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
@@ -37,15 +38,26 @@ class BenchComparisonTest {
 
     private TimeBudget budget = TimeBudget.NONE;
     private boolean strict;
+    private Shard shard = Shard.ALL;
+    private List<String> onlyNew = List.of();
 
     @TempDir
     private Path folder;
 
     /** Benchmarks by name, with the time of the new build as a share of the old one's; a broken one has none. */
-    private record GivenRace(Map<String, Double> ratios) implements Race {
+    private record GivenRace(Map<String, Double> ratios, List<String> onlyNew) implements Race {
         @Override
         public List<Benchmark> benchmarks() {
-            return ratios.keySet().stream()
+            return named(ratios.keySet());
+        }
+
+        @Override
+        public List<Benchmark> unmatched() {
+            return named(onlyNew);
+        }
+
+        private static List<Benchmark> named(Collection<String> names) {
+            return names.stream()
                     .map(name -> new Benchmark("org.example." + name, "avgt", new TreeMap<>()))
                     .toList();
         }
@@ -77,8 +89,8 @@ class BenchComparisonTest {
 
     private int compare(Map<String, Double> ratios, boolean json, Optional<ResultFile> file) {
         BuildComparison comparison = new BuildComparison(
-                new GivenRace(new TreeMap<>(ratios)),
-                Shard.ALL,
+                new GivenRace(new TreeMap<>(ratios), onlyNew),
+                shard,
                 DecisionRule.of(0.03, 20),
                 new ComparisonOrigin("old", "new", "a machine"),
                 result -> List.of("its reason"));
@@ -132,6 +144,35 @@ class BenchComparisonTest {
         strict = true;
         assertThat(compare(same, true, Optional.empty())).isEqualTo(Exit.FAILED);
         assertThat(out.toString()).contains("\"verdict\":\"not checked\"");
+    }
+
+    @Test
+    void aShardWithoutBenchmarksPasses() {
+        shard = new Shard(2, 2);
+
+        assertThat(compare(Map.of("A.a", 1.1), false, Optional.empty())).isEqualTo(Exit.OK);
+        assertThat(out.toString()).isEqualToIgnoringNewLines("This shard has no benchmarks.");
+    }
+
+    @Test
+    void aShardWithOnlyANewBenchmarkPassesAsTheWholeSuiteDoes() {
+        onlyNew = List.of("B.b", "C.c");
+        shard = new Shard(2, 2);
+
+        assertThat(compare(Map.of("A.a", 1.0), false, Optional.empty())).isEqualTo(Exit.OK);
+        assertThat(out.toString()).isEqualToIgnoringNewLines("This shard has no benchmarks that both builds have.");
+
+        shard = Shard.ALL;
+        assertThat(compare(Map.of("A.a", 1.0), false, Optional.empty())).isEqualTo(Exit.OK);
+    }
+
+    @Test
+    void aSuiteWithOnlyNewBenchmarksComparesNothing() {
+        onlyNew = List.of("B.b", "C.c");
+        shard = new Shard(2, 2);
+
+        assertThat(compare(Map.of(), false, Optional.empty())).isEqualTo(Exit.ENVIRONMENT);
+        assertThat(out.toString()).contains("Exit status 3: nothing was compared");
     }
 
     @Test
