@@ -1,6 +1,8 @@
 package dev.drydock.regression;
 
+import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Measurements of one process in one turn.
@@ -39,6 +41,21 @@ public record ProcessTurn(
      * @param operations number of operations whose mean this is; 0 for a quantile
      */
     public record Part(double nanos, long operations) {}
+
+    /**
+     * Returns the mean over all operations of some turns; NaN if they have none.
+     *
+     * @param ofOperation the value for one operation of a turn, such as its bytes
+     */
+    public static double mean(List<ProcessTurn> turns, ToDoubleFunction<ProcessTurn> ofOperation) {
+        double sum = 0;
+        double operations = 0;
+        for (ProcessTurn turn : turns) {
+            sum += ofOperation.applyAsDouble(turn) * (double) turn.operations;
+            operations += (double) turn.operations;
+        }
+        return sum / operations;
+    }
 
     /** Creates a turn without a count of page faults. */
     public ProcessTurn(

@@ -22,9 +22,6 @@ public final class TurnProfiler implements InternalProfiler {
     /** Additional time for a turn beyond JMH's own limit, for setup and garbage collection. */
     private static final Duration SLACK = Duration.ofMinutes(5);
 
-    /** Maximum allocation by JMH itself in each thread of an iteration. */
-    private static final long JMH_BYTES = 600;
-
     /** Shared, because JMH creates new profilers for each benchmark that warms up in the process. */
     private static Turns turns;
 
@@ -106,6 +103,6 @@ public final class TurnProfiler implements InternalProfiler {
      */
     private double bytes(BenchmarkParams benchmark) {
         double bytes = costs.bytes - Fixtures.BYTES.sum();
-        return bytes <= (double) JMH_BYTES * benchmark.getThreads() ? 0 : bytes;
+        return bytes <= Measured.JMH_BYTES * benchmark.getThreads() ? 0 : bytes;
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.regression.comparison;
 
+import dev.drydock.turns.Measured;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
@@ -19,9 +20,6 @@ final class TotalBytes {
 
     private static final double LEVEL = 0.99;
 
-    /** JMH itself allocates up to this much in a turn, however many operations it has. */
-    private static final double JMH_BYTES = 600;
-
     private final List<Pair> pairs = new ArrayList<>();
 
     /** @param noise bytes of an operation that may be JMH's */
@@ -29,7 +27,7 @@ final class TotalBytes {
 
     /** Adds a round of both builds. */
     void add(List<ProcessTurn> round) {
-        ToDoubleFunction<ProcessTurn> ofJmh = turn -> JMH_BYTES / (double) turn.operations();
+        ToDoubleFunction<ProcessTurn> ofJmh = turn -> Measured.JMH_BYTES / (double) turn.operations();
         Pair pair = new Pair(
                 mean(round, 0, ProcessTurn::bytes),
                 mean(round, 1, ProcessTurn::bytes),
@@ -40,15 +38,7 @@ final class TotalBytes {
     }
 
     private static double mean(List<ProcessTurn> round, int side, ToDoubleFunction<ProcessTurn> bytes) {
-        double sum = 0;
-        double operations = 0;
-        for (ProcessTurn turn : round) {
-            if (!turn.warmup() && turn.side() == side) {
-                sum += bytes.applyAsDouble(turn) * (double) turn.operations();
-                operations += (double) turn.operations();
-            }
-        }
-        return sum / operations;
+        return ProcessTurn.mean(round.stream().filter(turn -> !turn.warmup() && turn.side() == side).toList(), bytes);
     }
 
     private TrimmedMean of(ToDoubleFunction<Pair> value) {

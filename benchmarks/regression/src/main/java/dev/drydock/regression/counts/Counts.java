@@ -64,10 +64,7 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
                 .sorted(Comparator.comparingDouble(ProcessTurn::bytes).reversed())
                 .skip(1)
                 .toList();
-        double mean = used.stream()
-                        .mapToDouble(turn -> turn.bytes() * (double) turn.operations())
-                        .sum()
-                / used.stream().mapToDouble(turn -> (double) turn.operations()).sum();
+        double mean = ProcessTurn.mean(used, ProcessTurn::bytes);
         return Double.isFinite(mean) ? OptionalDouble.of(Math.rint(mean)) : OptionalDouble.empty();
     }
 

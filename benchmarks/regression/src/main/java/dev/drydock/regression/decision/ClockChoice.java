@@ -1,8 +1,8 @@
 package dev.drydock.regression.decision;
 
+import java.util.stream.IntStream;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.stats.Samples;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -19,34 +19,19 @@ import java.util.stream.Stream;
  * above {@value #SEVERAL_THREADS} in either build, it uses several threads. The median over all rounds is used.
  *
  * <p>If the time spent waiting for a processor is unknown, a busy machine lowers the ratio, but not in every turn. In
- * this case a high quantile ({@value #QUANTILE}) of each round is used, and the maximum over all rounds. If processor
- * times are missing, or include fixtures, wall time decides.
+ * this case a high quantile ({@value #QUANTILE}) of each round is used, and the maximum over all rounds.
+ *
+ * @param canWait false for benchmarks that are known to compute all the time
  */
-final class ClockChoice {
+record ClockChoice(List<List<ProcessTurn>> rounds, int oldSide, int newSide, boolean canWait) {
     private static final double QUANTILE = 0.9;
     private static final double WAITS = 0.8;
     private static final double SEVERAL_THREADS = 1.5;
 
-    private final boolean canWait;
-    private final int[] sides;
-    private final List<List<ProcessTurn>> rounds = new ArrayList<>();
-
-    /**
-     * @param canWait false for benchmarks that are known to compute all the time
-     */
-    ClockChoice(boolean canWait, int... sides) {
-        this.canWait = canWait;
-        this.sides = sides;
-    }
-
-    void add(List<ProcessTurn> round) {
-        rounds.add(round);
-    }
-
-    /** Returns the clock for a typical turn. */
+    /** Returns the clock for a typical turn, given processor times without fixtures. */
     Clock clock() {
         boolean waits = canWait && shares().anyMatch(share -> share < WAITS);
-        return waits || hasSeveralThreads() || hasFixtures() ? Clock.WALL : Clock.CPU;
+        return waits || hasSeveralThreads() ? Clock.WALL : Clock.CPU;
     }
 
     /** Returns true if processor time includes fixtures in either build, and so says nothing about the score. */
@@ -92,7 +77,7 @@ final class ClockChoice {
     /** Ratio of processor time to wall time for each side. */
     private DoubleStream shares() {
         boolean queuesAreKnown = queuesAreKnown();
-        return Arrays.stream(sides)
+        return IntStream.of(oldSide, newSide)
                 .mapToDouble(side -> queuesAreKnown
                         ? quantile(ofRounds(side, 0.5, ClockChoice::share), 0.5)
                         : quantile(ofRounds(side, QUANTILE, turn -> turn.cpuNanos() / turn.wallNanos()), 1));

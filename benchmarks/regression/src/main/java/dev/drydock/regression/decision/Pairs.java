@@ -18,7 +18,7 @@ public final class Pairs {
     private final DecisionRule rule;
     private final int oldSide;
     private final int newSide;
-    private final ClockChoice choice;
+    private final boolean canWait;
     private final List<List<ProcessTurn>> rounds = new ArrayList<>();
     private final Map<Clock, List<Double>> ratios = new EnumMap<>(Clock.class);
 
@@ -31,7 +31,7 @@ public final class Pairs {
         this.rule = rule;
         this.oldSide = oldSide;
         this.newSide = newSide;
-        this.choice = new ClockChoice(canWait, oldSide, newSide);
+        this.canWait = canWait;
         for (Clock clock : Clock.values()) {
             ratios.put(clock, new ArrayList<>());
         }
@@ -59,7 +59,6 @@ public final class Pairs {
                     "no operation finished in two consecutive turns, so there is nothing to compare: use"
                             + " longer turns with -r");
         }
-        choice.add(round);
         rounds.add(round);
         ratios.get(Clock.WALL).add(wall.getAsDouble());
         TurnRatios.median(round, oldSide, newSide, Clock.CPU)
@@ -68,6 +67,8 @@ public final class Pairs {
     }
 
     private Answer answer() {
+        ClockChoice choice = new ClockChoice(rounds, oldSide, newSide, canWait);
+        // Wall time decides if processor times are missing, or include fixtures.
         boolean hasCpu = ratios.get(Clock.CPU).size() == rounds.size() && !choice.hasFixtures();
         Clock clock = hasCpu ? choice.clock() : Clock.WALL;
         Change typical = rule.judge(clock, ratios.get(clock));

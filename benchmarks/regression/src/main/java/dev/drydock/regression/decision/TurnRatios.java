@@ -1,5 +1,6 @@
 package dev.drydock.regression.decision;
 
+import java.util.ArrayList;
 import dev.drydock.regression.ProcessTurn;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -51,18 +52,16 @@ public final class TurnRatios {
                 .filter(turn -> !turn.warmup() && (turn.side() == oldSide || turn.side() == newSide))
                 .filter(turn -> turn.operations() > 0 && Double.isFinite(nanos.applyAsDouble(turn)))
                 .toList();
-        double[] time = new double[2];
-        double[] operations = new double[2];
+        List<ProcessTurn> ofOld = new ArrayList<>();
+        List<ProcessTurn> ofNew = new ArrayList<>();
         for (int i = 0; i < measured.size(); i++) {
             ProcessTurn turn = measured.get(i);
             if (measured.get(Math.max(0, i - 1)).side() != turn.side()
                     || measured.get(Math.min(measured.size() - 1, i + 1)).side() != turn.side()) {
-                int side = turn.side() == oldSide ? 0 : 1;
-                time[side] += nanos.applyAsDouble(turn) * (double) turn.operations();
-                operations[side] += (double) turn.operations();
+                (turn.side() == oldSide ? ofOld : ofNew).add(turn);
             }
         }
-        double ratio = FastMath.log((time[1] / operations[1]) / (time[0] / operations[0]));
+        double ratio = FastMath.log(ProcessTurn.mean(ofNew, nanos) / ProcessTurn.mean(ofOld, nanos));
         return Double.isFinite(ratio) ? OptionalDouble.of(ratio) : OptionalDouble.empty();
     }
 }
