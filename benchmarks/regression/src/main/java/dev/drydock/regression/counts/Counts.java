@@ -39,8 +39,13 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
         this(exact, varying, OptionalDouble.empty());
     }
 
-    /** Combines the turns of one process. The first execution of code allocates more, so the fewest bytes are used. */
-    static Counts of(List<ProcessTurn> turns) {
+    /**
+     * Combines turns. The first execution of code allocates more, so the fewest bytes are used.
+     *
+     * @param turns of a short process, for the exact counts
+     * @param longTurns of a process with a long warm-up, for the mean; empty if there is none
+     */
+    static Counts of(List<ProcessTurn> turns, List<ProcessTurn> longTurns) {
         Counts all = new Counts(new TreeMap<>(), new TreeSet<>());
         double bytes = Double.POSITIVE_INFINITY;
         for (ProcessTurn turn : turns) {
@@ -53,7 +58,7 @@ public record Counts(SortedMap<String, Double> exact, SortedSet<String> varying,
         if (Double.isFinite(bytes)) {
             exact.put(AllocatedBytes.NAME, (double) Math.round(bytes));
         }
-        return new Counts(exact, all.varying, mean(turns));
+        return new Counts(exact, all.varying, mean(longTurns));
     }
 
     /** The turns of the warm-up are long, so they show rare costs. The highest is left out, with what happens only once. */

@@ -1,5 +1,6 @@
 package dev.drydock.regression.counts;
 
+import java.util.function.Supplier;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BrokenBenchmark;
@@ -35,20 +36,31 @@ public final class CountsCheck {
         List<ProcessTurn> run(Benchmark benchmark);
     }
 
-    /** Measures a benchmark. */
-    public CountFinding check(Benchmark benchmark, Fork fork) {
+    /** Measures the exact counts of a benchmark, without its mean bytes. */
+    public CountFinding check(Benchmark benchmark, Fork shortFork) {
+        return check(benchmark, shortFork, any -> List.of());
+    }
+
+    /**
+     * Measures a benchmark.
+     *
+     * @param shortFork for the exact counts
+     * @param longFork for the mean bytes, which are taken from its warm-up
+     */
+    public CountFinding check(Benchmark benchmark, Fork shortFork, Fork longFork) {
+        Supplier<Counts> measure = () -> Counts.of(shortFork.run(benchmark), longFork.run(benchmark));
         Optional<Counts> before = accepted.of(benchmark);
         if (!accepting && before.filter(Counts::isEmpty).isPresent()) {
             return new NotChecked(benchmark);
         }
         try {
-            Counts now = Counts.of(fork.run(benchmark));
+            Counts now = measure.get();
             if (before.isPresent() && !before.get().isEmpty()) {
-                return compared(fork, benchmark, completed(before.get(), now), now);
+                return compared(measure, benchmark, completed(before.get(), now), now);
             }
             return new New(
                     benchmark,
-                    accepting ? now.and(Counts.of(fork.run(benchmark)), AllocatedBytes.margin(benchmark)) : now);
+                    accepting ? now.and(measure.get(), AllocatedBytes.margin(benchmark)) : now);
         } catch (BrokenBenchmark e) {
             return new Broken(benchmark, e.getMessage());
         }
@@ -61,11 +73,11 @@ public final class CountsCheck {
                 : before;
     }
 
-    private CountFinding compared(Fork fork, Benchmark benchmark, Counts before, Counts first) {
+    private CountFinding compared(Supplier<Counts> measure, Benchmark benchmark, Counts before, Counts first) {
         Counts now = first;
         SortedSet<String> names = first.changesSince(before, AllocatedBytes.margin(benchmark));
         for (int i = 1; i < PROCESSES && !names.isEmpty(); i++) {
-            Counts again = Counts.of(fork.run(benchmark));
+            Counts again = measure.get();
             names.retainAll(again.changesSince(before, AllocatedBytes.margin(benchmark)));
             now = now.and(again, AllocatedBytes.margin(benchmark));
         }

@@ -10,7 +10,6 @@ import dev.drydock.regression.counts.CountFinding.Changed;
 import dev.drydock.regression.counts.CountFinding.New;
 import dev.drydock.regression.counts.CountFinding.Same;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +17,13 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CountsCheckTest {
     private static final Benchmark STEP = new Benchmark("org.example.Map.step", "thrpt", new TreeMap<>());
 
     private final Deque<List<ProcessTurn>> forks = new ArrayDeque<>();
+    private final Deque<List<ProcessTurn>> longForks = new ArrayDeque<>();
 
     private static ProcessTurn turn(boolean warmup, double bytes, double events) {
         return new ProcessTurn(0, warmup, 10, 1, 1, bytes, Map.of("events", events));
@@ -36,7 +35,7 @@ class CountsCheckTest {
     }
 
     private CountFinding check(AcceptedCounts accepted, boolean accepting) {
-        return new CountsCheck(accepted, accepting).check(STEP, benchmark -> forks.removeFirst());
+        return new CountsCheck(accepted, accepting).check(STEP, benchmark -> forks.removeFirst(), benchmark -> longForks.isEmpty() ? List.of() : longForks.removeFirst());
     }
 
     private static AcceptedCounts accepted(double bytes, double events) {
@@ -74,21 +73,23 @@ class CountsCheckTest {
         Counts steady =
                 new Counts(new TreeMap<>(Map.of("bytes", 0.0, "events", 7.0)), new TreeSet<>(), OptionalDouble.of(0));
         AcceptedCounts accepted = new AcceptedCounts(25, List.of(new Counted(STEP, steady)));
-        forks.add(warmingUp(500, 500, 0, 0));
+        forkWarmingUp(500, 500, 0, 0);
         assertThat(check(accepted, false)).isInstanceOf(Same.class);
 
-        forks.addAll(Collections.nCopies(3, warmingUp(500, 90, 0, 110)));
+        for (int i = 0; i < 3; i++) {
+forkWarmingUp(500, 90, 0, 110);
+}
         assertThat(check(accepted, false))
                 .isInstanceOfSatisfying(
                         Changed.class, changed -> assertThat(changed.names()).containsExactly("meanBytes"));
 
-        forks.add(warmingUp(500, 90, 0, 110));
+        forkWarmingUp(500, 90, 0, 110);
         assertThat(check(accepted(0, 7), false)).as("files of 0.3.0").isInstanceOf(Same.class);
     }
 
-    private static List<ProcessTurn> warmingUp(double... bytes) {
-        return Stream.concat(DoubleStream.of(bytes).mapToObj(each -> turn(true, each, 7)), Stream.of(turn(false, 0, 7)))
-                .toList();
+    private void forkWarmingUp(double... bytes) {
+        forks.add(List.of(turn(false, 0, 7)));
+        longForks.add(DoubleStream.of(bytes).mapToObj(each -> turn(true, each, 7)).toList());
     }
 
     @Test

@@ -196,7 +196,7 @@ final class BenchCounts {
                 Benchmark any = Counted.withoutMode(benchmark);
                 if (!there.contains(any) && (!wholeFile || accepted.of(any).isPresent())) {
                     there.add(any);
-                    add(check.check(any, ignored -> turns(benchmark, race, Optional.ofNullable(longer))));
+                    add(check.check(any, ignored -> turns(race, benchmark), ignored -> withMeans ? turns(longer, benchmark) : List.of()));
                 }
             }
         }
@@ -213,14 +213,8 @@ final class BenchCounts {
         }
     }
 
-    /** Returns the warm-up of a long process, and the measured turns of a short one. */
-    private static List<ProcessTurn> turns(Benchmark benchmark, JmhRace race, Optional<JmhRace> longer) {
-        return Stream.concat(
-                        longer.stream()
-                                .flatMap(each -> each.round(benchmark, List.of(NOT_OPTIMIZED)).stream())
-                                .filter(ProcessTurn::warmup),
-                        race.round(benchmark, List.of(NOT_OPTIMIZED)).stream().filter(not(ProcessTurn::warmup)))
-                .toList();
+    private static List<ProcessTurn> turns(JmhRace race, Benchmark benchmark) {
+        return race.round(benchmark, List.of(NOT_OPTIMIZED));
     }
 
     /** All parameter values in the file, which can differ from those of the annotations. */
