@@ -10,6 +10,9 @@ import java.util.List;
  * @param classPath its jars and folders of classes, in order
  */
 public record Build(String name, List<Path> classPath) {
+    /** The file in a jar or folder in which JMH lists the benchmarks. */
+    public static final String BENCHMARK_LIST = "META-INF/BenchmarkList";
+
     public Build {
         classPath = List.copyOf(classPath);
     }

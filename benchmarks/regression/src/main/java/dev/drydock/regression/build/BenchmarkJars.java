@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.regression.Build;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ final class BenchmarkJars {
         List<Path> all = new ArrayList<>();
         List<Path> withJmh = new ArrayList<>();
         for (Path jar : jars(folder)) {
-            if (ClassPath.contains(List.of(jar), ClassPath.BENCHMARKS)) {
+            if (ClassPath.contains(List.of(jar), Build.BENCHMARK_LIST)) {
                 all.add(jar);
                 if (ClassPath.contains(List.of(jar), ClassPath.JMH)) {
                     withJmh.add(jar);

@@ -1,6 +1,7 @@
 package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.regression.turns.BenchmarkJava;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ record BuildHost(Path kept, Optional<Path> home, List<Path> application, String 
                         .map(each -> Path.of(each).toAbsolutePath())
                         .toList(),
                 System.getProperty("java.home"),
-                Optional.ofNullable(System.getProperty("drydock.user.java.home")));
+                BenchmarkJava.userHome());
     }
 
     /** Folder for cached files, as specified by freedesktop.org; a relative path is ignored. */

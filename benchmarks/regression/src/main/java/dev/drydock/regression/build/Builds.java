@@ -185,7 +185,7 @@ public final class Builds {
             return new ScenarioBuilds(options, machine, kept).complete(built);
         }
         List<Path> classPath = built.kept().classPath();
-        if (!ClassPath.contains(classPath, ClassPath.BENCHMARKS)) {
+        if (!ClassPath.contains(classPath, Build.BENCHMARK_LIST)) {
             throw new InputException(
                     built.name() + " must contain JMH benchmarks, but has no META-INF/BenchmarkList, which"
                             + " JMH's annotation processor creates; since JDK 23, javac needs -proc:full to run it.");

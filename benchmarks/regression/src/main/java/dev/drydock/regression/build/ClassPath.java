@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 /** Reads class paths: jars that belong together, and their contents. */
 final class ClassPath {
-    static final String BENCHMARKS = "META-INF/BenchmarkList";
     static final String JMH = "org/openjdk/jmh/Main.class";
     static final String DRYDOCK = "dev/drydock/cli/Drydock.class";
 

@@ -84,7 +84,8 @@ public final class BuildComparison {
             result.counts().forEach((name, count) -> counts.put(name, count.after()));
             before.put(result.benchmark(), counts);
         }
-        List<Benchmark> common = race.benchmarks().stream().filter(before::containsKey).toList();
+        List<Benchmark> common =
+                race.benchmarks().stream().filter(before::containsKey).toList();
         this.race = race;
         this.benchmarks = shard.of(common);
         this.anyInCommon = !common.isEmpty();

@@ -1,10 +1,10 @@
 package dev.drydock.regression.comparison;
 
-import dev.drydock.turns.Measured;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.stats.TrimmedMean;
+import dev.drydock.turns.Measured;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,11 @@ final class TotalBytes {
     }
 
     private static double mean(List<ProcessTurn> round, int side, ToDoubleFunction<ProcessTurn> bytes) {
-        return ProcessTurn.mean(round.stream().filter(turn -> !turn.warmup() && turn.side() == side).toList(), bytes);
+        return ProcessTurn.mean(
+                round.stream()
+                        .filter(turn -> !turn.warmup() && turn.side() == side)
+                        .toList(),
+                bytes);
     }
 
     private TrimmedMean of(ToDoubleFunction<Pair> value) {

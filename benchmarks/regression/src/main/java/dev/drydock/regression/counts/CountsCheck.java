@@ -1,6 +1,5 @@
 package dev.drydock.regression.counts;
 
-import java.util.function.Supplier;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BrokenBenchmark;
@@ -13,6 +12,7 @@ import dev.drydock.regression.counts.CountFinding.Same;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Supplier;
 
 /** Measures benchmarks in short processes, and compares their counts with the accepted ones. */
 public final class CountsCheck {
@@ -58,9 +58,7 @@ public final class CountsCheck {
             if (before.isPresent() && !before.get().isEmpty()) {
                 return compared(measure, benchmark, completed(before.get(), now), now);
             }
-            return new New(
-                    benchmark,
-                    accepting ? now.and(measure.get(), AllocatedBytes.margin(benchmark)) : now);
+            return new New(benchmark, accepting ? now.and(measure.get(), AllocatedBytes.margin(benchmark)) : now);
         } catch (BrokenBenchmark e) {
             return new Broken(benchmark, e.getMessage());
         }

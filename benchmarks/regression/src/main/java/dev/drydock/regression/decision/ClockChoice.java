@@ -1,12 +1,12 @@
 package dev.drydock.regression.decision;
 
-import java.util.stream.IntStream;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.stats.Samples;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

@@ -1,7 +1,7 @@
 package dev.drydock.regression.decision;
 
-import java.util.ArrayList;
 import dev.drydock.regression.ProcessTurn;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;

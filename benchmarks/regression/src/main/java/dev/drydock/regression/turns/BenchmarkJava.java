@@ -25,6 +25,9 @@ public record BenchmarkJava(Path home, String version, int feature) {
     /** That of the classes that let processes take turns. */
     private static final int OLDEST = 11;
 
+    /** The answer of {@link #ofUser}, which takes up to two JVMs to find; null before the first call. */
+    private static List<BenchmarkJava> ofUser;
+
     /** Returns the Java that runs Drydock. */
     public static BenchmarkJava own() {
         return new BenchmarkJava(
@@ -63,15 +66,27 @@ public record BenchmarkJava(Path home, String version, int feature) {
     }
 
     /** Returns the Java of the user's {@code JAVA_HOME} and that of the {@code PATH}, as far as they exist. */
-    public static List<BenchmarkJava> ofUser() {
-        // Without the launcher, which sets the property, JAVA_HOME has started this program.
-        String home = System.getProperty("drydock.user.java.home", System.getProperty("java.home"));
+    public static synchronized List<BenchmarkJava> ofUser() {
+        if (ofUser == null) {
+            ofUser = findOfUser();
+        }
+        return ofUser;
+    }
+
+    /** Returns the user's {@code JAVA_HOME} as the launcher found it: an empty text if it was not set, absent without a launcher. */
+    public static Optional<String> userHome() {
+        return Optional.ofNullable(System.getProperty("drydock.user.java.home"));
+    }
+
+    private static List<BenchmarkJava> findOfUser() {
+        // Without the launcher, JAVA_HOME has started this program.
+        String home = userHome().orElse(System.getProperty("java.home"));
         List<BenchmarkJava> found = new ArrayList<>();
         if (!home.isEmpty()) {
             ask(Path.of(home, "bin", "java").toString()).ifPresent(found::add);
         }
         ask("java").ifPresent(found::add);
-        return found;
+        return List.copyOf(found);
     }
 
     static BenchmarkJava choose(List<BenchmarkJava> found, int needed, OptionalInt wanted, Consumer<String> notes) {

@@ -36,7 +36,7 @@ final class GeneratedClasses {
     }
 
     private static Optional<Path> any(Path root) throws IOException {
-        if (!Files.exists(root.resolve("META-INF/BenchmarkList"))) {
+        if (!Files.exists(root.resolve(Build.BENCHMARK_LIST))) {
             return Optional.empty();
         }
         try (Stream<Path> files = Files.walk(root)) {

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +29,9 @@ final class JmhProcess implements AutoCloseable {
 
     /** Folder for generated classes whose fixtures are marked. */
     private final Path marked;
+
+    /** For each generated class that has been marked: whether it has fixtures of an iteration. */
+    private final Map<String, Boolean> iterationFixtures = new HashMap<>();
 
     private final ChildProcess child;
     private final CompletableFuture<Connection> connection;
@@ -139,11 +144,15 @@ final class JmhProcess implements AutoCloseable {
     }
 
     /**
-     * Marks the fixtures in the class that JMH generated for a benchmark, before a fork of it is started.
+     * Marks the fixtures in the class that JMH generated for a benchmark, before its first fork is started.
      *
      * @return true if it has fixtures of an iteration
      */
     boolean markFixtures(String generated) {
+        return iterationFixtures.computeIfAbsent(generated, this::writeMarked);
+    }
+
+    private boolean writeMarked(String generated) {
         try {
             return FixtureMarks.write(side.build(), generated, marked);
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {

@@ -50,7 +50,7 @@ class BuildsTest {
         Repository.jar(file("old.jar"), "two");
 
         assertThat(build.name()).matches("old\\.jar@[0-9a-f]{8}");
-        assertThat(Jars.text(build.classPath().get(0), ClassPath.BENCHMARKS)).isEqualTo("one");
+        assertThat(Jars.text(build.classPath().get(0), Build.BENCHMARK_LIST)).isEqualTo("one");
         assertThat(here().baseline("old.jar").build().orElseThrow().name()).isNotEqualTo(build.name());
         assertThat(here().baseline(file("old.jar").toString()).build()).isPresent();
     }
@@ -225,7 +225,7 @@ class BuildsTest {
     private static List<String> versions(Build build) throws IOException {
         List<String> versions = new java.util.ArrayList<>();
         for (Path jar : build.classPath()) {
-            versions.add(Jars.text(jar, ClassPath.BENCHMARKS));
+            versions.add(Jars.text(jar, Build.BENCHMARK_LIST));
         }
         return versions;
     }

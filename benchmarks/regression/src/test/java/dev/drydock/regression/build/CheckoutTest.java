@@ -26,7 +26,7 @@ class CheckoutTest {
     }
 
     private static String version(Build build) throws IOException {
-        return Jars.text(build.classPath().get(0), ClassPath.BENCHMARKS);
+        return Jars.text(build.classPath().get(0), Build.BENCHMARK_LIST);
     }
 
     @Test

@@ -35,7 +35,7 @@ class CommitBuildTest {
     }
 
     private static String version(Build build) throws IOException {
-        return Jars.text(build.classPath().get(0), ClassPath.BENCHMARKS);
+        return Jars.text(build.classPath().get(0), Build.BENCHMARK_LIST);
     }
 
     private Build baseline(String words) {
@@ -80,7 +80,7 @@ class CommitBuildTest {
 
         assertThat(version(baseline("HEAD"))).isEqualTo("two");
 
-        assertThat(Jars.text(repository.folder().resolve("bench.jar"), ClassPath.BENCHMARKS))
+        assertThat(Jars.text(repository.folder().resolve("bench.jar"), Build.BENCHMARK_LIST))
                 .isEqualTo("mine");
         assertThat(repository.folder().resolve("target")).doesNotExist();
     }

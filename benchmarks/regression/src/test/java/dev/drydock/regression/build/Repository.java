@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.regression.Build;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ record Repository(Path folder, Path kept, List<String> notes) {
         Files.createDirectories(file.getParent());
         try (OutputStream out = Files.newOutputStream(file);
                 ZipOutputStream jar = new ZipOutputStream(out)) {
-            List<String> names = new ArrayList<>(List.of(ClassPath.BENCHMARKS, ClassPath.JMH));
+            List<String> names = new ArrayList<>(List.of(Build.BENCHMARK_LIST, ClassPath.JMH));
             names.addAll(List.of(more));
             for (String name : names) {
                 jar.putNextEntry(new ZipEntry(name));

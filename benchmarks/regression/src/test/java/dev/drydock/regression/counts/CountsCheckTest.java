@@ -35,7 +35,11 @@ class CountsCheckTest {
     }
 
     private CountFinding check(AcceptedCounts accepted, boolean accepting) {
-        return new CountsCheck(accepted, accepting).check(STEP, benchmark -> forks.removeFirst(), benchmark -> longForks.isEmpty() ? List.of() : longForks.removeFirst());
+        return new CountsCheck(accepted, accepting)
+                .check(
+                        STEP,
+                        benchmark -> forks.removeFirst(),
+                        benchmark -> longForks.isEmpty() ? List.of() : longForks.removeFirst());
     }
 
     private static AcceptedCounts accepted(double bytes, double events) {
@@ -77,8 +81,8 @@ class CountsCheckTest {
         assertThat(check(accepted, false)).isInstanceOf(Same.class);
 
         for (int i = 0; i < 3; i++) {
-forkWarmingUp(500, 90, 0, 110);
-}
+            forkWarmingUp(500, 90, 0, 110);
+        }
         assertThat(check(accepted, false))
                 .isInstanceOfSatisfying(
                         Changed.class, changed -> assertThat(changed.names()).containsExactly("meanBytes"));
@@ -89,7 +93,8 @@ forkWarmingUp(500, 90, 0, 110);
 
     private void forkWarmingUp(double... bytes) {
         forks.add(List.of(turn(false, 0, 7)));
-        longForks.add(DoubleStream.of(bytes).mapToObj(each -> turn(true, each, 7)).toList());
+        longForks.add(
+                DoubleStream.of(bytes).mapToObj(each -> turn(true, each, 7)).toList());
     }
 
     @Test

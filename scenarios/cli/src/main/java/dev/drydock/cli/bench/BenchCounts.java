@@ -196,7 +196,10 @@ final class BenchCounts {
                 Benchmark any = Counted.withoutMode(benchmark);
                 if (!there.contains(any) && (!wholeFile || accepted.of(any).isPresent())) {
                     there.add(any);
-                    add(check.check(any, ignored -> turns(race, benchmark), ignored -> withMeans ? turns(longer, benchmark) : List.of()));
+                    add(check.check(
+                            any,
+                            ignored -> turns(race, benchmark),
+                            ignored -> withMeans ? turns(longer, benchmark) : List.of()));
                 }
             }
         }

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param leftToOtherShards whether other shards have all benchmarks that can be compared
  * @param strict whether unclear answers fail too
  */
-record BenchSummary(List<BenchmarkOutcome> outcomes, int unmatched, boolean leftToOtherShards, BenchLabels labels, boolean strict) {
+record BenchSummary(
+        List<BenchmarkOutcome> outcomes, int unmatched, boolean leftToOtherShards, BenchLabels labels, boolean strict) {
     /** Above this number of pairs, measuring longer is not worth suggesting. */
     private static final int MAX_SENSIBLE_PAIRS = 100;
 
