@@ -3,6 +3,7 @@ package dev.drydock.paxos;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 
 /** Phrases with which all members of the family explain what they do. */
@@ -29,7 +30,7 @@ public final class Phrases {
 
     /** Returns nodes as the subject of a sentence in the perfect tense: {@code n1 has}, {@code n1 and n2 have}. */
     public static String have(List<NodeId> nodes) {
-        return nodes(nodes) + (nodes.size() == 1 ? " has" : " have");
+        return nodes(nodes) + " " + CountText.form(nodes.size(), "has", "have");
     }
 
     /** Returns the nodes that a quorum has so far, and its size: {@code n1 and n3 (3 needed)}. */
@@ -47,11 +48,6 @@ public final class Phrases {
     public static String countsPromises(Ballot ballot, List<NodeId> promisers, int quorum) {
         return "has " + promisers.size() + " of the " + quorum + " promises that ballot " + ballot + " needs: from "
                 + nodes(promisers);
-    }
-
-    /** Returns a number with its noun: {@code 1 promise}, {@code 3 promises}. */
-    public static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     /** Returns a range of slots: {@code slot 4}, {@code slots 4 to 6} or {@code no slots}. */

@@ -6,6 +6,7 @@ import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.StateView;
 import dev.drydock.protocol.StateView.Window;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.raft.RaftMessage.AppendEntries;
 import dev.drydock.raft.RaftMessage.AppendEntriesReply;
 import dev.drydock.raft.RaftMessage.InstallSnapshot;
@@ -74,7 +75,7 @@ final class RaftDisplay implements Display<RaftState, RaftMessage> {
     }
 
     private static String reads(int count) {
-        return " of " + count + (count == 1 ? " read" : " reads");
+        return " of " + CountText.of(count, "read");
     }
 
     private static String granted(boolean granted) {

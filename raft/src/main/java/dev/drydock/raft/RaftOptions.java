@@ -1,11 +1,11 @@
 package dev.drydock.raft;
 
-import static dev.drydock.protocol.OptionChecks.millis;
 import static dev.drydock.protocol.OptionChecks.require;
 import static dev.drydock.protocol.OptionChecks.requireAtLeast;
 
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.raft.read.ReadMode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -158,8 +158,8 @@ public record RaftOptions(
         require(
                 heartbeatNanos < electionTimeout.minNanos(),
                 "heartbeat must be shorter than the shortest electionTimeout, or followers would depose a healthy"
-                        + " leader; it is " + millis(heartbeatNanos) + ", and the shortest electionTimeout is "
-                        + millis(electionTimeout.minNanos()));
+                        + " leader; it is " + TimeText.millis(heartbeatNanos) + ", and the shortest electionTimeout is "
+                        + TimeText.millis(electionTimeout.minNanos()));
         requireAtLeast(1, maxEntriesPerAppend, "maxEntriesPerAppend");
         requireAtLeast(1, maxBytesPerAppend, "maxBytesPerAppend");
         requireAtLeast(1, maxInflightAppends, "maxInflightAppends");
@@ -180,8 +180,8 @@ public record RaftOptions(
         require(
                 reads != ReadMode.LEASE || clockErrorBound.toNanos() < electionTimeout.minNanos(),
                 "clockErrorBound must be shorter than the shortest electionTimeout, or leases would never be valid; it is "
-                        + millis(clockErrorBound.toNanos()) + ", and the shortest electionTimeout is "
-                        + millis(electionTimeout.minNanos()));
+                        + TimeText.millis(clockErrorBound.toNanos()) + ", and the shortest electionTimeout is "
+                        + TimeText.millis(electionTimeout.minNanos()));
         requireAtLeast(0, electionDelay.toNanos(), "electionDelay");
         require(
                 !ticks || electionDelay.isZero(),
@@ -190,11 +190,12 @@ public record RaftOptions(
         require(
                 !ticks || silence > 0,
                 "with ticks, the shortest electionTimeout must be at least two heartbeats, "
-                        + millis(2 * heartbeatNanos) + ", not " + millis(electionTimeout.minNanos()));
+                        + TimeText.millis(2 * heartbeatNanos) + ", not " + TimeText.millis(electionTimeout.minNanos()));
         require(
                 reads != ReadMode.LEASE || clockErrorBound.toNanos() < silence,
-                "with ticks, a timeout can end after " + millis(silence)
-                        + ", so clockErrorBound must be shorter than that, not " + millis(clockErrorBound.toNanos()));
+                "with ticks, a timeout can end after " + TimeText.millis(silence)
+                        + ", so clockErrorBound must be shorter than that, not "
+                        + TimeText.millis(clockErrorBound.toNanos()));
     }
 
     /** Creates options with the paper's random election timeouts. */

@@ -15,6 +15,7 @@ import static j2html.TagCreator.summary;
 import static j2html.TagCreator.text;
 import static j2html.TagCreator.ul;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
@@ -24,7 +25,6 @@ import dev.drydock.report.failure.FailureSection;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Words;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.DetailsTag;
 import j2html.tags.specialized.LiTag;
@@ -53,7 +53,7 @@ final class CheckSection {
                 h2("Expectations and checks"),
                 iff(
                         well > 0,
-                        p("In " + Quantities.count((long) well) + " of " + Words.counted(labels.size(), "variant")
+                        p("In " + Quantities.count((long) well) + " of " + CountText.grouped(labels.size(), "variant")
                                 + ", every expectation was met and every check held.")),
                 each(listed, i -> {
                     VariantRecord variant = run.variants().get(i);

@@ -3,6 +3,7 @@ package dev.drydock.report;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.main;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.chart.PageData;
@@ -28,7 +29,6 @@ import dev.drydock.report.sweep.SweepSection;
 import dev.drydock.report.sweep.SweptAxis;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
-import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
@@ -187,8 +187,8 @@ public final class HtmlReport {
     /** States below a saved figure what was run. */
     private static String caption(RunRecord run) {
         long trials = Variants.trialsDone(run);
-        return Quantities.count(trials) + (trials == 1 ? " trial" : " trials") + " of " + Variants.durations(run)
-                + ", seed " + run.seed() + ", Drydock " + run.version();
+        return CountText.grouped(trials, "trial") + " of " + Variants.durations(run) + ", seed " + run.seed()
+                + ", Drydock " + run.version();
     }
 
     /** The page's scripts, wrapped in a scope. */

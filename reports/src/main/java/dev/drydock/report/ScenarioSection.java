@@ -14,6 +14,7 @@ import static j2html.TagCreator.pre;
 import static j2html.TagCreator.section;
 import static j2html.TagCreator.summary;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
@@ -81,8 +82,8 @@ final class ScenarioSection {
         Machine machine = run.machine();
         facts.put(
                 "Machine",
-                machine.operatingSystem() + " " + machine.architecture() + ", " + machine.processors()
-                        + (machine.processors() == 1 ? " processor" : " processors") + ", Java " + machine.java());
+                machine.operatingSystem() + " " + machine.architecture() + ", "
+                        + CountText.of(machine.processors(), "processor") + ", Java " + machine.java());
         facts.put("Started", machine.startedAt());
         facts.put("Took", Quantities.time(machine.wallMillis() * 1e6));
         return List.copyOf(facts.entrySet());

@@ -23,9 +23,4 @@ public final class OptionChecks {
     public static void requireAtLeast(long least, long value, String name) {
         require(value >= least, name + " must be at least " + least + ", not " + value);
     }
-
-    /** Formats a duration for messages: in milliseconds if it is a whole number of them, otherwise in nanoseconds. */
-    public static String millis(long nanos) {
-        return nanos % 1_000_000 == 0 ? nanos / 1_000_000 + " ms" : nanos + " ns";
-    }
 }

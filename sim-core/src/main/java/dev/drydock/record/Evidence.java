@@ -1,6 +1,6 @@
 package dev.drydock.record;
 
-import java.util.Locale;
+import dev.drydock.protocol.text.CountText;
 
 /**
  * How much a check looked at.
@@ -15,6 +15,6 @@ public record Evidence(long count, String unit) {
 
     /** Returns words such as {@code 1,200 operations}. */
     public String words() {
-        return String.format(Locale.ROOT, "%,d %s%s", count, unit, count == 1 ? "" : "s");
+        return CountText.grouped(count, unit);
     }
 }

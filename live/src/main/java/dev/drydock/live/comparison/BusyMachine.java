@@ -2,6 +2,8 @@ package dev.drydock.live.comparison;
 
 import dev.drydock.live.calibration.PooledDurations;
 import dev.drydock.live.outcome.MachineUse;
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.BusyNote;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
@@ -76,7 +78,7 @@ public final class BusyMachine {
 
     private static String late(PooledDurations late, int percent) {
         return "the load generator started " + percent + " % of the operations more than "
-                + TimeText.text(late.quantile(1 - percent / 100.0)) + " late";
+                + TimeText.rounded(late.quantile(1 - percent / 100.0)) + " late";
     }
 
     /** Returns the note of a run with these trials, with observations and a remedy; empty if no trial was too busy. */
@@ -130,6 +132,6 @@ public final class BusyMachine {
                 "%s was throttled by its processor limit for %.0f %% of the time%s",
                 worst.getKey(),
                 100 * worst.getValue(),
-                others == 0 ? "" : ", and " + others + (others == 1 ? " other" : " others") + " for less");
+                others == 0 ? "" : ", and " + CountText.of(others, "other") + " for less");
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.live.comparison;
 
 import dev.drydock.live.calibration.PooledDurations;
 import dev.drydock.live.plan.Delays;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import java.util.ArrayList;
@@ -67,12 +68,12 @@ final class Diagnosis {
             suggestions.add(new Suggestion(
                     cause,
                     slower,
-                    subject + " took " + TimeText.text(median) + " at the median and " + TimeText.text(tail)
+                    subject + " took " + TimeText.rounded(median) + " at the median and " + TimeText.rounded(tail)
                             + " at the 99th percentile; "
                             + (model.isNone()
                                     ? "the model assumes 0."
-                                    : "the model assumes " + TimeText.text(modelMedian) + " and "
-                                            + TimeText.text(modelTail) + "."),
+                                    : "the model assumes " + TimeText.rounded(modelMedian) + " and "
+                                            + TimeText.rounded(modelTail) + "."),
                     cause.addsOnce() ? 2 * Math.max(tail, modelTail) : Double.POSITIVE_INFINITY));
         }
     }
@@ -123,8 +124,8 @@ final class Diagnosis {
         }
         OffLink worst = off.stream().max(byDistance).orElseThrow();
         boolean slower = worst.added() > worst.planned();
-        String was = " should have added " + TimeText.text(worst.planned()) + " at the median but added "
-                + TimeText.text(worst.added()) + ".";
+        String was = " should have added " + TimeText.rounded(worst.planned()) + " at the median but added "
+                + TimeText.rounded(worst.added()) + ".";
         add(
                 Cause.LINKS,
                 slower,
@@ -147,7 +148,7 @@ final class Diagnosis {
             add(
                     Cause.LINKS,
                     true,
-                    "Messages took " + TimeText.text(beyond)
+                    "Messages took " + TimeText.rounded(beyond)
                             + " at the median in addition to the planned delay: the real network and both processes.");
         }
     }

@@ -1,11 +1,10 @@
 package dev.drydock.live.system;
 
-import static dev.drydock.protocol.OptionChecks.millis;
-
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.EtcdPlan;
 import dev.drydock.live.plan.StorePlan;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.TimeText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
@@ -50,8 +49,9 @@ final class EtcdStore implements StoreSystem {
                 || timeout < MIN_TICKS * heartbeat
                 || timeout > MAX_TIMEOUT_NANOS) {
             throw new InputException("etcd needs whole milliseconds, and a shortest electionTimeout of at least "
-                    + MIN_TICKS + " heartbeats and at most 50s; it is " + millis(timeout) + " with a heartbeat of "
-                    + millis(heartbeat) + ": change them under nodes.raft");
+                    + MIN_TICKS + " heartbeats and at most 50s; it is " + TimeText.millis(timeout)
+                    + " with a heartbeat of "
+                    + TimeText.millis(heartbeat) + ": change them under nodes.raft");
         }
         return new EtcdSystem(
                 new EtcdPlan(0, (int) (timeout / MILLI), (int) (heartbeat / MILLI), plan.preVote(), false));

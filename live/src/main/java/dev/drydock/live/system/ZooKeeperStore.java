@@ -1,11 +1,10 @@
 package dev.drydock.live.system;
 
-import static dev.drydock.protocol.OptionChecks.millis;
-
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.ZooKeeperPlan;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.TimeText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +45,9 @@ final class ZooKeeperStore implements StoreSystem {
         long tick = 2 * plan.heartbeatNanos();
         if (tick % MILLI != 0 || plan.timeoutNanos() % tick != 0 || plan.timeoutNanos() > MAX_TIMEOUT_NANOS) {
             throw new InputException("ZooKeeper counts in ticks of two heartbeats, in whole milliseconds, so the"
-                    + " shortest electionTimeout must be a multiple of " + millis(tick) + " and at most 1h; it is "
-                    + millis(plan.timeoutNanos()) + ": change it or the heartbeat under nodes.raft");
+                    + " shortest electionTimeout must be a multiple of " + TimeText.millis(tick)
+                    + " and at most 1h; it is "
+                    + TimeText.millis(plan.timeoutNanos()) + ": change it or the heartbeat under nodes.raft");
         }
         int tickMillis = (int) (tick / MILLI);
         int syncLimit = (int) (plan.timeoutNanos() / tick);

@@ -7,6 +7,7 @@ import dev.drydock.paxos.epaxos.Attempt.PreAccepting;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 
 /**
@@ -152,7 +153,7 @@ final class EPaxosReasons {
     static String repeats(int attempts) {
         return (attempts == 0
                         ? "has nothing to repeat"
-                        : "repeats what is unanswered for " + Phrases.count(attempts, "instance"))
+                        : "repeats what is unanswered for " + CountText.of(attempts, "instance"))
                 + ", and tells the others how much it has committed";
     }
 
@@ -163,7 +164,7 @@ final class EPaxosReasons {
     }
 
     static String sendsMissing(NodeId to, int instances) {
-        return "sends " + to + " what was decided for " + Phrases.count(instances, "instance") + ", which it lacks";
+        return "sends " + to + " what was decided for " + CountText.of(instances, "instance") + ", which it lacks";
     }
 
     static String installs(boolean useful) {

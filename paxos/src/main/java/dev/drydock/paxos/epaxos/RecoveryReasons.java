@@ -11,6 +11,7 @@ import dev.drydock.paxos.epaxos.Attempt.TryPreAccepting;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Conflict;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Nack;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 
 /** Explains in one sentence each how a replica recovers an unfinished instance, with the source of the rule. */
@@ -102,7 +103,7 @@ final class RecoveryReasons {
 
     static String defers(Instance instance, List<Instance> conflicts) {
         return "postpones the recovery of " + instance + " until " + Phrases.list(conflicts)
-                + (conflicts.size() == 1 ? " is" : " are")
+                + " " + CountText.form(conflicts.size(), "is", "are")
                 + " committed: the dependencies there will show whether it was committed on the fast path" + REVISED;
     }
 

@@ -15,6 +15,7 @@ import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,7 +58,7 @@ final class FastReasons {
 
     static String repeats(FastState state) {
         if (!state.proposed().isEmpty()) {
-            return "repeats " + Phrases.count(state.proposed().size(), "proposal") + " for which no decision is known";
+            return "repeats " + CountText.of(state.proposed().size(), "proposal") + " for which no decision is known";
         }
         return LogReasons.repeatsNothing(state.log().decided());
     }
@@ -76,7 +77,7 @@ final class FastReasons {
         return "promises ballot " + request.ballot() + " for all slots, and reports "
                 + (votes == 0
                         ? "that it has accepted nothing for undecided slots"
-                        : "what it has accepted for " + Phrases.count(votes, "undecided slot"))
+                        : "what it has accepted for " + CountText.of(votes, "undecided slot"))
                 + PAPER + "2.1, phase 1b)";
     }
 

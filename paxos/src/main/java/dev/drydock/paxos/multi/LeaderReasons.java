@@ -9,6 +9,7 @@ import dev.drydock.paxos.multi.role.Leader;
 import dev.drydock.paxos.multi.role.Phase1;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,7 +53,7 @@ final class LeaderReasons {
                                 + some(found) + PAPER + "2.2, P2c)" + (gaps.isEmpty() ? "" : ", and fills "))
                 + (gaps.isEmpty()
                         ? ""
-                        : (gaps.size() == 1 ? "slot " : "slots ") + some(gaps)
+                        : CountText.noun(gaps.size(), "slot") + " " + some(gaps)
                                 + " with " + (gaps.size() == 1 ? "a no-op" : "no-ops")
                                 + ": nobody reported a value there"
                                 + PAPER + "3)");
@@ -65,7 +66,7 @@ final class LeaderReasons {
     }
 
     static String waitsForWindow(MultiPaxosState state, Leader leader, int window) {
-        return "keeps " + Phrases.count(leader.backlog().size(), "request") + " waiting: it may propose only " + window
+        return "keeps " + CountText.of(leader.backlog().size(), "request") + " waiting: it may propose only " + window
                 + " slots ahead of the decided ones, which end at " + state.decided() + PAPER + "3, alpha)";
     }
 
@@ -124,11 +125,11 @@ final class LeaderReasons {
     }
 
     static String answersReads(int reads) {
-        return "answers " + Phrases.count(reads, "read") + ": a phase-2 quorum has confirmed that it still leads";
+        return "answers " + CountText.of(reads, "read") + ": a phase-2 quorum has confirmed that it still leads";
     }
 
     static String answersByLease(int reads) {
-        return "answers " + Phrases.count(reads, "read") + " by itself: its lease has not ended";
+        return "answers " + CountText.of(reads, "read") + " by itself: its lease has not ended";
     }
 
     static String refuses(ClientRequest request) {

@@ -1,12 +1,12 @@
 package dev.drydock.paxos.multi;
 
-import static dev.drydock.protocol.OptionChecks.millis;
 import static dev.drydock.protocol.OptionChecks.require;
 import static dev.drydock.protocol.OptionChecks.requireAtLeast;
 
 import dev.drydock.paxos.quorum.QuorumSystem;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.text.TimeText;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
@@ -97,8 +97,8 @@ public record MultiPaxosOptions(
         require(
                 heartbeat.toNanos() < shortest,
                 "heartbeat must be shorter than the shortest leaderTimeout, or followers would depose a healthy leader;"
-                        + " it is " + millis(heartbeat.toNanos()) + ", and the shortest leaderTimeout is "
-                        + millis(shortest));
+                        + " it is " + TimeText.millis(heartbeat.toNanos()) + ", and the shortest leaderTimeout is "
+                        + TimeText.millis(shortest));
         requireAtLeast(1, window, "window");
         requireAtLeast(1, maxValuesPerMessage, "maxValuesPerMessage");
         requireAtLeast(1, maxBytesPerMessage, "maxBytesPerMessage");
@@ -108,7 +108,7 @@ public record MultiPaxosOptions(
         require(
                 clockErrorBound.toNanos() < shortest,
                 "clockErrorBound must be shorter than a lease, which lasts as long as the shortest leaderTimeout: "
-                        + millis(shortest));
+                        + TimeText.millis(shortest));
         require(snapshotEvery >= 0, "snapshotEvery must be at least 1, or 0 for no snapshots, but is " + snapshotEvery);
         QuorumSystem.of(phase1Quorum, phase2Quorum, grid);
     }

@@ -10,6 +10,7 @@ import dev.drydock.paxos.multi.MultiPaxosMessage.SnapshotChunk;
 import dev.drydock.paxos.multi.log.Value;
 import dev.drydock.paxos.multi.role.Candidate;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 
 /**
@@ -47,7 +48,7 @@ final class MultiPaxosReasons {
                 + "; it reports "
                 + (accepted == 0
                         ? "that it has accepted nothing for undecided slots"
-                        : "what it has accepted for " + Phrases.count(accepted, "undecided slot"))
+                        : "what it has accepted for " + CountText.of(accepted, "undecided slot"))
                 + PAPER + "2.2, phase 1b)";
     }
 

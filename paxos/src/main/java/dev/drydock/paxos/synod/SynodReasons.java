@@ -15,6 +15,7 @@ import dev.drydock.paxos.synod.SynodMessage.Prepare;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 import java.util.Optional;
 
@@ -164,7 +165,7 @@ final class SynodReasons {
 
     static String repeats(SynodState state, List<Long> slots) {
         if (!slots.isEmpty()) {
-            return "repeats its unanswered messages for " + (slots.size() == 1 ? "slot " : "slots ")
+            return "repeats its unanswered messages for " + CountText.noun(slots.size(), "slot") + " "
                     + String.join(", ", slots.stream().map(String::valueOf).toList());
         }
         return LogReasons.repeatsNothing(state.log().decided());

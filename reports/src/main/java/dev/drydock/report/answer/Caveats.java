@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
@@ -16,7 +17,6 @@ import dev.drydock.report.wording.PooledPercentile;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Variants;
-import dev.drydock.report.wording.Words;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -245,7 +245,7 @@ final class Caveats {
         if (pooled.hasTooFew()) {
             long each = Math.round((double) pooled.requests() / trials);
             cause = "a trial measures about "
-                    + Words.counted(each, measure.traits().ownable() ? "request" : "operation") + ", too few for ";
+                    + CountText.grouped(each, measure.traits().ownable() ? "request" : "operation") + ", too few for ";
         }
         return cause
                 + measure.name()

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.RunRecord;
@@ -52,7 +53,7 @@ final class CheckAnswer {
             boolean history = held.contains(HELD.get(Checks.LINEARIZABLE));
             others.add(Words.listed(held, "and")
                     + (history && held.size() == 1 ? ", so no client saw a lost write or a stale read" : "") + " ("
-                    + (history ? operations(run) : "") + Words.counted(Variants.trialsDone(run), "trial") + ")");
+                    + (history ? operations(run) : "") + CountText.grouped(Variants.trialsDone(run), "trial") + ")");
         }
         return String.join("; ", others);
     }

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
@@ -36,7 +37,7 @@ public final class FailureAnswer {
                 .toList();
         int more = others.size() - MOST_NAMED;
         return "Failed: " + clause(run, first) + missing(first)
-                + (alike == 1 ? "" : ", and the same with " + (alike - 1) + " other variant" + (alike == 2 ? "" : "s"))
+                + (alike == 1 ? "" : ", and the same with " + CountText.of(alike - 1, "other variant"))
                 + "."
                 + (others.isEmpty()
                         ? ""

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Traits;
@@ -32,7 +33,7 @@ final class Findings {
         if (measure.is(Traits.Kind.INDICATOR) && !measure.traits().ifOne().isEmpty()) {
             long ones = summary.samples().stream().filter(value -> value == 1).count();
             return Words.owned(measure, measure.traits().ifOne()) + " in " + ones + " of "
-                    + Words.counted(summary.samples().size(), "trial");
+                    + CountText.grouped(summary.samples().size(), "trial");
         }
         double worst = measure.better() == Measure.Better.HIGHER ? summary.min() : summary.max();
         boolean far =
@@ -45,7 +46,7 @@ final class Findings {
                 ? mean
                 : mean + " and " + Quantities.format(worst, measure.unit())
                         + (first && everyTrial
-                                ? " in the worst of " + Words.counted(variant.trialsDone(), "trial")
+                                ? " in the worst of " + CountText.grouped(variant.trialsDone(), "trial")
                                 : " at worst");
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.MeasureSummary;
@@ -10,7 +11,6 @@ import dev.drydock.report.wording.LeftOut;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Variants;
-import dev.drydock.report.wording.Words;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
@@ -134,7 +134,7 @@ final class Contests {
         return pair.moreTrials().isEmpty()
                 ? "one trial is not enough"
                 : (pair.moreTrials().getAsLong() == 1 ? "" : "about ")
-                        + Words.counted(roughly(pair.moreTrials().getAsLong()), "more trial");
+                        + CountText.grouped(roughly(pair.moreTrials().getAsLong()), "more trial");
     }
 
     /** Rounds to two digits, because the number is an estimate. */

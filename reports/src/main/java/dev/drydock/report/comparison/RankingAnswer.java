@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
@@ -98,7 +99,7 @@ public final class RankingAnswer {
         List<String> overloaded =
                 having(ranked, Drawback.NO_STEADY_STATE).stream().map(Row::name).toList();
         if (!overloaded.isEmpty()) {
-            sentences.add(Words.listed(overloaded, "and") + (overloaded.size() == 1 ? " has" : " have")
+            sentences.add(Words.listed(overloaded, "and") + " " + CountText.form(overloaded.size(), "has", "have")
                     + " no steady state: the backlog kept growing, so latencies measure the length of the run.");
         }
         List<Row> competing = having(ranked, Drawback.NONE);

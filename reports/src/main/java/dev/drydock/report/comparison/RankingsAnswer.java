@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -59,7 +60,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
         int rest =
                 byLeader.values().stream().skip(MOST_NAMED).mapToInt(List::size).sum();
         if (rest > 0) {
-            parts.add("for " + Words.counted(rest, "more comparison") + " see below");
+            parts.add("for " + CountText.grouped(rest, "more comparison") + " see below");
         }
         return Contests.best(measure()) + ": " + String.join("; ", parts);
     }
@@ -124,6 +125,6 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
                         .orElseGet(() -> some.getFirst().label()
                                 + (some.size() == 1
                                         ? ""
-                                        : " and in " + Words.counted(some.size() - 1, "more comparison")));
+                                        : " and in " + CountText.grouped(some.size() - 1, "more comparison")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.report.failure;
 
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.RunRecord;
@@ -11,7 +12,6 @@ import dev.drydock.report.wording.Places;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -34,7 +34,7 @@ final class FailureEvents {
     /** One event in words. */
     record Event(long nanos, String text) {
         String time() {
-            return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
+            return TimeText.seconds(nanos, 3);
         }
     }
 

@@ -28,6 +28,7 @@ import static j2html.TagCreator.tr;
 
 import dev.drydock.check.OperationText;
 import dev.drydock.check.cause.ShortText;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Call;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.edn.OperationLines;
@@ -194,7 +195,7 @@ public final class HistoryPage {
         if (nanos == Long.MAX_VALUE) {
             return "unknown";
         }
-        return history.timed() ? String.format(Locale.ROOT, "%.6f s", nanos / 1e9) : Long.toString(nanos);
+        return history.timed() ? TimeText.seconds(nanos, 6) : Long.toString(nanos);
     }
 
     private static String shown(String text) {

@@ -12,6 +12,7 @@ import static j2html.TagCreator.text;
 import static j2html.TagCreator.th;
 import static j2html.TagCreator.tr;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Pair;
@@ -79,8 +80,7 @@ final class LiveTables {
     }
 
     private static String trials(OfVariant variant) {
-        return Quantities.count(variant.measuredTrials()) + " live "
-                + (variant.measuredTrials() == 1 ? "trial" : "trials") + " and "
+        return CountText.grouped(variant.measuredTrials(), "live trial") + " and "
                 + Quantities.count(variant.simulatedTrials()) + " simulated.";
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.report.live;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Agreement;
 import dev.drydock.record.LiveComparison.Basis;
@@ -143,8 +144,7 @@ final class LiveWords {
                 .map(LiveWords::title)
                 .distinct()
                 .toList();
-        String opening =
-                Quantities.count(count) + (count == 1 ? " more measure was" : " more measures were") + " compared";
+        String opening = CountText.grouped(count, "more measure was", "more measures were") + " compared";
         if (outside.isEmpty()) {
             return opening + ".";
         }
@@ -164,7 +164,7 @@ final class LiveWords {
         long agree = count(ranking, Agreement.AGREES);
         long contrary = count(ranking, Agreement.CONTRADICTS);
         long opposite = contrary + count(ranking, Agreement.LEANS_AWAY);
-        return opening + " orders " + pairs + (pairs == 1 ? " pair" : " pairs") + " of variants. Live, "
+        return opening + " orders " + CountText.of(pairs, "pair") + " of variants. Live, "
                 + (pairs - opposite) + " had the same order (" + agree + " significantly)"
                 + (opposite == 0 ? "." : " and " + opposite + " the opposite (" + contrary + " significantly).");
     }

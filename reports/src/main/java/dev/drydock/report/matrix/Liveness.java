@@ -1,5 +1,6 @@
 package dev.drydock.report.matrix;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -158,7 +159,7 @@ final class Liveness {
         return verb
                 + switch (most.get(0).why()) {
                     case NO_LEADER_LASTS -> "in " + count + " elections no leader lasts; " + done;
-                    case NO_WINNER -> "no candidate wins in " + count + (count == 1 ? " election" : " elections");
+                    case NO_WINNER -> "no candidate wins in " + CountText.of(count, "election");
                     case CANDIDATES_REJECTED ->
                         "nodes that still hear the old leader reject candidates that do not; " + done;
                     case NO_CANDIDATE ->

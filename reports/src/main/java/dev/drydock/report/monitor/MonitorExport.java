@@ -1,5 +1,6 @@
 package dev.drydock.report.monitor;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.files.MonitorFiles;
@@ -193,8 +194,8 @@ public final class MonitorExport {
                 + PrometheusFiles.duration(stepNanos()) + " from " + Instant.ofEpochMilli(period().from()) + " to "
                 + Instant.ofEpochMilli(period().to()) + ".");
         if (written < options.trials()) {
-            notes.add("monitor.trials is " + options.trials() + ", but the run has only " + written
-                    + (written == 1 ? " trial." : " trials."));
+            notes.add("monitor.trials is " + options.trials() + ", but the run has only "
+                    + CountText.of(written, "trial") + ".");
         }
         if (options.scrapeIntervalNanos().isPresent() && stepNanos() != wantedNanos) {
             notes.add("monitor.scrape_interval was rounded up from " + PrometheusFiles.duration(wantedNanos)

@@ -1,10 +1,10 @@
 package dev.drydock.report.player;
 
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.files.RunFolder;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,6 @@ public record PlayerCommand(String start, List<Option> options) {
     private static final Pattern SERVICES = Pattern.compile("(?m)^(?:services|queues):\\n");
 
     private static final String POLICY = ".balancer.policy";
-    private static final int NANO_DIGITS = 9;
 
     /** An option with its value, which is quoted for a shell if necessary. */
     public record Option(String name, String value) {
@@ -154,10 +153,7 @@ public record PlayerCommand(String start, List<Option> options) {
 
     /** Adds a moment of a trial to a command. */
     public static String opening(String command, int trial, OptionalLong nanos) {
-        return command + " --trial " + trial + (nanos.isEmpty() ? "" : " --at " + seconds(nanos.getAsLong()));
-    }
-
-    private static String seconds(long nanos) {
-        return BigDecimal.valueOf(nanos, NANO_DIGITS).stripTrailingZeros().toPlainString() + "s";
+        return command + " --trial " + trial
+                + (nanos.isEmpty() ? "" : " --at " + TimeText.secondsArgument(nanos.getAsLong()));
     }
 }

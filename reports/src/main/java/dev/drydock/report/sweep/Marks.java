@@ -1,5 +1,6 @@
 package dev.drydock.report.sweep;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -13,7 +14,6 @@ import dev.drydock.report.wording.LeftOut;
 import dev.drydock.report.wording.Overload;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
-import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ final class Marks {
             marks.add(PARTIAL);
         }
         if (run.interrupted() && variant.trialsDone() < run.trialsPlanned()) {
-            marks.add(new Mark("…", "fewer than " + Words.counted(run.trialsPlanned(), "trial")));
+            marks.add(new Mark("…", "fewer than " + CountText.grouped(run.trialsPlanned(), "trial")));
         } else if (variant.trialsDone() == 1 && !onlySingleTrials) {
             marks.add(SINGLE);
         }

@@ -13,12 +13,12 @@ import static j2html.TagCreator.section;
 import static j2html.TagCreator.select;
 import static j2html.TagCreator.text;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.report.wording.Variants;
-import dev.drydock.report.wording.Words;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,7 +96,8 @@ public final class SweepSection {
                         .attr("tabindex", "0"),
                 iff(
                         leftOut > 0,
-                        p("To keep this page small, it has no figures of " + Words.counted(leftOut, "further measure")
+                        p("To keep this page small, it has no figures of "
+                                        + CountText.grouped(leftOut, "further measure")
                                         + ". Name one in answer: to get them; measures.csv has all numbers.")
                                 .withClass("note")));
     }

@@ -1,5 +1,6 @@
 package dev.drydock.report.sweep;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
@@ -190,7 +191,7 @@ public record SweptAxis(
                 along.stream().map(other -> VariantNames.shortKey(run, other)).toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("along with " + name + ", " + Words.listed(names, "and")
-                        + (names.size() == 1 ? " changes" : " change") + " too");
+                : Optional.of("along with " + name + ", " + Words.listed(names, "and") + " "
+                        + CountText.form(names.size(), "changes", "change") + " too");
     }
 }

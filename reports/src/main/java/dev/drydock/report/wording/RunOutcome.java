@@ -1,5 +1,6 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
@@ -108,13 +109,12 @@ public final class RunOutcome {
                 .toList();
         List<String> parts = new ArrayList<>();
         if (run.search() != null) {
-            parts.add(Words.counted(run.variants().size(), "point")
-                    + (run.variants().size() == 1 ? " was" : " were") + " tried");
+            parts.add(CountText.grouped(run.variants().size(), "point was", "points were") + " tried");
         } else if (!expectations.isEmpty()) {
             parts.add(part(expectations, "expectation", "met"));
         }
         if (expected > 0) {
-            parts.add(Words.counted(expected, "check") + " failed as expected");
+            parts.add(CountText.grouped(expected, "check") + " failed as expected");
         }
         if (!checks.isEmpty()) {
             boolean wherever = run.search() == null || checks.contains(Verdict.Status.BROKEN);
@@ -154,9 +154,9 @@ public final class RunOutcome {
     private static String part(List<Verdict.Status> statuses, String noun, String good) {
         int all = statuses.size();
         long held = statuses.stream().filter(Verdict.Status.HELD::equals).count();
-        String nouns = all == 1 ? noun : noun + "s";
+        String nouns = CountText.noun(all, noun);
         if (held == all) {
-            return (every(all) + nouns + (all == 1 ? " was " : " were ") + good)
+            return (every(all) + nouns + " " + CountText.form(all, "was", "were") + " " + good)
                     .replace("was held", "held")
                     .replace("were held", "held");
         }

@@ -1,5 +1,6 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
@@ -26,7 +27,7 @@ public final class SettingWords {
     public String of(List<VariantRecord> some) {
         return exactly(some)
                 .orElseGet(() -> settings(some.getFirst().settings()) + " (and "
-                        + Words.counted(some.size() - 1, "other variant") + ")");
+                        + CountText.grouped(some.size() - 1, "other variant") + ")");
     }
 
     /** Returns words such as {@code latency = 5ms} or {@code policy = a or b}; empty if no few words fit these alone. */

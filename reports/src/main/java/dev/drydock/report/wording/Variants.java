@@ -1,5 +1,6 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -352,7 +353,7 @@ public final class Variants {
                 .mapToInt(VariantRecord::trialsDone)
                 .max()
                 .orElse(0);
-        return (fewest == most ? "" : Quantities.count((long) fewest) + " to ") + Words.counted(most, "trial");
+        return (fewest == most ? "" : Quantities.count((long) fewest) + " to ") + CountText.grouped(most, "trial");
     }
 
     /** The run with only those variants that have a trial; unchanged if none has. */

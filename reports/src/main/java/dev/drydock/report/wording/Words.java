@@ -1,7 +1,7 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Estimate;
-import dev.drydock.record.Evidence;
 import dev.drydock.record.Measure;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public final class Words {
 
     /** Returns a number with its noun, such as {@code 1 trial} or {@code 2,000 trials}. */
     public static String counted(long count, String noun) {
-        return new Evidence(count, noun).words();
+        return CountText.grouped(count, noun);
     }
 
     /** Returns what a range is, in brackets after a blank: {@code (95 % interval 1.8 to 2.3 s)}; nothing without one. */

@@ -10,6 +10,7 @@ import dev.drydock.player.story.Story;
 import dev.drydock.player.story.StoryJson;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.Message;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.sim.cluster.ProtocolSpec;
@@ -73,7 +74,7 @@ final class PlayByHand implements Play {
         String protocol = play.protocol().provider().name();
         Map<String, Object> overview = Overview.of(tape, tape.lastTime());
         overview.put("kind", "own");
-        String group = tape.nodes() + (tape.nodes() == 1 ? " node with " : " nodes with ") + protocol;
+        String group = CountText.of(tape.nodes(), "node") + " with " + protocol;
         overview.put("title", story.title().isEmpty() ? group : story.title());
         overview.put("protocol", protocol);
         List<Object> nodes = new ArrayList<>();

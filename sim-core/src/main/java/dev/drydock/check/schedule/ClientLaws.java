@@ -4,6 +4,7 @@ import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -115,8 +116,8 @@ public final class ClientLaws {
         }
         // The requests behind a prepared snapshot are unknown.
         if (asked > 0 && times > asked) {
-            violations.accept("Exactly Once: " + node + " applied " + write + " " + times + " times, but only " + asked
-                    + (asked == 1 ? " request" : " requests") + " asked for it");
+            violations.accept("Exactly Once: " + node + " applied " + write + " " + times + " times, but only "
+                    + CountText.of(asked, "request") + " asked for it");
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.drydock.engine.client;
 
-import dev.drydock.record.course.Completeness;
+import dev.drydock.protocol.text.TimeText;
 
 /** What held up a request before it was answered: time-outs of nodes, lost messages, and refusals. */
 final class Setbacks {
@@ -46,7 +46,7 @@ final class Setbacks {
     /** Describes them in a clause; empty if the request was answered at the first attempt or after redirections. */
     String text() {
         if (timeouts > 0) {
-            return cause() + "; the client tried again after its time-out of " + Completeness.seconds(attemptNanos)
+            return cause() + "; the client tried again after its time-out of " + TimeText.seconds(attemptNanos)
                     + (timeouts > 1 ? ", " + timeouts + " times" : "");
         }
         return refusals == 0

@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerSpec;
@@ -109,7 +111,7 @@ final class ChangeProgress {
     /** Describes each unfinished change and how far it got. */
     List<String> missing() {
         List<String> all = new ArrayList<>(missing);
-        asked.forEach(each -> all.add(each.text() + " at " + Completeness.seconds(each.atNanos())
+        asked.forEach(each -> all.add(each.text() + " at " + TimeText.seconds(each.atNanos())
                 + " was not finished at the end: " + state(each)
                 + obstacle(each.change()).map(found -> " (" + found + ")").orElse("")));
         return all;
@@ -128,8 +130,7 @@ final class ChangeProgress {
             case Change.Scale(String workload, int replicas) ->
                 orchestrator.available(workload) + " available, " + orchestrator.wanted(workload) + " wanted";
             case Change.OfWorkload revision -> status(revision.workload(), each.atNanos());
-            case Change.Drain(int machine) ->
-                left(machine) + (left(machine) == 1 ? " container" : " containers") + " left";
+            case Change.Drain(int machine) -> CountText.of(left(machine), "container") + " left";
             case Change.Activate activate -> "";
         };
     }

@@ -1,7 +1,8 @@
 package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.protocol.balance.Ended;
-import dev.drydock.record.course.Completeness;
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.container.CheckResponder;
 import dev.drydock.sim.container.CheckResult;
@@ -160,13 +161,12 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
                 end(
                         ReadinessNeeds.isCutOff(world.machines(), container)
                                 ? CheckResult.PASSED
-                                : CheckResult.failed(
-                                        "no answer within " + Completeness.seconds(timeoutNanos) + load()));
+                                : CheckResult.failed("no answer within " + TimeText.seconds(timeoutNanos) + load()));
             }
         }
 
         private String load() {
-            return ", with " + found + (found == 1 ? " request" : " requests") + " at the server";
+            return ", with " + CountText.of(found, "request") + " at the server";
         }
 
         private void end(CheckResult result) {

@@ -1,6 +1,6 @@
 package dev.drydock.orchestrator.deployment;
 
-import dev.drydock.record.course.Completeness;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.machine.Machines;
@@ -167,7 +167,7 @@ final class MachineUpgrade extends Entity {
         if (since < 0) {
             return Optional.of(text.append(" was not started").toString());
         }
-        text.append(" at ").append(Completeness.seconds(since)).append(" was not finished at the end: ");
+        text.append(" at ").append(TimeText.seconds(since)).append(" was not finished at the end: ");
         text.append(done == 0 ? "none" : Integer.toString(done)).append(done > 1 ? " are done" : " is done");
         steps.forEach((machine, step) -> {
             text.append(", ")

@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
@@ -37,7 +38,7 @@ public record ClientProgress(long lastDisturbance, boolean hindered, String dist
             return Verdict.broken(
                     NAME,
                     "no operation was answered after "
-                            + Completeness.seconds(waiting.lastAnswer() / 1_000_000 * 1_000_000) + "; " + stalled
+                            + TimeText.seconds(waiting.lastAnswer() / 1_000_000 * 1_000_000) + "; " + stalled
                             + " more were given up");
         }
         return waiting.givenUpAfter(lastDisturbance) > 0

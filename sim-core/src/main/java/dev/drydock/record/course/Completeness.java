@@ -1,9 +1,9 @@
 package dev.drydock.record.course;
 
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
-import java.math.BigDecimal;
 import java.util.List;
 
 /**
@@ -35,11 +35,7 @@ public final class Completeness {
 
     /** Describes an event that is planned for a time after the end of the trial. */
     public static String tooLate(String what, long atNanos, long endNanos) {
-        return what + " is planned for " + seconds(atNanos) + ", but the trial ends at " + seconds(endNanos);
-    }
-
-    /** Formats a time such as {@code 20 s} or {@code 0.25 s}. */
-    public static String seconds(long nanos) {
-        return BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString() + " s";
+        return what + " is planned for " + TimeText.seconds(atNanos) + ", but the trial ends at "
+                + TimeText.seconds(endNanos);
     }
 }

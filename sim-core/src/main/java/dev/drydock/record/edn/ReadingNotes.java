@@ -1,5 +1,6 @@
 package dev.drydock.record.edn;
 
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,7 +51,7 @@ final class ReadingNotes {
     List<String> all() {
         List<String> all = new ArrayList<>(sentences.values());
         if (!fields.isEmpty()) {
-            all.add("This ignores the field" + (fields.size() == 1 ? " " : "s ")
+            all.add("This ignores the " + CountText.noun(fields.size(), "field") + " "
                     + String.join(", ", fields.subList(0, Math.min(fields.size(), MOST_FIELDS)))
                     + (fields.size() > MOST_FIELDS ? " and more" : "")
                     + "; a time, key or result must be in :time, :key or :value.");

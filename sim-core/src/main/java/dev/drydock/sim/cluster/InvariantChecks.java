@@ -4,12 +4,12 @@ import dev.drydock.engine.node.Witness;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Watchers;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
 import dev.drydock.sim.node.Replicas;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Checks a protocol's invariants after each step that changed a node's state, so that other events cost nothing. An
@@ -104,7 +104,7 @@ final class InvariantChecks<S> {
 
     private boolean note(int place, NodeId node, String sentence) {
         Checked<S> broken = all.get(place);
-        broken.violation = String.format(Locale.ROOT, "at %.6f s, %s: %s", now / 1e9, node, sentence);
+        broken.violation = "at " + TimeText.seconds(now, 6) + ", " + node + ": " + sentence;
         if (witness != null) {
             witness.broken(now, broken.invariant.name(), node + ": " + sentence);
         }

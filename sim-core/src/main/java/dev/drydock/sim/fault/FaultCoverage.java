@@ -1,5 +1,7 @@
 package dev.drydock.sim.fault;
 
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.course.Completeness;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,8 +57,8 @@ final class FaultCoverage {
                 case FaultSpec.RollingRestart rolling -> {
                     single(missing, i, "rolling restart", rolling.fromNanos());
                     if (left[i] > 0) {
-                        missing.add("the rolling restart had not come to " + left[i]
-                                + (left[i] == 1 ? " node" : " nodes") + " when the trial ended");
+                        missing.add("the rolling restart had not come to " + CountText.of(left[i], "node")
+                                + " when the trial ended");
                     }
                 }
                 case FaultSpec.RandomFaults random -> single(missing, i, "random faults", random.fromNanos());
@@ -69,7 +71,7 @@ final class FaultCoverage {
         if (atNanos >= duration) {
             missing.add(Completeness.tooLate(what, atNanos, duration));
         } else if (!hit[spec] && missedAt[spec] >= 0) {
-            missing.add(what + " at " + Completeness.seconds(missedAt[spec]) + " found no node to hit");
+            missing.add(what + " at " + TimeText.seconds(missedAt[spec]) + " found no node to hit");
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.sim.measure;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.History;
 import dev.drydock.record.MachineReplicas;
@@ -186,8 +187,7 @@ public final class TrialRun {
             return part.get();
         } catch (InputException wrong) {
             throw new InputException(
-                    String.format(Locale.ROOT, "stopped at %.3f s: %s", simulation.now() / 1e9, wrong.getMessage()),
-                    wrong);
+                    "stopped at " + TimeText.seconds(simulation.now(), 3) + ": " + wrong.getMessage(), wrong);
         } catch (RuntimeException e) {
             throw new IllegalStateException(
                     String.format(

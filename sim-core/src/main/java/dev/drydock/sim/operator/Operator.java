@@ -7,8 +7,8 @@ import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Result;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.TimelineEvent.Kind;
-import dev.drydock.record.course.Completeness;
 import dev.drydock.sim.fault.NodeMeans;
 import dev.drydock.sim.node.Membership;
 import java.util.ArrayDeque;
@@ -80,7 +80,7 @@ public abstract class Operator extends Client {
             List<AdminRequest> requests = agenda.begin(task, group, current != null);
             if (requests.isEmpty() && agenda.isNamed(task)) {
                 observer.remarked("the operator found no node for its task");
-                missing.add("the operator found no node for its task at " + Completeness.seconds(world().now()));
+                missing.add("the operator found no node for its task at " + TimeText.seconds(world().now()));
             }
             waiting.addAll(requests);
             schedule(agenda.next(task, due));
@@ -184,7 +184,7 @@ public abstract class Operator extends Client {
         lastNanos = world().now();
         observer.answered(current.text(), how, why);
         if (how != Kind.DONE && !current.stubborn()) {
-            missing.add(current.text() + " at " + Completeness.seconds(asked) + " did not come about: " + why);
+            missing.add(current.text() + " at " + TimeText.seconds(asked) + " did not come about: " + why);
         }
         current = null;
         askNext();

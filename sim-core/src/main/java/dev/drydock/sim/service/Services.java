@@ -1,6 +1,7 @@
 package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -9,7 +10,6 @@ import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.CallStats;
-import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.ConnectionStats;
 import dev.drydock.record.course.ListStats;
 import dev.drydock.record.course.QueueMeasures;
@@ -305,7 +305,7 @@ public final class Services implements Part {
                 : Optional.of(Math.min(stuck.getCount(), loop.clients()) + " of " + loop.clients() + " clients of "
                         + service.spec.name()
                         + " got no answer and sent nothing more, the first from "
-                        + Completeness.seconds(stuck.getMin() / 1_000_000 * 1_000_000)
+                        + TimeText.seconds(stuck.getMin() / 1_000_000 * 1_000_000)
                         + " on; a caller.timeout would free them");
     }
 

@@ -7,6 +7,7 @@ import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.protocol.balance.Request;
 import dev.drydock.protocol.balance.Servers;
+import dev.drydock.protocol.text.CountText;
 import java.util.Arrays;
 
 /**
@@ -91,7 +92,7 @@ public final class Prequal implements Policy {
 
     private void explain(boolean hot, Context context) {
         for (int index = 0; index < pool.count(); index++) {
-            String beside = "ms at " + pool.rif(index) + (pool.rif(index) == 1 ? " request" : " requests");
+            String beside = "ms at " + CountText.of(pool.rif(index), "request");
             context.looksAt(pool.server(index), pool.latency(index) / MILLISECOND, beside);
         }
         context.explain(() -> hot

@@ -1,6 +1,7 @@
 package dev.drydock.cli.bench;
 
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
@@ -114,8 +115,7 @@ final class BenchCountsText {
         } else if (same + others == 0) {
             out.println("Nothing was compared with " + file + rest);
         } else if (others == 0) {
-            out.println(same
-                    + (same == 1 ? " benchmark matches " : " benchmarks match ")
+            out.println(CountText.of(same, "benchmark matches", "benchmarks match") + " "
                     + file
                     + (otherJdk ? " in all but bytes" : "")
                     + rest);

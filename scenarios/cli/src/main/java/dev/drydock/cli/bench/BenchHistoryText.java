@@ -1,10 +1,10 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.Curve.Point;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.wording.Quantities;
 import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.List;
@@ -49,8 +49,8 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
         String last =
                 BenchHistoryCurves.date(dates.stream().max(String::compareTo).orElse(""));
         String span = first.isEmpty() ? "" : ", " + first + (last.equals(first) ? "" : " to " + last);
-        return Quantities.count((long) history.results()) + (history.results() == 1 ? " result" : " results") + " of "
-                + Quantities.count((long) benchmarks) + (benchmarks == 1 ? " benchmark" : " benchmarks") + span;
+        return CountText.grouped(history.results(), "result") + " of " + CountText.grouped(benchmarks, "benchmark")
+                + span;
     }
 
     private static boolean hasTooFew(BenchHistoryCurves.Course course) {

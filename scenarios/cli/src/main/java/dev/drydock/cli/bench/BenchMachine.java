@@ -1,5 +1,6 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.turns.BenchmarkJava;
 import java.io.IOException;
@@ -20,8 +21,8 @@ final class BenchMachine {
     /** Describes the processor and a Java, such as {@code AMD EPYC, 2 cores, JDK 25.0.1}. */
     static String name(BenchmarkJava java) {
         int cores = Runtime.getRuntime().availableProcessors();
-        return processor().orElse(System.getProperty("os.arch")) + ", " + cores + (cores == 1 ? " core" : " cores")
-                + ", JDK " + java.version();
+        return processor().orElse(System.getProperty("os.arch")) + ", " + CountText.of(cores, "core") + ", JDK "
+                + java.version();
     }
 
     /**

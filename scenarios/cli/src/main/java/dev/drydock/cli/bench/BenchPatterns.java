@@ -1,6 +1,7 @@
 package dev.drydock.cli.bench;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.regression.Build;
 import dev.drydock.scenario.text.Nearest;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class BenchPatterns {
         names.forEach(
                 name -> classes.add(name.substring(0, name.lastIndexOf('.')).replaceFirst(".*\\.", "")));
         List<String> some = classes.stream().limit(MAX_NAMES).toList();
-        return "; there " + (classes.size() == 1 ? "is " : "are ") + String.join(", ", some)
+        return "; there " + CountText.form(classes.size(), "is", "are") + " " + String.join(", ", some)
                 + (some.size() < classes.size()
                         ? " and " + (classes.size() - some.size()) + " more (-l lists all)"
                         : "");

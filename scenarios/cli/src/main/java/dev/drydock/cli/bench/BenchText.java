@@ -1,5 +1,6 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
@@ -90,8 +91,7 @@ final class BenchText {
 
     private String line(Compared compared, int before) {
         String answer = answer(compared);
-        String effort = compared.pairs()
-                + (compared.pairs() == 1 ? " pair, " : " pairs, ")
+        String effort = CountText.of(compared.pairs(), "pair") + ", "
                 + BenchWords.time(compared.result().seconds());
         String lines = wraps ? TextStyle.wrap(answer, style.width() - before, " ".repeat(before)) : answer;
         int column = Math.min(style.width() - before - effort.length(), ANSWER_WIDTH + GAP.length());

@@ -4,12 +4,12 @@ import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.OperationText;
 import dev.drydock.check.cause.Places;
 import dev.drydock.check.cause.ShortText;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.report.history.OperationDiagram;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.text.Visible;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Text output of {@link CheckCommand}: first the verdict, then the reason. */
@@ -24,14 +24,14 @@ record CheckText(Decision decision, int width, boolean wraps) {
     /** The verdict in one line, and notes on how the file was read. */
     String verdict() {
         String name = Visible.of(decision.file().name());
-        String operations = counted(decision.history().operations().size(), "operation");
+        String operations = CountText.grouped(decision.history().operations().size(), "operation");
         String line = switch (decision.verdict()) {
             case HistoryVerdict.Linearizable yes ->
                 String.format(
                         "%s: linearizable (%s on %s, model %s)",
                         name,
-                        counted(yes.operations(), "operation"),
-                        counted(yes.keys(), "object"),
+                        CountText.grouped(yes.operations(), "operation"),
+                        CountText.grouped(yes.keys(), "object"),
                         decision.history().model());
             case HistoryVerdict.NotLinearizable no ->
                 String.format(
@@ -77,10 +77,6 @@ record CheckText(Decision decision, int width, boolean wraps) {
                         .map(operation -> ShortText.of(OperationText.of(operation), MAX_IN_ORDER_LENGTH))
                         .collect(Collectors.joining("; "))
                 + (order.size() > MAX_IN_ORDER ? "; ..." : "");
-    }
-
-    private static String counted(int count, String what) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, what, count == 1 ? "" : "s");
     }
 
     private String onKey(String key) {

@@ -2,7 +2,6 @@ package dev.drydock.cli.explore;
 
 import dev.drydock.record.Verdict;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * What {@code drydock explore} prints.
@@ -27,10 +26,5 @@ record Answer(
         Row(String label, String text) {
             this(label, null, text);
         }
-    }
-
-    /** Returns words such as {@code 1,200 states}. */
-    static String counted(long count, String one, String many) {
-        return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : many);
     }
 }

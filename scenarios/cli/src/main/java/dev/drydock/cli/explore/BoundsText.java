@@ -3,6 +3,7 @@ package dev.drydock.cli.explore;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
 import dev.drydock.protocol.SearchBounds.Switch;
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ record BoundsText(SearchBounds bounds, boolean administrable, boolean hasTerms) 
             default -> bound.word().substring(0, bound.word().length() - 1);
         };
         int count = bounds.get(bound);
-        return count == SearchBounds.ANY ? "any " + bound.word() : Answer.counted(count, one, bound.word());
+        return count == SearchBounds.ANY ? "any " + bound.word() : CountText.grouped(count, one, bound.word());
     }
 
     /** Returns the kinds of events that the search does not have, by the names of their options. */

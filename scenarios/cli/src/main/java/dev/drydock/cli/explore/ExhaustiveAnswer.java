@@ -10,6 +10,7 @@ import dev.drydock.protocol.Message;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
 import dev.drydock.protocol.SearchGoal;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,11 +80,11 @@ final class ExhaustiveAnswer {
     }
 
     private String states() {
-        return Answer.counted(result.progress().states(), "state", "states");
+        return CountText.grouped(result.progress().states(), "state");
     }
 
     private static String steps(int count) {
-        return Answer.counted(count, "step", "steps");
+        return CountText.grouped(count, "step");
     }
 
     private String headline() {
@@ -170,7 +171,7 @@ final class ExhaustiveAnswer {
                 String.format(
                         Locale.ROOT,
                         "%s, depth %d; %s; chance of a missed state below %s",
-                        Answer.counted(result.progress().steps(), "step", "steps"),
+                        CountText.grouped(result.progress().steps(), "step"),
                         result.progress().depth(),
                         result.notFolded()
                                 .map(why -> result.bounds().has(SearchBounds.Switch.FOLD)

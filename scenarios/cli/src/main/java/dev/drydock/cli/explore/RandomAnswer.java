@@ -10,6 +10,7 @@ import dev.drydock.check.schedule.guided.GuidedSearch;
 import dev.drydock.check.schedule.guided.Limits;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.SearchBounds.Bound;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -58,11 +59,11 @@ record RandomAnswer(
     }
 
     private static String schedules(Coverage tried) {
-        return Answer.counted(tried.schedules(), "random schedule", "random schedules");
+        return CountText.grouped(tried.schedules(), "random schedule");
     }
 
     private static String events(Coverage tried) {
-        return Answer.counted(tried.events(), "event", "events");
+        return CountText.grouped(tried.events(), "event");
     }
 
     private Answer answer() {
@@ -70,11 +71,11 @@ record RandomAnswer(
         rows.add(new Answer.Row("protocol", subject.words()));
         rows.add(new Answer.Row(
                 "tried",
-                Answer.counted(limits.members(), "member", "members") + ", seed " + seed + ": " + schedules(tried)
+                CountText.grouped(limits.members(), "member") + ", seed " + seed + ": " + schedules(tried)
                         + ", "
                         + events(tried) + ", "
-                        + Answer.counted(tried.acknowledgedWrites(), "acknowledged write", "acknowledged writes") + ", "
-                        + Answer.counted(tried.answeredReads(), "answered read", "answered reads")));
+                        + CountText.grouped(tried.acknowledgedWrites(), "acknowledged write") + ", "
+                        + CountText.grouped(tried.answeredReads(), "answered read")));
         if (found.isEmpty()) {
             rows.add(new Answer.Row(
                     "faults",
@@ -135,7 +136,7 @@ record RandomAnswer(
         } else if (tried.schedules() == 0) {
             return Optional.of("Not checked: no schedule has run");
         } else if (tried.halts() > 0) {
-            return Optional.of("Undecided: nodes halted " + Answer.counted(tried.halts(), "time", "times")
+            return Optional.of("Undecided: nodes halted " + CountText.grouped(tried.halts(), "time")
                     + " although their journals were intact");
         } else if (servesClients && tried.acknowledgedWrites() == 0) {
             return Optional.of("Not checked: no write was acknowledged");
@@ -153,7 +154,7 @@ record RandomAnswer(
 
     private String headline() {
         return found.map(each -> "Failed: " + subject.deed(each.failure()) + " after "
-                        + Answer.counted(each.failure().steps(), "step", "steps") + ". " + each.claim())
+                        + CountText.grouped(each.failure().steps(), "step") + ". " + each.claim())
                 .orElseGet(() -> gap().map(why -> why + ". ").orElse("") + "No violation in " + schedules(tried)
                         + (gap().isEmpty() ? ". That is no proof: others may have one." : "."));
     }

@@ -1,6 +1,7 @@
 package dev.drydock.cli.given;
 
 import dev.drydock.cli.terminal.Console;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
@@ -44,7 +45,7 @@ public record RunPlugins(GivenRun run) {
     /** Returns words such as {@code the plug-in my.jar}. */
     public String named() {
         List<String> names = names();
-        return (names.size() == 1 ? "the plug-in " : "the plug-ins ") + Words.listed(names, "and");
+        return "the " + CountText.noun(names.size(), "plug-in") + " " + Words.listed(names, "and");
     }
 
     /** Says which {@code --plugin} to give; empty if the run had none. */

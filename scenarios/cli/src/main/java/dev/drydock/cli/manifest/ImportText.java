@@ -4,6 +4,7 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Imported;
 import dev.drydock.protocol.placement.Resources;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
@@ -38,9 +39,9 @@ final class ImportText {
                 .append(": ")
                 .append(origin)
                 .append(", ")
-                .append(counted(imported.workloads().size(), "workload"));
+                .append(CountText.of(imported.workloads().size(), "workload"));
         if (!imported.machines().isEmpty()) {
-            text.append(", ").append(counted(imported.machines().size(), "machine"));
+            text.append(", ").append(CountText.of(imported.machines().size(), "machine"));
         }
         text.append('\n');
         if (!imported.workloads().isEmpty()) {
@@ -48,15 +49,11 @@ final class ImportText {
         }
         List<Finding> warnings = of(imported, Finding.Kind.WARNING);
         if (!warnings.isEmpty()) {
-            text.append('\n').append(counted(warnings.size(), "warning")).append(":\n");
+            text.append('\n').append(CountText.of(warnings.size(), "warning")).append(":\n");
             warnings.forEach(each -> text.append("  ").append(each.headline()).append('\n'));
         }
         text.append(ignored(of(imported, Finding.Kind.IGNORED)));
         return text.toString();
-    }
-
-    private static String counted(int count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
     }
 
     private static List<Finding> of(Imported imported, Finding.Kind kind) {

@@ -1,6 +1,7 @@
 package dev.drydock.cli.play;
 
 import dev.drydock.player.services.Figures;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.report.text.TextStyle;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -67,13 +68,9 @@ final class SceneText {
         return style.faint(byHand ? place : place + ", " + seconds(((Number) scene.get("time")).longValue()));
     }
 
-    /** Returns a time in seconds, such as {@code 21.3 s}. */
+    /** Returns a time in seconds, cut off after the microseconds, such as {@code 21.3 s}. */
     static String seconds(long nanos) {
-        return BigDecimal.valueOf(nanos, NANO_DIGITS)
-                        .setScale(MICROS, RoundingMode.DOWN)
-                        .stripTrailingZeros()
-                        .toPlainString()
-                + " s";
+        return TimeText.seconds(nanos - nanos % 1_000);
     }
 
     /** Returns a line for each node: role, term and log. Protocols without leaders have neither roles nor terms. */

@@ -4,6 +4,7 @@ import dev.drydock.live.orchestration.StartCosts;
 import dev.drydock.live.orchestration.TimelineComparison;
 import dev.drydock.live.orchestration.TimelineComparison.Step;
 import dev.drydock.live.orchestration.UpdateProgress;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.scenario.placed.PlacedOutcome;
 import dev.drydock.scenario.placed.PlacedOutcome.Part;
@@ -32,16 +33,16 @@ final class PlacedText {
         StartCosts costs = outcome.costs();
         String lag = outcome.stopLagNanos() == 0
                 ? ""
-                : " Swarm takes " + seconds(outcome.stopLagNanos())
+                : " Swarm takes " + TimeText.seconds(outcome.stopLagNanos(), 2)
                         + " longer here to tell a process to end than the model says, which it was given too.";
         return String.format(
                 Locale.ROOT,
                 "A container takes %s to make, %s to start, %s until its Java machine is up, %s to stop (medians of %d"
                         + " on this machine); the model has these times, not its own.%s",
-                seconds(StartCosts.median(costs.create())),
-                seconds(StartCosts.median(costs.start())),
-                seconds(StartCosts.median(costs.boot())),
-                seconds(StartCosts.median(costs.stop())),
+                TimeText.seconds(StartCosts.median(costs.create()), 2),
+                TimeText.seconds(StartCosts.median(costs.start()), 2),
+                TimeText.seconds(StartCosts.median(costs.boot()), 2),
+                TimeText.seconds(StartCosts.median(costs.stop()), 2),
                 costs.start().size(),
                 lag);
     }
@@ -107,10 +108,6 @@ final class PlacedText {
     }
 
     private static String seconds(OptionalLong nanos) {
-        return nanos.isPresent() ? seconds(nanos.getAsLong()) : "never";
-    }
-
-    private static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%.2f s", nanos / 1e9);
+        return nanos.isPresent() ? TimeText.seconds(nanos.getAsLong(), 2) : "never";
     }
 }

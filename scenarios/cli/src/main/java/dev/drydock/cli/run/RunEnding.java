@@ -4,6 +4,7 @@ import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
@@ -11,7 +12,6 @@ import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.monitor.Monitoring;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.Shard;
@@ -38,7 +38,7 @@ record RunEnding(
         Path file = store.write(shard);
         store.dropUnfinished();
         String folder = CommandLineText.quoted(home.path().toString());
-        results.print("Shard " + shard + " is complete: " + Words.counted(runner.done(), "trial") + " in " + file
+        results.print("Shard " + shard + " is complete: " + CountText.grouped(runner.done(), "trial") + " in " + file
                 + "\nThe results and verdicts come when all shards are merged:\n  "
                 + command + " --merge " + folder + (options.out == null ? "" : " --out " + folder) + "\n");
         return Exit.OK;

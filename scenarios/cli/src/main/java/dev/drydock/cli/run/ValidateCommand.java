@@ -5,6 +5,7 @@ import dev.drydock.cli.given.Names;
 import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.given.Warnings;
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
@@ -86,9 +87,9 @@ public final class ValidateCommand implements Callable<Integer> {
         int variants = loaded.variants().size();
         int trials = scenario.measure().trials();
         int warnings = loaded.remarks().size();
-        String warned = warnings == 0 ? "" : ", with " + warnings + (warnings == 1 ? " warning" : " warnings");
-        return warned + " (" + parts(scenario) + ", " + (variants > 1 ? variants + " variants of " : "") + trials
-                + (trials == 1 ? " trial" : " trials") + ")";
+        String warned = warnings == 0 ? "" : ", with " + CountText.of(warnings, "warning");
+        return warned + " (" + parts(scenario) + ", " + (variants > 1 ? variants + " variants of " : "")
+                + CountText.of(trials, "trial") + ")";
     }
 
     private static String parts(Scenario scenario) {
@@ -103,10 +104,10 @@ public final class ValidateCommand implements Callable<Integer> {
                 .count();
         long services = scenario.services().size() - queues;
         if (services > 0) {
-            parts.add(services + (services == 1 ? " service" : " services"));
+            parts.add(CountText.of(services, "service"));
         }
         if (queues > 0) {
-            parts.add(queues + (queues == 1 ? " queue" : " queues"));
+            parts.add(CountText.of(queues, "queue"));
         }
         return String.join(", ", parts);
     }

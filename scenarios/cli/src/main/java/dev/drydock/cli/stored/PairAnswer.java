@@ -1,6 +1,7 @@
 package dev.drydock.cli.stored;
 
 import dev.drydock.cli.stored.MeasurePair.Result;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
@@ -34,7 +35,8 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
         long unpaired =
                 variants.stream().filter(variant -> !variant.sameSeeds()).count();
         if (unpaired > 0) {
-            all.add("The seeds differ" + (unpaired < variants.size() ? " in " + Words.counted(unpaired, "variant") : "")
+            all.add("The seeds differ"
+                    + (unpaired < variants.size() ? " in " + CountText.grouped(unpaired, "variant") : "")
                     + ", so the trials are not paired and the intervals are wider.");
         }
         leftOut(all, "A", a);
@@ -60,14 +62,15 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
                 "No difference" + common + ": "
                         + (variants.stream().allMatch(VariantPair.Judged::identical)
                                 ? "all " + Quantities.count(trials) + " pairs of trials are identical."
-                                : "in " + Words.counted(trials, "trial") + ", each of "
-                                        + Words.counted(all, "comparison") + " is equal or " + within + ".");
+                                : "in " + CountText.grouped(trials, "trial") + ", each of "
+                                        + CountText.grouped(all, "comparison") + " is equal or " + within + ".");
             case UNDECIDED -> {
                 long open = count(result -> result == Result.UNDECIDED || result == Result.NOT_CHECKED);
                 yield open == 0
                         ? "Undecided: the measures that both runs have are " + within + ", but B lacks some."
                         : "Undecided: no difference is significant, but " + Quantities.count(open) + " of "
-                                + Words.counted(all, "comparison") + (open == 1 ? " is" : " are") + " not shown to be "
+                                + CountText.grouped(all, "comparison") + " " + CountText.form(open, "is", "are")
+                                + " not shown to be "
                                 + within + ". Run more trials, or choose measures with --measure.";
             }
             case NOT_CHECKED ->

@@ -1,13 +1,13 @@
 package dev.drydock.cli.stored;
 
 import dev.drydock.cli.stored.MeasurePair.Result;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Section;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -89,7 +89,7 @@ record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
 
     private void add(VariantPair.Judged variant, List<Block> blocks) {
         String trials = variant.trialsA() == variant.trialsB()
-                ? Words.counted(variant.trialsA(), "trial") + " each"
+                ? CountText.grouped(variant.trialsA(), "trial") + " each"
                 : variant.trialsA() + " and " + variant.trialsB() + " trials";
         blocks.add(new Block.Heading((variant.label().isEmpty() ? "" : variant.label() + ": ")
                 + trials

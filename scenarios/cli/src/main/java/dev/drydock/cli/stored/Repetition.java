@@ -2,6 +2,7 @@ package dev.drydock.cli.stored;
 
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.junit.TestCase;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Json;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.InputIndex.Entry;
@@ -9,7 +10,6 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Variants;
-import dev.drydock.report.wording.Words;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +105,8 @@ public record Repetition(
                         + " came out as recorded in " + folder + ", in events, measures and verdicts.";
             case DIFFERENT ->
                 "Not the same: " + (exact ? "" : "at least ") + Quantities.count(differing) + " of "
-                        + Words.counted(compared, "trial") + (differing == 1 ? " differs" : " differ") + " from "
+                        + CountText.grouped(compared, "trial") + " " + CountText.form(differing, "differs", "differ")
+                        + " from "
                         + folder + ". "
                         + words(first.orElseThrow(), was) + " "
                         + (matches.stream().allMatch(TrialMatch::hasSameResults)
@@ -115,7 +116,7 @@ public record Repetition(
             case NOT_CHECKED ->
                 "Not checked whether it is the same as " + folder + ": "
                         + (compared == 0 || !exact ? "none" : "only " + Quantities.count(compared)) + " of its "
-                        + Words.counted(trials, "trial") + " could be compared"
+                        + CountText.grouped(trials, "trial") + " could be compared"
                         + (compared > 0 && exact ? ", without a difference." : ".");
         };
         return new Repetition(

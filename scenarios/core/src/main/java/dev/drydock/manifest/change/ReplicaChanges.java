@@ -1,6 +1,7 @@
 package dev.drydock.manifest.change;
 
 import dev.drydock.manifest.ReplicaReset;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class ReplicaChanges {
             notes.add(
                     "kubectl apply resets the replicas to " + applied + " if the autoscaler has chosen another number");
         } else if (applied != running) {
-            notes.add("from " + running + " to " + applied + (applied == 1 ? " replica" : " replicas"));
+            notes.add("from " + running + " to " + CountText.of(applied, "replica"));
         }
         int settled = after.kube()
                 .flatMap(KubeTerms::autoscaler)

@@ -2,6 +2,7 @@ package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Imported.Route;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.nio.file.Files;
@@ -100,8 +101,8 @@ final class ProjectReader {
                 findings.ignored(
                         entry.key(),
                         "services." + name,
-                        "the service belongs to the " + (own.size() == 1 ? "profile " : "profiles ")
-                                + String.join(", ", own) + ", which " + (own.size() == 1 ? "is" : "are")
+                        "the service belongs to the " + CountText.noun(own.size(), "profile") + " "
+                                + String.join(", ", own) + ", which " + CountText.form(own.size(), "is", "are")
                                 + " not active (--profile)",
                         Optional.empty());
             }

@@ -1,6 +1,8 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.ReplicaReset;
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
@@ -65,8 +67,8 @@ final class AutoscalerFlaps implements LintRule {
                             "it removes replicas after %s, but checks the load every 15 s and a new replica needs %s"
                                     + " to start: if the load varies by %.0f %%, it changes %d replicas to %d and back to"
                                     + " %d again and again",
-                            Texts.seconds(window),
-                            Texts.seconds(timeToReady(workload)),
+                            TimeText.seconds(window),
+                            TimeText.seconds(timeToReady(workload)),
                             100 * swing(from),
                             from,
                             from + 1,
@@ -90,7 +92,8 @@ final class AutoscalerFlaps implements LintRule {
             report.add(
                     workload,
                     "spec/replicas",
-                    "the file sets " + Texts.count(ReplicaReset.stated(workload).orElse(workload.replicas()), "replica")
+                    "the file sets "
+                            + CountText.of(ReplicaReset.stated(workload).orElse(workload.replicas()), "replica")
                             + " although an autoscaler controls the number: every apply of the file resets it",
                     "no spec.replicas");
         }

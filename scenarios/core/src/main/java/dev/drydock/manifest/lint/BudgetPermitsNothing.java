@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Budget;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -46,7 +47,7 @@ final class BudgetPermitsNothing implements LintRule {
             report.add(
                     workload,
                     budget.minAvailable().isPresent() ? "budget/spec/minAvailable" : "budget/spec/maxUnavailable",
-                    "of " + Texts.count(expected, "replica") + " " + healthy
+                    "of " + CountText.of(expected, "replica") + " " + healthy
                             + " must be available: none can be evicted, so draining its node never ends",
                     expected == 1 ? "two replicas and maxUnavailable: 1" : "maxUnavailable: 1");
         }

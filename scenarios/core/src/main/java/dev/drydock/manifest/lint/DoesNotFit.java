@@ -1,6 +1,7 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -40,8 +41,8 @@ final class DoesNotFit implements LintRule {
                 report.add(
                         workload,
                         project.isKubernetes() ? "spec/replicas" : "deploy/replicas",
-                        result.pending() + " of " + Texts.count(workload.replicas(), "replica") + " stay pending on "
-                                + Texts.count(project.machines().size(), "machine") + ": " + result.explained(),
+                        result.pending() + " of " + CountText.of(workload.replicas(), "replica") + " stay pending on "
+                                + CountText.of(project.machines().size(), "machine") + ": " + result.explained(),
                         remedy(workload, project));
             }
             workload.kube()

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
@@ -68,7 +69,7 @@ public final class LintText {
     private static String summary(LintedFiles files) {
         List<LintProblem> problems = files.problems();
         int workloads = files.imported().workloads().size();
-        String looked = workloads == 1 ? "1 workload" : workloads + " workloads";
+        String looked = CountText.of(workloads, "workload");
         if (problems.isEmpty()) {
             return workloads == 0 ? NOTHING_CHECKED : "no problems found in " + looked;
         }
@@ -80,8 +81,8 @@ public final class LintText {
             if (count > 0) {
                 counts.add(
                         level == Level.ADVICE
-                                ? count + (count == 1 ? " piece" : " pieces") + " of advice"
-                                : count + " " + word(level) + (count == 1 ? "" : "s"));
+                                ? CountText.of(count, "piece") + " of advice"
+                                : CountText.of(count, word(level)));
             }
         }
         return String.join(", ", counts) + " in " + looked;

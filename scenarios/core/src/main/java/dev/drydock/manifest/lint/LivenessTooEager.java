@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -51,7 +52,8 @@ final class LivenessTooEager implements LintRule {
                 report.add(
                         workload,
                         at,
-                        "it is restarted after " + Texts.seconds(patience) + " without a response: a pause for garbage"
+                        "it is restarted after " + TimeText.seconds(patience)
+                                + " without a response: a pause for garbage"
                                 + " collection or a burst of load is enough",
                         "livenessProbe: { periodSeconds: 10, failureThreshold: 3 } or more");
             }

@@ -1,6 +1,7 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.protocol.placement.Resources;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 
@@ -50,7 +51,7 @@ final class MemoryInBytes implements LintRule {
             report.add(
                     workload,
                     project.container(container.name(), inCompose, "resources/" + what),
-                    "its memory is " + bytes + (bytes == 1 ? " byte" : " bytes") + ": a unit is missing or wrong",
+                    "its memory is " + CountText.of(bytes, "byte") + ": a unit is missing or wrong",
                     project.isKubernetes() ? "memory: 512Mi" : "memory: 512M");
         }
     }

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.SwarmTerms.FailureAction;
@@ -42,18 +43,23 @@ final class MonitorTooShort implements LintRule {
             return;
         }
         SwarmTerms.Update update = terms.get().update();
-        long toFail = Texts.toFail(health.get());
+        long toFail = timeToFail(health.get());
         if (update.failureAction() != FailureAction.CONTINUE && update.monitorNanos() < toFail) {
             report.add(
                     workload,
                     "deploy/update_config/monitor",
-                    "an update monitors each new task for " + Texts.seconds(update.monitorNanos())
-                            + ", but its health check needs " + Texts.seconds(toFail) + " to fail ("
+                    "an update monitors each new task for " + TimeText.seconds(update.monitorNanos())
+                            + ", but its health check needs " + TimeText.seconds(toFail) + " to fail ("
                             + health.get().retries() + " x "
-                            + Texts.seconds(health.get().intervalNanos()) + " + "
-                            + Texts.seconds(health.get().timeoutNanos())
+                            + TimeText.seconds(health.get().intervalNanos()) + " + "
+                            + TimeText.seconds(health.get().timeoutNanos())
                             + "): a version that fails after its start is not detected",
                     "deploy.update_config.monitor: " + (toFail / 1_000_000_000L + 1) + "s");
         }
+    }
+
+    /** Returns how long a check must fail until the container counts as unhealthy. */
+    private static long timeToFail(HealthCheck check) {
+        return check.retries() * check.intervalNanos() + check.timeoutNanos();
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.QuotaUse;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.Optional;
@@ -50,7 +51,7 @@ final class PodsRefused implements LintRule {
                     .ifPresent(why -> report.add(
                             workload,
                             "spec/replicas",
-                            "the quota has no room for " + Texts.count(pods, "replica") + " (" + why + ")",
+                            "the quota has no room for " + CountText.of(pods, "replica") + " (" + why + ")",
                             "fewer replicas, smaller requests and limits, or a larger quota"));
             checkAutoscaler(project, workload, quotas, report);
             quotas.add(workload, pods);

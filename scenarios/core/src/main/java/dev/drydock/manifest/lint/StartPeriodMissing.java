@@ -1,5 +1,7 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -89,9 +91,9 @@ final class StartPeriodMissing implements LintRule {
                 Level.ADVICE,
                 first,
                 "healthcheck",
-                "if it takes longer than " + Texts.seconds(patience(first))
+                "if it takes longer than " + TimeText.seconds(patience(first))
                         + " to start, docker compose considers it unhealthy and does not start "
-                        + String.join(", ", waiting) + ", which " + (waiting.size() == 1 ? "waits" : "wait")
+                        + String.join(", ", waiting) + ", which " + CountText.form(waiting.size(), "waits", "wait")
                         + " for its health" + (others.isEmpty() ? "" : "; " + others + " may also need a start period"),
                 INSTEAD);
     }
@@ -105,7 +107,7 @@ final class StartPeriodMissing implements LintRule {
         report.add(
                 workload,
                 path,
-                "a container that takes longer than " + Texts.seconds(time)
+                "a container that takes longer than " + TimeText.seconds(time)
                         + " to start counts as failed and is replaced again and again",
                 instead);
     }

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.RestartPolicy;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -51,7 +52,7 @@ final class StopGraceTooShort implements LintRule {
                 report.add(
                         workload,
                         path,
-                        "it is killed after " + Texts.seconds(grace) + ", but needs " + Texts.seconds(stop)
+                        "it is killed after " + TimeText.seconds(grace) + ", but needs " + TimeText.seconds(stop)
                                 + " to stop: its unfinished work is lost",
                         instead(project, stop + 10 * SECOND));
             } else if (grace < DATABASE_NANOS && isDatabase(container) && isKept(workload, project)) {
@@ -59,7 +60,7 @@ final class StopGraceTooShort implements LintRule {
                         Level.ADVICE,
                         workload,
                         path,
-                        "this database is killed " + Texts.seconds(grace)
+                        "this database is killed " + TimeText.seconds(grace)
                                 + " after SIGTERM: if it has much to write, it has to recover at its next start",
                         instead(project, 2 * DATABASE_NANOS));
             }

@@ -2,6 +2,7 @@ package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.QuotaUse;
 import dev.drydock.manifest.VolumeUse;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Rollout;
 import dev.drydock.sim.orchestration.KubeTerms.Strategy;
@@ -130,7 +131,7 @@ final class UpdateCannotProceed implements LintRule {
                             workload,
                             "spec/strategy",
                             "an update first starts a new replica in addition to the "
-                                    + Texts.count(workload.replicas(), "old one") + ", which must keep running, but "
+                                    + CountText.of(workload.replicas(), "old one") + ", which must keep running, but "
                                     + why + ": it waits until its deadline and fails",
                             "maxUnavailable: 1 and maxSurge: 0"));
         }
@@ -142,7 +143,7 @@ final class UpdateCannotProceed implements LintRule {
             report.add(
                     workload,
                     "deploy/update_config/order",
-                    "start-first starts a new task in addition to the " + Texts.count(workload.replicas(), "old one")
+                    "start-first starts a new task in addition to the " + CountText.of(workload.replicas(), "old one")
                             + ", but no machine can run it (" + why + "): the update waits for ever",
                     "deploy.update_config.order: stop-first");
         } else if (project.machines().isEmpty() && !terms.hostPorts().isEmpty()) {

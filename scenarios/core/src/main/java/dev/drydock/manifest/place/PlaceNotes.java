@@ -5,6 +5,7 @@ import dev.drydock.orchestrator.kube.scheduling.NodeDemands.Missing;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
 import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
@@ -136,7 +137,7 @@ public final class PlaceNotes {
         int count = any.replicas().size();
         List<Block> blocks = new ArrayList<>();
         blocks.add(new Block.Sentence(
-                input.name() + ": " + counted(count, "container") + " on " + counted(machines, "machine")
+                input.name() + ": " + CountText.of(count, "container") + " on " + CountText.of(machines, "machine")
                         + (alike ? (machines == 1 ? " with " : ", each with ") + amounts(first, 1) : "")));
         String why = "The files do not state how much CPU or memory "
                 + (count == 1 ? "it needs, so it counts as 0" : "they need, so each counts as 0 and all fit anywhere")
@@ -156,10 +157,6 @@ public final class PlaceNotes {
         blocks.add(new Block.Code("drydock place " + input.arguments() + " " + EXAMPLE));
         blocks.add(new Block.Sentence("or write " + input.needs() + " into the file."));
         return blocks;
-    }
-
-    private static String counted(int count, String thing) {
-        return count + " " + thing + (count == 1 ? "" : "s");
     }
 
     /** One row for each machine, with the amount that each container could use if they shared it evenly. */

@@ -2,6 +2,7 @@ package dev.drydock.player.balancing;
 
 import dev.drydock.player.services.Figures;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.scenario.form.Quantity;
 import java.util.Arrays;
 import java.util.List;
@@ -86,7 +87,7 @@ enum Figure {
             return "no request has arrived";
         }
         if (tally.failed() > 0) {
-            return Figures.grouped(tally.failed()) + " of " + Figures.grouped(tally.requests())
+            return CountText.grouped(tally.failed()) + " of " + CountText.grouped(tally.requests())
                     + " requests failed or were never answered";
         }
         return "it needs " + (this == P99 ? 100 : 2) + " requests, and has " + tally.requests();
@@ -106,7 +107,7 @@ enum Figure {
             return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + "%";
         }
         long hundredths = Math.round(100 * value);
-        return Figures.grouped(hundredths / 100)
+        return CountText.grouped(hundredths / 100)
                 + (hundredths % 100 == 0 ? "" : "." + hundredths / 10 % 10 + hundredths % 10);
     }
 

@@ -3,6 +3,7 @@ package dev.drydock.player.balancing;
 import dev.drydock.player.services.Figures;
 import dev.drydock.player.services.ServiceRows.Health;
 import dev.drydock.player.services.ServiceRows.Server;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.report.text.JsonMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +137,7 @@ final class ServicesPicture {
                     + (trial.hasCaller() ? " attempts." : " requests."));
             faults(trial, text);
             if (tally.requests() > 0) {
-                text.add(Figures.grouped(tally.requests()) + (tally.requests() == 1 ? " request" : " requests")
+                text.add(CountText.grouped(tally.requests(), "request")
                         + (frame.since() == 0
                                 ? " that have arrived so far, by how they end: "
                                 : " since " + Figures.time(frame.since()) + ": ")

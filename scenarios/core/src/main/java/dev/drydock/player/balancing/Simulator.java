@@ -4,6 +4,7 @@ import dev.drydock.player.services.Figures;
 import dev.drydock.player.services.ServiceRows;
 import dev.drydock.player.services.ServiceTape;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -123,11 +124,11 @@ final class Simulator {
         while (!tape.isCut() && run.advance(EVENTS, seed, 1).isEmpty()) {
             events += EVENTS;
             if (events >= MOST_EVENTS) {
-                throw tooLarge(Figures.grouped(MOST_EVENTS) + " events", run.now());
+                throw tooLarge(CountText.grouped(MOST_EVENTS) + " events", run.now());
             }
         }
         if (tape.isCut()) {
-            throw tooLarge(Figures.grouped(MOST_REQUESTS) + " requests and twice as many attempts", tape.until());
+            throw tooLarge(CountText.grouped(MOST_REQUESTS) + " requests and twice as many attempts", tape.until());
         }
         ServiceRows rows = new ServiceRows(tape);
         double mean = service.work().mean();

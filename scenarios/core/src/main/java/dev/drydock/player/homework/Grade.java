@@ -1,5 +1,6 @@
 package dev.drydock.player.homework;
 
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 import java.util.Locale;
 
@@ -41,7 +42,7 @@ public record Grade(int chapter, Outcome outcome, int commands, int line, String
     /** Returns the outcome with its evidence, such as {@code not reached: n2 is a follower}. */
     public String sentence() {
         return outcome.words()
-                + (isReached() ? " with " + commands + (commands == 1 ? " command" : " commands") : "")
+                + (isReached() ? " with " + CountText.of(commands, "command") : "")
                 + (reason.isEmpty() ? "" : ": " + reason);
     }
 }

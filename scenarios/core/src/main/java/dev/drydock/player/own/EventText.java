@@ -2,6 +2,7 @@ package dev.drydock.player.own;
 
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.player.own.Outlook.Flight;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,7 +58,7 @@ final class EventText {
                         ? "All links of " + named + " work again"
                         : "The link between " + named + " works again";
             case "mend" -> "All links work again";
-            default -> named + (nodes.size() == 1 ? " is" : " are") + " cut off from all others";
+            default -> named + " " + CountText.form(nodes.size(), "is", "are") + " cut off from all others";
         };
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.player.story.Passage;
 import dev.drydock.player.story.Regression;
 import dev.drydock.player.story.Regression.Outcome;
 import dev.drydock.player.tape.Tape;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.scenario.text.Nearest;
 import java.util.List;
 import java.util.Optional;
@@ -94,8 +95,9 @@ final class RegressionRun {
     /** The verdict, once all commands have been played. */
     Regression verdict() {
         String played = skipped > 0
-                ? skipped + " of " + count(commands) + (skipped == 1 ? " was" : " were") + " not possible and skipped."
-                : count(commands) + " played, none skipped.";
+                ? skipped + " of " + CountText.of(commands, "command") + " " + CountText.form(skipped, "was", "were")
+                        + " not possible and skipped."
+                : CountText.of(commands, "command") + " played, none skipped.";
         if (failedLine > 0) {
             String reason = "Line " + failedLine + ": " + failure + (failure.endsWith(".") ? "" : ".");
             return verdict(Outcome.FAILED, skipped > 0 ? reason + " " + played : reason);
@@ -128,10 +130,6 @@ final class RegressionRun {
 
     private boolean isException() {
         return law.matches("\\S*(Exception|Error)");
-    }
-
-    private static String count(int commands) {
-        return commands + (commands == 1 ? " command" : " commands");
     }
 
     private Regression verdict(Outcome outcome, String reason) {

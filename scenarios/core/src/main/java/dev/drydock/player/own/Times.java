@@ -1,6 +1,7 @@
 package dev.drydock.player.own;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.scenario.form.Quantity;
 
 /** Durations in commands. */
@@ -25,7 +26,7 @@ final class Times {
 
     /** Returns the command that lets the sum of two times run; throws an {@link InputException} if that is too long. */
     static String longerRun(long nanos, long more) {
-        return run(checked(nanos + more, text(nanos + more)));
+        return run(checked(nanos + more, TimeText.wholeArgument(nanos + more)));
     }
 
     private static long checked(long nanos, String word) {
@@ -37,12 +38,6 @@ final class Times {
 
     /** Returns the command that lets exactly this time run. */
     static String run(long nanos) {
-        return "run " + text(nanos);
-    }
-
-    private static String text(long nanos) {
-        return nanos % 1_000_000 == 0
-                ? nanos / 1_000_000 + "ms"
-                : nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns";
+        return "run " + TimeText.wholeArgument(nanos);
     }
 }

@@ -1,6 +1,6 @@
 package dev.drydock.player.queues;
 
-import dev.drydock.player.services.Figures;
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -90,15 +90,14 @@ final class Meanwhile {
         }
         String text = event.poison() == 0
                 ? server + " " + event.turn().words()
-                : "poison message " + Figures.grouped(event.poison()) + " crashes " + server;
+                : "poison message " + CountText.grouped(event.poison()) + " crashes " + server;
         return new Line(event.time(), "meanwhile", "Meanwhile, " + text + "." + more);
     }
 
     private static String more(int later, String kind) {
         return later == 0
                 ? ""
-                : " " + Figures.grouped(later)
-                        + (later == 1 ? " later event" + kind + " is" : " later events" + kind + " are")
+                : " " + CountText.grouped(later, "later event") + kind + " " + CountText.form(later, "is", "are")
                         + " not listed here.";
     }
 }

@@ -1,7 +1,7 @@
 package dev.drydock.player.queues;
 
-import dev.drydock.player.services.Figures;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
 
 /**
  * Names a message as {@code orders/17}, or as {@code 17} in the first queue.
@@ -23,7 +23,7 @@ public record MessageName(String queue, int number) {
         String digits = text.substring(slash + 1);
         int number = digits.matches("[0-9]{1,9}") ? Integer.parseInt(digits) : 0;
         if (number < 1 || number > MOST) {
-            throw new InputException("a message must be a number from 1 to " + Figures.grouped(MOST)
+            throw new InputException("a message must be a number from 1 to " + CountText.grouped(MOST)
                     + ", or a queue and a number such as orders/17, not '" + text + "'");
         }
         return new MessageName(text.substring(0, Math.max(0, slash)), number);

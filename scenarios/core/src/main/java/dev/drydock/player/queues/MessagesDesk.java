@@ -3,6 +3,7 @@ package dev.drydock.player.queues;
 import dev.drydock.player.queues.Notables.Kind;
 import dev.drydock.player.services.Figures;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import java.util.ArrayList;
@@ -83,20 +84,20 @@ public final class MessagesDesk {
         List<String> sentences = new ArrayList<>();
         int published = queue.notables.published();
         if (queue.ways.size() < published && !queue.ways.isEmpty()) {
-            sentences.add("The ways of messages " + Figures.grouped(queue.first()) + " to "
-                    + Figures.grouped(queue.first() + queue.ways.size() - 1L) + " are loaded.");
+            sentences.add("The ways of messages " + CountText.grouped(queue.first()) + " to "
+                    + CountText.grouped(queue.first() + queue.ways.size() - 1L) + " are loaded.");
         }
         if (published == MessageName.MOST) {
-            sentences.add("Messages after the first " + Figures.grouped(published) + " are not counted.");
+            sentences.add("Messages after the first " + CountText.grouped(published) + " are not counted.");
         }
         if (queue.servers.size() > QueueTape.MOST_LANES) {
             sentences.add("The picture has the first " + QueueTape.MOST_LANES + " of "
-                    + Figures.grouped(queue.servers.size()) + " servers.");
+                    + CountText.grouped(queue.servers.size()) + " servers.");
         }
         if (queue.events.leftOut() > 0) {
             sentences.add("Faults and events of the broker after "
                     + Figures.time(queue.events.all().getLast().from) + " are left out, as there are more than "
-                    + Figures.grouped(BrokerEvents.MOST) + ".");
+                    + CountText.grouped(BrokerEvents.MOST) + ".");
         }
         return String.join(" ", sentences);
     }
@@ -127,7 +128,7 @@ public final class MessagesDesk {
                     published == 0
                             ? "no message was published to " + queue.described.name() + " in this trial"
                             : "a message of " + queue.described.name() + " must be from 1 to "
-                                    + Figures.grouped(published) + ", not " + Figures.grouped(number));
+                                    + CountText.grouped(published) + ", not " + CountText.grouped(number));
         }
         Way way = queue.way(number);
         List<Line> lines = way == null ? List.of() : WayText.of(queue, way, end);

@@ -2,6 +2,7 @@ package dev.drydock.player.queues;
 
 import dev.drydock.engine.balance.QueueWitness.Step;
 import dev.drydock.player.services.Figures;
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,7 @@ final class StepText {
 
     /** Returns a number of messages. */
     static String messages(long count) {
-        return Figures.grouped(count) + (count == 1 ? " message" : " messages");
+        return CountText.grouped(count, "message");
     }
 
     private long endWait(Way.Entry entry) {
@@ -71,7 +72,7 @@ final class StepText {
                 ? server + " fetches it in a poll of " + messages(entry.detail()) + "."
                 : (after.isEmpty() ? "The" : "the") + " broker delivers it to " + server
                         + (entry.detail() == 0 ? "." : ", which already has " + messages(entry.detail()) + ".");
-        String again = entry.delivery() == 1 ? "" : " This is delivery " + Figures.grouped(entry.delivery()) + ".";
+        String again = entry.delivery() == 1 ? "" : " This is delivery " + CountText.grouped(entry.delivery()) + ".";
         return line(entry, entry.server(), since, after + text + again);
     }
 
@@ -135,7 +136,7 @@ final class StepText {
         String target = queue.described.deadLetters();
         MessageName link = entry.detail() == 0 ? null : new MessageName(target, entry.detail());
         String next = link != null
-                ? " It is published to " + target + " as message " + Figures.grouped(link.number()) + "."
+                ? " It is published to " + target + " as message " + CountText.grouped(link.number()) + "."
                 : target == null ? " There is no queue for dead letters." : " It is sent to " + target + ".";
         return new Line(
                 entry.time(),

@@ -2,6 +2,7 @@ package dev.drydock.player.queues;
 
 import dev.drydock.engine.balance.QueueWitness;
 import dev.drydock.player.services.Figures;
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +52,7 @@ final class WayText {
     private Line published() {
         String from = way.origin == null
                 ? ""
-                : ", as the dead letter of message " + Figures.grouped(way.origin.number()) + " of "
+                : ", as the dead letter of message " + CountText.grouped(way.origin.number()) + " of "
                         + way.origin.queue();
         String poison = way.poisoned ? " It is poison: no consumer can handle it." : "";
         String text = "It is published to " + queue.described.name() + from + "." + poison;
@@ -70,7 +71,7 @@ final class WayText {
                             ? "The"
                             : "After " + Figures.time(stored.time() - way.published) + " at the producer, the")
                     + " broker appends it to " + queue.described.partition(stored.partition()) + " at offset "
-                    + Figures.grouped(stored.offset()) + "."
+                    + CountText.grouped(stored.offset()) + "."
                     + (stored.key() == null ? "" : " Its key is " + stored.key() + ".");
         }
         return new Line(stored.time(), "stored", text);
@@ -80,14 +81,9 @@ final class WayText {
         Way.Entry next = way.tail().getFirst();
         int before = next.delivery() - (next.step() == QueueWitness.Step.DELIVERED ? 1 : 0);
         int deliveries = before - way.head().getLast().delivery();
-        String with = deliveries == 0
-                ? ""
-                : ", with " + Figures.grouped(deliveries) + (deliveries == 1 ? " delivery" : " deliveries");
+        String with = deliveries == 0 ? "" : ", with " + CountText.grouped(deliveries, "delivery", "deliveries");
         return new Line(
-                time,
-                "gap",
-                Figures.grouped(way.leftOut()) + (way.leftOut() == 1 ? " step is" : " steps are") + " left out here"
-                        + with + ".");
+                time, "gap", CountText.grouped(way.leftOut(), "step is", "steps are") + " left out here" + with + ".");
     }
 
     /** Puts each event before the steps of the same instant, which it may have caused. */

@@ -32,15 +32,6 @@ public final class Figures {
         return text.toString();
     }
 
-    /** Returns a whole number, at least 0, with commas between thousands. */
-    public static String grouped(long number) {
-        StringBuilder text = new StringBuilder().append(number);
-        for (int place = text.length() - 3; place > 0; place -= 3) {
-            text.insert(place, ',');
-        }
-        return text.toString();
-    }
-
     /** Returns a span of time in the unit that fits. */
     public static String time(long nanos) {
         int unit = 0;

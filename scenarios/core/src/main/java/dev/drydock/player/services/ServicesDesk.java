@@ -3,6 +3,7 @@ package dev.drydock.player.services;
 import dev.drydock.player.services.ServiceLandmarks.Found;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public final class ServicesDesk {
 
     private String partial() {
         if (tape.isCut()) {
-            return "Shows the first " + Figures.grouped(requests.count()) + " requests"
+            return "Shows the first " + CountText.grouped(requests.count()) + " requests"
                     + (tape.from() > 0 ? " from " + Figures.time(tape.from()) + " on" : "") + ", until "
                     + Figures.time(tape.until()) + ". Later ones are left out, as there are too many.";
         }

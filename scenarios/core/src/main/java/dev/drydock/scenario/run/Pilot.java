@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
@@ -115,7 +116,7 @@ final class Pilot {
         String found = what + ", by a pilot of " + TRIALS + " trials of each variant.";
         return unsettled == 0
                 ? found
-                : found + " In " + unsettled + (unsettled == 1 ? " variant" : " variants")
+                : found + " In " + CountText.of(unsettled, "variant")
                         + " it found no end of the transient before half the duration: let the trials last longer.";
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.files.TrialsHead;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,8 +103,8 @@ public final class ShardFiles {
     }
 
     private String named(List<Integer> shards) {
-        return (shards.size() == 1 ? "shard " : "shards ") + ranges(shards) + " of " + count
-                + (shards.size() == 1 ? " is" : " are");
+        return CountText.noun(shards.size(), "shard") + " " + ranges(shards) + " of " + count + " "
+                + CountText.form(shards.size(), "is", "are");
     }
 
     /** Writes ascending numbers as batch schedulers take them, such as {@code 3,7-9}. */

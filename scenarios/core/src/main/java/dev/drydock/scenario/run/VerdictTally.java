@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
@@ -66,7 +67,7 @@ final class VerdictTally {
         }
 
         private String count(int some, int all) {
-            return some + " of " + all + (all == 1 ? " trial" : " trials");
+            return some + " of " + CountText.of(all, "trial");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.search;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
@@ -8,7 +9,6 @@ import dev.drydock.record.SearchRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.SearchWords;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
@@ -212,7 +212,7 @@ public final class BoundarySearch {
         host.tried(new Variant(labels(line, value), line.variant().scenario())
                         .label()
                         .replace(": ", " = ") + ": " + SearchWords.word(look.side()) + " after "
-                + Words.counted(last.trialsDone(), "trial"));
+                + CountText.grouped(last.trialsDone(), "trial"));
         return new Tried(
                 line,
                 value,

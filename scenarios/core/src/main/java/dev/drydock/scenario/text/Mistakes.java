@@ -1,6 +1,7 @@
 package dev.drydock.scenario.text;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class Mistakes extends InputException {
             shown += "\n\n... and " + (all.size() - MOST_SHOWN) + " more";
         }
         boolean typed = all.stream().allMatch(mistake -> Document.isOption(mistake.source()));
-        return shown + "\n\n" + (all.size() == 1 ? "1 error" : all.size() + " errors")
-                + (typed ? " on the command line" : " in " + name) + "\n";
+        return shown + "\n\n" + CountText.of(all.size(), "error") + (typed ? " on the command line" : " in " + name)
+                + "\n";
     }
 }

@@ -12,6 +12,7 @@ import dev.drydock.protocol.RecordedEffects;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.balance.PolicyProvider;
+import dev.drydock.protocol.text.CountText;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ final class Description {
             checkInvariants(provider);
             checkJournal(provider);
             return Finding.kept(described(provider.defaults()) + " and "
-                    + Finding.counted(provider.invariants().size(), "invariant"));
+                    + CountText.grouped(provider.invariants().size(), "invariant"));
         } catch (BrokenPromise broken) {
             return Finding.broken(broken.getMessage());
         }
@@ -50,7 +51,7 @@ final class Description {
     }
 
     private static String described(Record options) {
-        return "a description with " + Finding.counted(options.getClass().getRecordComponents().length, "option");
+        return "a description with " + CountText.grouped(options.getClass().getRecordComponents().length, "option");
     }
 
     private static void checkNames(String name, String summary) {

@@ -4,6 +4,7 @@ import dev.drydock.check.schedule.Dice;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Servers;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ final class EndedAttempts {
                 .map(ended -> "a server was not chosen again after " + ATTEMPTS + " attempts that ended with " + ended
                         + ": does finished() undo what started() counted?");
         return Finding.of(
-                problem, Finding.counted(ATTEMPTS, "attempt") + " for each of " + ENDS.size() + " ways to end");
+                problem, CountText.grouped(ATTEMPTS, "attempt") + " for each of " + ENDS.size() + " ways to end");
     }
 
     private boolean isChosenAgainAfter(Ended ended) {

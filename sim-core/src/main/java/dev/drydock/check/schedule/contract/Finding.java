@@ -2,7 +2,6 @@ package dev.drydock.check.schedule.contract;
 
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The outcome of a {@link ContractCheck}. That a promise is kept can only be said together with what was tried. */
@@ -37,11 +36,6 @@ public final class Finding {
     /** Returns broken if there is a problem, otherwise kept. */
     static Finding of(Optional<String> problem, String tried) {
         return problem.map(Finding::broken).orElseGet(() -> kept(tried));
-    }
-
-    /** Returns a number with its noun, such as {@code 2,000 schedules}. */
-    static String counted(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 
     boolean isKept() {

@@ -2,6 +2,7 @@ package dev.drydock.check.schedule.contract;
 
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.text.CountText;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -40,7 +41,7 @@ final class OptionSearch<O extends Record> {
             }
         }
         return Finding.kept(
-                Finding.counted(values, "suspicious value") + " of " + Finding.counted(options.length, "option"));
+                CountText.grouped(values, "suspicious value") + " of " + CountText.grouped(options.length, "option"));
     }
 
     private static List<Object> suspicious(Class<?> type) {

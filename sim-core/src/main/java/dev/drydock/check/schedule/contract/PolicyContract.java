@@ -4,6 +4,7 @@ import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.balance.Setup;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -147,6 +148,6 @@ public final class PolicyContract<O extends Record> {
 
     private static Finding kept(long picks) {
         return Finding.kept(
-                WALKS + " schedules of " + STEPS + " events, with " + Finding.counted(picks, "chosen server"));
+                WALKS + " schedules of " + STEPS + " events, with " + CountText.grouped(picks, "chosen server"));
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.check.schedule.Odds;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.text.CountText;
 import java.util.List;
 
 /**
@@ -87,7 +88,7 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
         return plain.isKept()
                 ? subject.searchGuided(schedules, false)
                         .map(Finding::broken)
-                        .orElseGet(() -> plain.and(Finding.counted(schedules, "guided schedule")))
+                        .orElseGet(() -> plain.and(CountText.grouped(schedules, "guided schedule")))
                 : plain;
     }
 

@@ -1,8 +1,7 @@
 package dev.drydock.check.schedule.contract;
 
-import static dev.drydock.check.schedule.contract.Finding.counted;
-
 import dev.drydock.check.schedule.Group;
+import dev.drydock.protocol.text.CountText;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,13 +29,14 @@ final class Tried {
      * @param each what a schedule consists of, such as {@code of 800 events}; empty if they differ
      */
     Finding finding(String each) {
-        String what = (counted(schedules, "schedule") + " " + each).strip();
+        String what = (CountText.grouped(schedules, "schedule") + " " + each).strip();
         if (!isEvidence()) {
             return Finding.notChecked("no group acknowledged a write in " + what
                     + ", so nothing could break this promise; start with the check Makes Progress");
         }
         long writes = writesBySize.values().stream().mapToLong(Long::longValue).sum();
         String sizes = writesBySize.keySet().stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return Finding.kept(what + ", with " + counted(writes, "acknowledged write") + " (group sizes: " + sizes + ")");
+        return Finding.kept(
+                what + ", with " + CountText.grouped(writes, "acknowledged write") + " (group sizes: " + sizes + ")");
     }
 }

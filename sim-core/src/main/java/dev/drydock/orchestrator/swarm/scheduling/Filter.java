@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.swarm.scheduling;
 
+import dev.drydock.protocol.text.CountText;
 import java.util.Locale;
 
 /**
@@ -43,17 +44,13 @@ enum Filter {
     /** Explains why a task has no node, given the number of nodes that this filter refused. */
     String explain(int nodes) {
         return switch (this) {
-            case READY -> count(nodes) + " not available for new tasks";
-            case RESOURCE -> "insufficient resources on " + count(nodes);
-            case CONSTRAINT -> "scheduling constraints not satisfied on " + count(nodes);
-            case PLATFORM -> "unsupported platform on " + count(nodes);
-            case HOST_PORT -> "host-mode port already in use on " + count(nodes);
+            case READY -> CountText.of(nodes, "node") + " not available for new tasks";
+            case RESOURCE -> "insufficient resources on " + CountText.of(nodes, "node");
+            case CONSTRAINT -> "scheduling constraints not satisfied on " + CountText.of(nodes, "node");
+            case PLATFORM -> "unsupported platform on " + CountText.of(nodes, "node");
+            case HOST_PORT -> "host-mode port already in use on " + CountText.of(nodes, "node");
             case MAX_REPLICAS -> "max replicas per node limit exceed";
         };
-    }
-
-    private static String count(int nodes) {
-        return nodes == 1 ? "1 node" : nodes + " nodes";
     }
 
     /** A platform without operating system or architecture matches any; variants of an architecture are ignored. */

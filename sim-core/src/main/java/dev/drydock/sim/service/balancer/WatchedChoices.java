@@ -6,9 +6,9 @@ import dev.drydock.protocol.balance.Context;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.protocol.balance.Servers;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.SimServers;
-import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -66,7 +66,7 @@ final class WatchedChoices implements Context {
 
     /** Returns why attempts go to the server that the policy has just chosen for a connection. */
     String reasonForConnection() {
-        String opened = String.format(Locale.ROOT, "used the connection that it opened at %.3f s", now() / 1e9);
+        String opened = "used the connection that it opened at " + TimeText.seconds(now(), 3);
         return decision.why() == null ? opened : opened + ", when it " + decision.why();
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
@@ -86,14 +87,14 @@ public final class QueueLaws {
 
     private String losses() {
         if (lost > 0) {
-            return new Evidence(lost, "confirmed message").words()
+            return CountText.grouped(lost, "confirmed message")
                     + (lost == 1 ? " was lost: " : " were lost, first ")
                     + firstLoss;
         }
         long missing = published - settled - open;
         return missing <= 0
                 ? null
-                : "the broker no longer has " + new Evidence(missing, "message").words() + " that no consumer handled";
+                : "the broker no longer has " + CountText.grouped(missing, "message") + " that no consumer handled";
     }
 
     /** Returns whether the laws held in all these queues; nothing if there are none. */

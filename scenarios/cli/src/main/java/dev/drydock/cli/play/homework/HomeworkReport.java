@@ -1,7 +1,6 @@
 package dev.drydock.cli.play.homework;
 
 import static dev.drydock.cli.play.homework.Report.beside;
-import static dev.drydock.cli.play.homework.Report.count;
 
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
@@ -9,6 +8,7 @@ import dev.drydock.cli.play.homework.Submissions.LeftOut;
 import dev.drydock.cli.play.homework.Submissions.Script;
 import dev.drydock.player.homework.Grade;
 import dev.drydock.player.homework.Grade.Outcome;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
@@ -91,9 +91,9 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
     }
 
     private String headline() {
-        return complete() + " of " + count(scripts.size(), "script") + " reached "
+        return complete() + " of " + CountText.of(scripts.size(), "script") + " reached "
                 + (goals.size() == 1 ? "the goal" : goals.size() == 2 ? "both goals" : "all " + goals.size() + " goals")
-                + (leftOut.isEmpty() ? "" : "; " + count(leftOut.size(), "file") + " left out") + ".";
+                + (leftOut.isEmpty() ? "" : "; " + CountText.of(leftOut.size(), "file") + " left out") + ".";
     }
 
     private String table(TextStyle style) {

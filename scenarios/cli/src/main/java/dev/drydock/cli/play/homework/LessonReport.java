@@ -1,12 +1,12 @@
 package dev.drydock.cli.play.homework;
 
 import static dev.drydock.cli.play.homework.Report.beside;
-import static dev.drydock.cli.play.homework.Report.count;
 
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.player.homework.ChapterCheck;
 import dev.drydock.player.story.Attempt;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,24 +34,24 @@ record LessonReport(String lesson, List<ChapterCheck> chapters) implements Repor
     private String headline() {
         long failed = chapters.stream().filter(check -> !check.holds()).count();
         if (failed > 0) {
-            return "Failed. " + failed + " of " + count(chapters.size(), "chapter") + (failed == 1 ? " does" : " do")
-                    + " not play as written.";
+            return "Failed. " + failed + " of " + CountText.of(chapters.size(), "chapter") + " "
+                    + CountText.form(failed, "does", "do") + " not play as written.";
         }
         int held = chapters.stream().mapToInt(ChapterCheck::expectations).sum();
         return held == 0
                 ? "The lesson plays, but it has no 'expect' that checks what its text claims."
-                : "Passed. " + count(chapters.size(), "chapter") + " played, and " + count(held, "expectation")
-                        + " held.";
+                : "Passed. " + CountText.of(chapters.size(), "chapter") + " played, and "
+                        + CountText.of(held, "expectation") + " held.";
     }
 
     private static String result(ChapterCheck check) {
         if (!check.holds()) {
             return "failed: " + String.join("; ", check.problems());
         }
-        return count(check.steps(), "step") + ", " + count(check.expectations(), "expectation")
+        return CountText.of(check.steps(), "step") + ", " + CountText.of(check.expectations(), "expectation")
                 + check.attempt()
                         .map(attempt -> attempt.isReached()
-                                ? "; goal reached with " + count(attempt.commands(), "command")
+                                ? "; goal reached with " + CountText.of(attempt.commands(), "command")
                                 : "; goal not tried: no commands follow it")
                         .orElse("");
     }

@@ -1,12 +1,12 @@
 package dev.drydock.cli.play.homework;
 
 import static dev.drydock.cli.play.homework.Report.beside;
-import static dev.drydock.cli.play.homework.Report.count;
 
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.player.story.Regression;
 import dev.drydock.player.story.Regression.Outcome;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ record RegressionReport(List<Checked> scripts, List<Submissions.LeftOut> leftOut
     private String headline() {
         Outcome worst =
                 isGood() ? Outcome.PASSED : with(Outcome.FAILED).isEmpty() ? Outcome.NOT_CHECKED : Outcome.FAILED;
-        return worst.sentence() + " " + count(scripts.size(), "regression script") + ": "
+        return worst.sentence() + " " + CountText.of(scripts.size(), "regression script") + ": "
                 + Stream.of(Outcome.values())
                         .filter(outcome -> !with(outcome).isEmpty())
                         .map(outcome -> with(outcome).size() + " " + outcome.words())

@@ -21,11 +21,6 @@ interface Report {
     /** Returns the rows of the CSV file, headings first. */
     List<List<String>> rows();
 
-    /** Returns a number with its noun, such as {@code 2 goals}. */
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     /** Returns words that are wrapped beside what begins their first line. */
     static String beside(String start, String words, TextStyle style) {
         int indent = start.codePointCount(0, start.length());
