@@ -11,7 +11,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.scenario.example.TwoPhaseCommitProvider;
 import dev.drydock.sim.orchestration.OrchestratorProvider;
-import dev.drydock.sim.service.spec.Brokers;
+import dev.drydock.sim.service.Brokers;
 import dev.drydock.trial.PartProvider;
 import java.net.MalformedURLException;
 import java.net.URL;

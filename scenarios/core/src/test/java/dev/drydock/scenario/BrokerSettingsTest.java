@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.InputException;
-import dev.drydock.sim.service.spec.KafkaSpec;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
+import dev.drydock.sim.service.queue.kafka.KafkaSpec;
+import dev.drydock.sim.service.queue.rabbitmq.RabbitMqSpec;
 import java.lang.reflect.RecordComponent;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

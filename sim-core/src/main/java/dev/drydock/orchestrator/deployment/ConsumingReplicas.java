@@ -6,6 +6,7 @@ import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.orchestration.QueueStatus;
 import dev.drydock.sim.service.PulledQueue;
 import dev.drydock.sim.service.ServerPool;
+import dev.drydock.sim.service.spec.BrokerSpec;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -91,6 +92,13 @@ final class ConsumingReplicas extends ReplicaServers {
 
     /** Returns what the broker would report to an autoscaler now. */
     QueueStatus status() {
-        return new QueueStatus(queue.name(), queue.partitions(), !queue.isBrokerDown(), queue.ready(), queue.held());
+        BrokerSpec broker = queue.settings();
+        return new QueueStatus(
+                queue.name(),
+                broker.allPartitions(),
+                broker.scalesByLag(),
+                !queue.isBrokerDown(),
+                queue.ready(),
+                queue.held());
     }
 }

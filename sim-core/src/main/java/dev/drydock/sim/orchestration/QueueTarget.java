@@ -21,7 +21,7 @@ public record QueueTarget(Count count, long messages, MetricType type, Optional<
         /** Kafka's lag (allowIdleConsumers). */
         LAG;
 
-        /** True if it is a number of Kafka, false if one of RabbitMQ. */
+        /** True if it is a lag, false if it is the length of a queue. */
         public boolean isLag() {
             return this == LIMITED_LAG || this == LAG;
         }
@@ -41,8 +41,8 @@ public record QueueTarget(Count count, long messages, MetricType type, Optional<
         }
     }
 
-    /** True if the target is meant for a queue of this name, which is one of Kafka or one of RabbitMQ. */
-    public boolean appliesTo(String name, boolean kafka) {
-        return count.isLag() == kafka && queue.map(name::equals).orElse(true);
+    /** True if the target is meant for a queue of this name, whose broker is scaled by its lag or by its length. */
+    public boolean appliesTo(String name, boolean scalesByLag) {
+        return count.isLag() == scalesByLag && queue.map(name::equals).orElse(true);
     }
 }

@@ -3,7 +3,7 @@ package dev.drydock.sim.service;
 import dev.drydock.sim.service.queue.Broker;
 import dev.drydock.sim.service.queue.Consumers;
 import dev.drydock.sim.service.queue.QueueParts;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
+import dev.drydock.sim.service.spec.BrokerSpec;
 
 /** A queue, or a service with a broker, as containers and their autoscalers see it. */
 public final class PulledQueue {
@@ -29,9 +29,9 @@ public final class PulledQueue {
         return broker.isDown();
     }
 
-    /** Returns the number of partitions of all its topics; 0 for RabbitMQ. */
-    public int partitions() {
-        return parts.spec().broker().orElseThrow().allPartitions();
+    /** Returns the settings of its broker. */
+    public BrokerSpec settings() {
+        return parts.spec().broker().orElseThrow();
     }
 
     /** Returns the number of messages that wait for a delivery. */
@@ -39,9 +39,9 @@ public final class PulledQueue {
         return parts.ledger().stats().length();
     }
 
-    /** Returns the number of ready and unacknowledged messages, or the lag. With autoAck, none is unacknowledged. */
+    /** Returns the number of ready and unacknowledged messages, or the lag. */
     public long held() {
-        return parts.spec().broker().orElseThrow() instanceof RabbitMqSpec rabbit && rabbit.autoAck()
+        return settings().acknowledgesAtOnce()
                 ? ready()
                 : parts.ledger().stats().held();
     }

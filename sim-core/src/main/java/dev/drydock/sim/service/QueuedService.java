@@ -18,14 +18,10 @@ import dev.drydock.sim.service.queue.Outages;
 import dev.drydock.sim.service.queue.QueueLaws;
 import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.queue.WatchedConsumers;
-import dev.drydock.sim.service.queue.kafka.Kafka;
-import dev.drydock.sim.service.queue.rabbitmq.RabbitMq;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.BrokerSpec;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.QueueSpec;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestTarget;
 import dev.drydock.sim.trace.Tracing;
@@ -38,6 +34,7 @@ import java.util.stream.LongStream;
 
 /** A queue, or a service whose servers pull its requests from a broker. */
 final class QueuedService extends Service implements InProgress {
+    private final BrokerSpec settings;
     private final QueueParts parts;
     private final Broker broker;
     private final Consumers consumers;
@@ -61,11 +58,9 @@ final class QueuedService extends Service implements InProgress {
      */
     QueuedService(Simulation simulation, ServiceSpec spec, Window window, boolean awaited) {
         super(simulation, spec, window);
+        this.settings = spec.broker().orElseThrow();
         this.parts = QueueParts.of(simulation, spec, window, servers, stats, awaited);
-        this.broker = switch (spec.broker().orElseThrow()) {
-            case RabbitMqSpec rabbit -> new RabbitMq(parts, rabbit);
-            case KafkaSpec kafka -> new Kafka(parts, kafka);
-        };
+        this.broker = Brokers.of(settings).broker(parts);
         this.consumers = new Consumers(parts, broker);
         this.outages = new Outages(parts, window.endNanos());
         this.consumed = spec.isConsumed();
@@ -92,7 +87,7 @@ final class QueuedService extends Service implements InProgress {
     @Override
     void connect(Function<String, Service> named) {
         super.connect(named);
-        spec.broker().flatMap(BrokerSpec::deadLetters).map(named).ifPresent(target -> {
+        settings.deadLetters().map(named).ifPresent(target -> {
             deadLetters = new DeadLetters(
                     target.spec, target.entry(), simulation.stream("service/" + spec.streamName() + "/dead-letters"));
             parts.ledger().forwardDeadLetters(deadLetters::send);
@@ -219,9 +214,7 @@ final class QueuedService extends Service implements InProgress {
 
     /** Returns true if a limit on its length or on the age of its messages has acted, so that it does not grow for ever. */
     private boolean isBounded() {
-        return spec.broker().orElseThrow() instanceof RabbitMqSpec rabbit
-                && rabbit.window() < Integer.MAX_VALUE
-                && parts.ledger().stats().isLimited();
+        return settings.limitsDeliveries() && parts.ledger().stats().isLimited();
     }
 
     /** Without messages, zeros would meet every bound. But an empty queue of dead letters is a result if its source had messages. */
@@ -231,9 +224,7 @@ final class QueuedService extends Service implements InProgress {
 
     @Override
     boolean keepsAll() {
-        return !consumed
-                && spec.traffic().isEmpty()
-                && !(spec.broker().orElseThrow() instanceof RabbitMqSpec rabbit && rabbit.expires());
+        return !consumed && spec.traffic().isEmpty() && !settings.expires();
     }
 
     private boolean isDisturbed() {

@@ -4,20 +4,18 @@ import static dev.drydock.scenario.keys.TimeForms.DISTRIBUTION;
 
 import dev.drydock.scenario.form.ChoiceForm;
 import dev.drydock.scenario.form.Form;
-import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.MapForm;
 import dev.drydock.scenario.form.MapOf;
 import dev.drydock.scenario.form.NamedForm;
-import dev.drydock.scenario.form.OneOrMoreForm;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.Brokers;
+import dev.drydock.sim.service.queue.BrokerProvider;
 import dev.drydock.sim.service.spec.BalancerSpec;
-import dev.drydock.sim.service.spec.Brokers;
+import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.CallsSpec;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.QueueSpec;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
@@ -25,7 +23,7 @@ import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.KeySpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** The keys under {@code queues}. Each queue becomes a service whose policy is its broker and whose servers are its consumers. */
 final class QueueKeys {
@@ -33,9 +31,6 @@ final class QueueKeys {
     private static final RecordForm<CallsSpec> CALLS =
             OptionKeys.of(CallsSpec.class).without("holdsCore");
     private static final RecordForm<QueueSpec.Contents> CONTENTS = OptionKeys.of(QueueSpec.Contents.class);
-    private static final Form<Integer> PREFETCH =
-            Forms.INTEGER.as(count -> RabbitMqSpec.DEFAULTS.withPrefetch(count).prefetch(), count -> count);
-
     private static final Form<KeySpec> KEYS = new ChoiceForm<>(
             "keys",
             "{ zipf: { count: 1000, exponent: 0.99 } } or { uniform: 1000 }",
@@ -53,15 +48,10 @@ final class QueueKeys {
                 new Consumers(ServerKeys.DEFAULT, Optional.empty(), Optional.empty(), CallsSpec.NONE);
 
         static Optional<Consumers> of(ServiceSpec queue) {
-            List<Integer> windows = queue.balancer().policies().stream()
-                    .flatMap(policy -> policy.options() instanceof RabbitMqSpec rabbit
-                            ? Stream.of(rabbit.prefetch())
-                            : Stream.empty())
-                    .toList();
             return Optional.of(new Consumers(
                             queue.servers(),
                             ServiceKeys.writtenWork(queue),
-                            Optional.of(windows).filter(all -> all.size() > 1),
+                            RabbitMqPrefetch.written(queue),
                             queue.calls()))
                     .filter(all -> queue.queue().orElseThrow().consumed());
         }
@@ -82,12 +72,7 @@ final class QueueKeys {
                                 + " of publish.",
                         "{ exponential: 10ms }",
                         Consumers::work)
-                .optional(
-                        "prefetch",
-                        new OneOrMoreForm<>(PREFETCH),
-                        "The same as rabbitmq.prefetch. Several in a list: each makes a variant.",
-                        "10",
-                        Consumers::prefetch)
+                .optional("prefetch", RabbitMqPrefetch.FORM, RabbitMqPrefetch.ABOUT, "10", Consumers::prefetch)
                 .including(SERVERS, Consumers::servers)
                 .including(CALLS, Consumers::calls)
                 .build(map -> new Consumers(
@@ -100,22 +85,10 @@ final class QueueKeys {
     }
 
     private static RecordForm<ServiceSpec> queue() {
-        return RecordForm.<ServiceSpec>of("a queue, a map with keys such as rabbitmq, publish and consumers")
-                .optional(
-                        "rabbitmq",
-                        new NamedForm<>("rabbitmq", OptionKeys.of(RabbitMqSpec.class)),
-                        "A queue of RabbitMQ. Either this or kafka is required.",
-                        "{ prefetch: 10 }",
-                        queue -> broker(queue, RabbitMqSpec.class)
-                                .map(rabbit ->
-                                        queue.balancer().policies().size() > 1 ? rabbit.withPrefetch(0) : rabbit))
-                .optional(
-                        "kafka",
-                        new NamedForm<>("kafka", OptionKeys.of(KafkaSpec.class)),
-                        "Topics of Kafka with one consumer group.",
-                        "{ partitions: 12 }",
-                        queue -> broker(queue, KafkaSpec.class))
-                .optional(
+        RecordForm.Builder<ServiceSpec> form =
+                RecordForm.of("a queue, a map with keys such as rabbitmq, publish and consumers");
+        Brokers.ALL.forEach(broker -> addKey(form, broker));
+        return form.optional(
                         "publish",
                         ArrivalKeys.FORM,
                         "When messages are published from outside. Default: only services and other queues publish.",
@@ -146,8 +119,25 @@ final class QueueKeys {
                 .recognising(BrokerSettings::misplaced);
     }
 
-    private static <B> Optional<B> broker(ServiceSpec queue, Class<B> system) {
-        return queue.broker().filter(system::isInstance).map(system::cast);
+    private static <S extends Record & BrokerSpec> void addKey(
+            RecordForm.Builder<ServiceSpec> form, BrokerProvider<S> broker) {
+        Class<S> type = broker.type();
+        form.optional(
+                broker.name(),
+                new NamedForm<>(broker.name(), OptionKeys.of(type)),
+                broker.aboutQueue() + (broker.equals(Brokers.ALL.getFirst()) ? oneIsRequired() : ""),
+                broker.example(),
+                queue -> Optional.of(RabbitMqPrefetch.remainder(queue))
+                        .filter(type::isInstance)
+                        .map(type::cast));
+    }
+
+    /** Returns the sentence that follows the description of the first broker. */
+    private static String oneIsRequired() {
+        return Brokers.ALL.stream()
+                .skip(1)
+                .map(broker -> broker.name())
+                .collect(Collectors.joining(" or ", " Either this or ", " is required."));
     }
 
     private static ServiceSpec queue(MapOf map) {
@@ -188,26 +178,21 @@ final class QueueKeys {
     }
 
     private static List<PolicySpec<?>> brokers(MapOf map, Optional<List<Integer>> prefetch) {
-        Optional<RabbitMqSpec> rabbit = map.maybe("rabbitmq");
-        Optional<KafkaSpec> kafka = map.maybe("kafka");
-        if (rabbit.isPresent() == kafka.isPresent()) {
-            throw new IllegalArgumentException(
-                    rabbit.isPresent()
-                            ? "must have either rabbitmq or kafka, not both; to compare them, list them as policies of a service"
-                            : "must name its broker, such as rabbitmq: {} or kafka: { partitions: 12 }");
-        }
-        if (prefetch.isEmpty()) {
-            return List.of(Brokers.policy(rabbit.isPresent() ? rabbit.get() : kafka.get()));
-        }
-        if (kafka.isPresent()) {
-            throw new IllegalArgumentException(
-                    "consumers.prefetch is a setting of RabbitMQ; in Kafka, use kafka.maxPollRecords");
-        }
-        if (rabbit.get().prefetch() != 0) {
-            throw new IllegalArgumentException("prefetch must be under either rabbitmq or consumers, not both");
-        }
-        return prefetch.get().stream()
-                .<PolicySpec<?>>map(count -> Brokers.policy(rabbit.get().withPrefetch(count)))
+        List<String> named = Brokers.ALL.stream()
+                .map(broker -> broker.name())
+                .filter(name -> map.maybe(name).isPresent())
                 .toList();
+        if (named.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "must name its broker, such as rabbitmq: {} or kafka: { partitions: 12 }");
+        }
+        if (named.size() > 1) {
+            throw new IllegalArgumentException("must have either " + named.get(0) + " or " + named.get(1)
+                    + ", not both; to compare them, list them as policies of a service");
+        }
+        BrokerSpec broker = map.<BrokerSpec>maybe(named.getFirst()).orElseThrow();
+        return prefetch.isPresent()
+                ? RabbitMqPrefetch.variants(broker, prefetch.get())
+                : List.of(Brokers.policy(broker));
     }
 }

@@ -6,7 +6,6 @@ import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.service.spec.BrokerSpec;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import java.util.List;
@@ -36,13 +35,13 @@ final class ConsumersInContainers {
     private static void checkStart(VariantView view, DeploymentSpec deployment, ServiceSpec service) {
         BrokerSpec broker = service.broker().orElseThrow();
         String name = service.servers().containers().orElseThrow().workload();
-        double start = startNanos(deployment, name, new TreeSet<>()) + joinNanos(broker);
+        double start = startNanos(deployment, name, new TreeSet<>()) + broker.joinNanos();
         if (deployment.measure().warmupNanos() < start) {
             long seconds = (long) Math.ceil(start / SECOND);
             view.remark(new Remark(
                     service.serversKey() + ".containers",
                     "take about " + seconds + " s to start consuming, which is measured too and can dominate "
-                            + (broker instanceof KafkaSpec ? "rebalances, pause.max, the lag" : "the length")
+                            + (broker.partitions() > 0 ? "rebalances, pause.max, the lag" : "the length")
                             + " and the sojourn times",
                     "to leave that out, set measure.warmup to " + 2 * seconds + "s or more"));
         }
@@ -90,16 +89,5 @@ final class ConsumersInContainers {
     /** A rate of 0 is unlimited. */
     private static double nanos(double amount, long perSecond) {
         return perSecond == 0 ? 0 : amount / perSecond * SECOND;
-    }
-
-    /** A new classic group waits twice for further members; in the other protocol, partitions move within two heartbeats. */
-    private static long joinNanos(BrokerSpec broker) {
-        if (!(broker instanceof KafkaSpec kafka)) {
-            return 0;
-        }
-        return 2
-                * (kafka.groupProtocol() == KafkaSpec.GroupProtocol.CLASSIC
-                        ? Math.max(kafka.initialRebalanceDelayNanos(), kafka.heartbeatNanos())
-                        : kafka.heartbeatNanos());
     }
 }

@@ -1,20 +1,15 @@
 package dev.drydock.scenario.remark;
 
 import dev.drydock.scenario.Scenario;
-import dev.drydock.sim.service.spec.KafkaSpec;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
-import dev.drydock.sim.service.spec.ServerSpec;
+import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
-import dev.drydock.sim.service.spec.SpeedChanges;
 import dev.drydock.sim.service.spec.TrafficSpec;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What the keys of queues and of brokers need. */
 final class QueueNeeds implements RemarkRule {
-    private static final String NO_FAILURE = "no message fails";
-    private static final String ADD_FAILURE = "add poison, or a fault of consumers such as errors";
-    private static final String ADD_FAULT = "add a fault of consumers";
+    private static final List<BrokerNeeds> OF_BROKERS = List.of(new RabbitMqNeeds(), new KafkaNeeds());
 
     private static final List<Need<ServiceSpec>> OF_SERVICES = List.of(
             Need.of(
@@ -31,11 +26,11 @@ final class QueueNeeds implements RemarkRule {
     private static final List<Need<ServiceSpec>> OF_QUEUES = List.of(
             Need.of(
                     "keyNames",
-                    service -> service.broker().orElseThrow() instanceof KafkaSpec kafka && !kafka.ignoreKeys(),
+                    service -> service.broker().orElseThrow().hashesKeys(),
                     "only Kafka's producer hashes the names of keys",
                     "use kafka without ignoreKeys"),
             Need.of("poison", ServiceSpec::isConsumed, "the queue has no consumers", "add consumers"),
-            Need.of("poison", QueueNeeds::isPoisoned, "it selects no message", "set share or at"),
+            Need.of("poison", BrokerNeeds::isPoisoned, "it selects no message", "set share or at"),
             Need.of(
                     "consumers.callOrder",
                     service -> service.calls().calls().size() > 1,
@@ -43,72 +38,9 @@ final class QueueNeeds implements RemarkRule {
                     "add calls"),
             Need.of(
                     "consumers.prefetch",
-                    service -> !rabbit(service).autoAck(),
+                    service -> !service.broker().orElseThrow().acknowledgesAtOnce(),
                     "with autoAck there is no limit",
                     "remove autoAck"));
-
-    private static final List<Need<ServiceSpec>> OF_RABBITMQ = List.of(
-            Need.of(
-                    "prefetch autoAck requeue delivery-limit single-active-consumer heartbeat consumer_timeout networkRecoveryInterval",
-                    ServiceSpec::isConsumed,
-                    "the queue has no consumers",
-                    "add consumers"),
-            Need.of(
-                    "prefetch requeue delivery-limit consumer_timeout",
-                    service -> !rabbit(service).autoAck(),
-                    "with autoAck the broker waits for no acknowledgement",
-                    "remove autoAck"),
-            Need.of("requeue", QueueNeeds::mayFail, NO_FAILURE, ADD_FAILURE),
-            Need.of(
-                    "overflow",
-                    service -> rabbit(service).maxLength().isPresent(),
-                    "the queue is never full",
-                    "set max-length"),
-            Need.of(
-                    "durable",
-                    service -> !service.contents().outages().isEmpty(),
-                    "the broker is never down",
-                    "add outages to a queue"),
-            Need.of("heartbeat", QueueNeeds::isDisturbed, "no consumer ever falls silent", ADD_FAULT),
-            new Need<>(
-                    "max-length message-ttl expiration",
-                    service -> !service.isConsumed() || rabbit(service).window() < Integer.MAX_VALUE,
-                    "applies only while no consumer is connected: without a prefetch limit, consumers take every message at once",
-                    "set prefetch without autoAck"));
-
-    private static final List<Need<ServiceSpec>> OF_KAFKA = List.of(
-            Need.of(
-                    "groupProtocol assignor sessionTimeout heartbeatInterval maxPollInterval maxPollRecords enableAutoCommit"
-                            + " autoCommitInterval initialRebalanceDelay leaveGroupOnClose maxAttempts backOff deadLetterTopic",
-                    ServiceSpec::isConsumed,
-                    "the queue has no consumers",
-                    "add consumers"),
-            Need.of(
-                    "batchSize",
-                    service -> kafka(service).ignoreKeys(),
-                    "the key chooses the partition",
-                    "set ignoreKeys"),
-            Need.of(
-                    "deliveryTimeout",
-                    service -> !service.contents().outages().isEmpty(),
-                    "the broker is never down",
-                    "add outages to a queue"),
-            Need.of(
-                    "autoCommitInterval",
-                    service -> kafka(service).enableAutoCommit(),
-                    "consumers commit after each poll",
-                    "set enableAutoCommit"),
-            Need.of(
-                    "initialRebalanceDelay",
-                    service -> kafka(service).groupProtocol() == KafkaSpec.GroupProtocol.CLASSIC,
-                    "only the classic protocol waits",
-                    "set groupProtocol to classic"),
-            Need.of(
-                    "sessionTimeout leaveGroupOnClose",
-                    QueueNeeds::isDisturbed,
-                    "no consumer ever stops or falls silent",
-                    ADD_FAULT),
-            Need.of("maxAttempts backOff deadLetterTopic", QueueNeeds::mayFail, NO_FAILURE, ADD_FAILURE));
 
     @Override
     public void check(VariantView view) {
@@ -127,65 +59,25 @@ final class QueueNeeds implements RemarkRule {
                 String prefix = service.key() + (queue ? "." : ".balancer.policy.")
                         + service.balancer().policy().provider().name() + ".";
                 (queue ? OF_QUEUES : OF_SERVICES).forEach(need -> need.check(service, service.key() + ".", view));
-                (broker instanceof KafkaSpec ? OF_KAFKA : OF_RABBITMQ)
-                        .forEach(need -> need.check(service, prefix, view));
+                of(broker).ifPresent(needs -> needs.ofKeys().forEach(need -> need.check(service, prefix, view)));
             });
         }
     }
 
-    /** Finds groups with more members than partitions, which is right for standby consumers but often a mistake. */
+    /** Returns what is known about this kind of broker; empty if it has no remarks of its own. */
+    static Optional<BrokerNeeds> of(BrokerSpec broker) {
+        return OF_BROKERS.stream().filter(needs -> needs.concerns(broker)).findFirst();
+    }
+
+    /** Finds services with consumers that can never get a message. */
     static List<Remark> idleConsumers(Scenario scenario) {
-        List<Remark> remarks = new ArrayList<>();
-        for (ServiceSpec service : scenario.services()) {
-            if (service.broker().orElse(null) instanceof KafkaSpec kafka
-                    && service.isConsumed()
-                    && service.servers().containers().isEmpty()) {
-                int members = service.servers().servers().stream()
-                        .mapToInt(ServerSpec::cores)
-                        .sum();
-                int working = kafka.partitions() * (kafka.strategy() == KafkaSpec.Assignor.RANGE ? 1 : kafka.topics());
-                if (members > working) {
-                    remarks.add(new Remark(
-                            service.serversKey(),
-                            "has " + members + " consumers, of which only " + working
-                                    + " can have a partition of Kafka",
-                            "set partitions to at least " + members + ", unless the others are meant to stand by"));
-                }
-            }
-        }
-        return remarks;
-    }
-
-    private static RabbitMqSpec rabbit(ServiceSpec service) {
-        return (RabbitMqSpec) service.broker().orElseThrow();
-    }
-
-    private static KafkaSpec kafka(ServiceSpec service) {
-        return (KafkaSpec) service.broker().orElseThrow();
-    }
-
-    private static boolean isPoisoned(ServiceSpec service) {
-        return service.contents()
-                .poison()
-                .filter(poison -> poison.share() > 0 || !poison.at().isEmpty())
-                .isPresent();
-    }
-
-    private static boolean hasFaults(ServiceSpec service) {
-        return service.servers().containers().isPresent()
-                || !service.servers().faults().isEmpty();
-    }
-
-    private static boolean mayFail(ServiceSpec service) {
-        return isPoisoned(service)
-                || hasFaults(service)
-                || !service.calls().calls().isEmpty();
-    }
-
-    private static boolean isDisturbed(ServiceSpec service) {
-        return isPoisoned(service)
-                || hasFaults(service)
-                || service.servers().servers().stream()
-                        .anyMatch(server -> !server.changes().equals(SpeedChanges.NONE));
+        return scenario.services().stream()
+                .flatMap(service ->
+                        service
+                                .broker()
+                                .flatMap(QueueNeeds::of)
+                                .flatMap(needs -> needs.idleConsumers(service))
+                                .stream())
+                .toList();
     }
 }

@@ -7,8 +7,6 @@ import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
 import dev.drydock.sim.orchestration.QueueTarget;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.service.spec.BrokerSpec;
-import dev.drydock.sim.service.spec.KafkaSpec;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import java.util.List;
@@ -49,7 +47,7 @@ final class QueueScaling {
 
     private void check(QueueTarget target) {
         List<BrokerSpec> brokers = consumed.stream()
-                .filter(queue -> target.appliesTo(queue.name(), broker(queue) instanceof KafkaSpec))
+                .filter(queue -> target.appliesTo(queue.name(), broker(queue).scalesByLag()))
                 .map(QueueScaling::broker)
                 .toList();
         if (brokers.isEmpty()) {
@@ -64,9 +62,11 @@ final class QueueScaling {
         }
         if (target.count().isLag()) {
             checkPartitions(target, brokers);
-        } else {
-            checkReady(target, brokers);
         }
+        QueueNeeds.of(brokers.getFirst())
+                .filter(needs -> brokers.stream().allMatch(needs::concerns))
+                .flatMap(needs -> needs.scaling(path + key(target.count().isLag()), target, brokers))
+                .ifPresent(view::remark);
     }
 
     private void refuse(QueueTarget target) {
@@ -117,25 +117,6 @@ final class QueueScaling {
                     "max",
                     "is more than the lag can call for: one replica for each of " + all,
                     "lower it, or add partitions");
-        }
-    }
-
-    private void checkReady(QueueTarget target, List<BrokerSpec> brokers) {
-        List<RabbitMqSpec> queues =
-                brokers.stream().map(RabbitMqSpec.class::cast).toList();
-        boolean onlyReady = target.count() == QueueTarget.Count.READY_MESSAGES;
-        if (queues.stream().allMatch(RabbitMqSpec::autoAck)) {
-            remark(
-                    "queueLength",
-                    "finds an empty queue: with autoAck, the broker hands over every message at once and forgets it",
-                    "remove autoAck, and set a prefetch");
-        } else if (queues.stream().allMatch(queue -> queue.autoAck() || queue.prefetch() == 0)) {
-            remark(
-                    "queueLength",
-                    onlyReady
-                            ? "finds hardly any ready message: without a prefetch, the running consumers take them"
-                            : "adds replicas that get little of the backlog: without a prefetch, the running consumers have taken it",
-                    "set a prefetch");
         }
     }
 

@@ -11,7 +11,6 @@ import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.Policy.Weights;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.sim.service.spec.Assignment;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
@@ -224,7 +223,7 @@ final class ServiceNeeds implements RemarkRule {
     /** Policies do not declare whether they use keys, so one of a plug-in is assumed to. */
     private static boolean usesKeys(ServiceSpec service) {
         if (service.broker().isPresent()) {
-            return service.broker().get() instanceof KafkaSpec kafka && kafka.partitions() > 1 && !kafka.ignoreKeys();
+            return service.broker().get().hashesKeys() && service.broker().get().partitions() > 1;
         }
         PolicySpec<?> policy = service.balancer().policy();
         return service.balancer().assignment() == Assignment.BY_KEY

@@ -31,12 +31,10 @@ public record KnownQueue(QueueModel model, double arrivals, boolean timed) {
         ServiceSpec service = spec.services().getFirst();
         return Farm.of(spec)
                 .flatMap(farm -> service.broker().isPresent()
-                        ? new BrokerTheory(farm)
-                                .of(
-                                        service.broker().get(),
-                                        service.traffic()
-                                                .flatMap(TrafficSpec::keys)
-                                                .isPresent())
+                        ? BrokerTheory.of(
+                                farm,
+                                service.broker().get(),
+                                service.traffic().flatMap(TrafficSpec::keys).isPresent())
                         : model(farm).map(model -> new KnownQueue(model, farm.arrivals(), true)));
     }
 

@@ -18,7 +18,7 @@ record QueueMetrics(ReplicaCalculator calculator, List<Pod> pods, int current) {
     /** Returns what each queue calls for to which the target applies. */
     List<Opinion> opinions(QueueTarget target, List<QueueStatus> consumed) {
         List<Opinion> opinions = consumed.stream()
-                .filter(queue -> target.appliesTo(queue.name(), queue.partitions() > 0))
+                .filter(queue -> target.appliesTo(queue.name(), queue.scalesByLag()))
                 .map(queue -> opinion(target, queue))
                 .toList();
         return opinions.isEmpty()

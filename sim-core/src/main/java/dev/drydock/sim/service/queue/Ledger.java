@@ -12,7 +12,6 @@ import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.Messages.Extra;
 import dev.drydock.sim.service.spec.BrokerSpec;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
@@ -83,9 +82,7 @@ public final class Ledger {
                     case ORIGIN -> awaited;
                     case KEY -> !spec.targets().isEmpty();
                     case SEED -> spec.drawsParts();
-                    case EXPIRY ->
-                        broker instanceof RabbitMqSpec rabbit
-                                && rabbit.expiration().isPresent();
+                    case EXPIRY -> broker.expiresIndividually();
                 })
                 .toList();
     }

@@ -1,6 +1,5 @@
 package dev.drydock.sim.service.queue.kafka;
 
-import dev.drydock.sim.service.spec.KafkaSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

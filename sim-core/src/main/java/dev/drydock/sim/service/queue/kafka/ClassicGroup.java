@@ -3,7 +3,6 @@ package dev.drydock.sim.service.queue.kafka;
 import dev.drydock.engine.Timer;
 import dev.drydock.record.Evidence;
 import dev.drydock.sim.service.queue.kafka.Member.Stage;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import java.util.List;
 
 /**

@@ -8,7 +8,6 @@ import dev.drydock.sim.service.queue.IntQueue;
 import dev.drydock.sim.service.queue.Ledger;
 import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.server.SimServer;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -8,7 +8,6 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.Consumer;
 import dev.drydock.sim.service.queue.IntQueue;
 import dev.drydock.sim.service.server.SimServer;
-import dev.drydock.sim.service.spec.KafkaSpec;
 
 /**
  * The loop of a Kafka client: poll, handle each message, poll again. After a failure it seeks back to the message that failed, as Spring's

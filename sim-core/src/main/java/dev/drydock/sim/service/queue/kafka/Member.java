@@ -3,7 +3,6 @@ package dev.drydock.sim.service.queue.kafka;
 import dev.drydock.engine.Timer;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.IntQueue;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;

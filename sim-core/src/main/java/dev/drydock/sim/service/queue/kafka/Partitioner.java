@@ -1,7 +1,6 @@
 package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.sim.random.RandomStream;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import dev.drydock.sim.service.traffic.KeySource;
 import java.util.Arrays;
 import java.util.List;

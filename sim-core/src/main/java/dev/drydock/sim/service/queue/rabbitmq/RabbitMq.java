@@ -9,7 +9,6 @@ import dev.drydock.sim.service.queue.Messages;
 import dev.drydock.sim.service.queue.Messages.Extra;
 import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.server.SimServer;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.drydock.sim.service.queue.rabbitmq;
 
 import dev.drydock.sim.service.queue.IntQueue;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.sim.service.queue.MistakenQueue;
 import dev.drydock.sim.service.queue.QueueLaws;
 import dev.drydock.sim.service.queue.QueueParts;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;

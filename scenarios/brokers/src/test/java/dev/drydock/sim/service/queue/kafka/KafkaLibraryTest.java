@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.service.spec.KafkaSpec;
-import dev.drydock.sim.service.spec.KafkaSpec.Assignor;
+import dev.drydock.sim.service.queue.kafka.KafkaSpec.Assignor;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

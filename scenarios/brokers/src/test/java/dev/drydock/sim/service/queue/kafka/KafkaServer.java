@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.service.HangGuard;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -3,7 +3,6 @@ package dev.drydock.sim.service.queue.kafka;
 import dev.drydock.engine.balance.QueueWitness.Step;
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.sim.service.queue.ModelBroker;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,9 @@
 package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.live.service.HangGuard;
+import dev.drydock.sim.service.queue.kafka.KafkaSpec.Assignor;
+import dev.drydock.sim.service.queue.kafka.KafkaSpec.GroupProtocol;
 import dev.drydock.sim.service.queue.kafka.ScriptedGroup.Handled;
-import dev.drydock.sim.service.spec.KafkaSpec;
-import dev.drydock.sim.service.spec.KafkaSpec.Assignor;
-import dev.drydock.sim.service.spec.KafkaSpec.GroupProtocol;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -3,7 +3,6 @@ package dev.drydock.sim.service.queue.kafka;
 import static dev.drydock.sim.service.queue.kafka.KafkaServer.answer;
 
 import dev.drydock.live.service.HangGuard;
-import dev.drydock.sim.service.spec.KafkaSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

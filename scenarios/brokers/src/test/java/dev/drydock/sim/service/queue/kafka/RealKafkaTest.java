@@ -2,7 +2,6 @@ package dev.drydock.sim.service.queue.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.sim.service.spec.KafkaSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,6 @@ import dev.drydock.engine.balance.QueueWitness.Step;
 import dev.drydock.sim.service.queue.Consumer.Outcome;
 import dev.drydock.sim.service.queue.Messages;
 import dev.drydock.sim.service.queue.ModelBroker;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.queue.rabbitmq.RabbitMqSpec.Overflow;
 import dev.drydock.sim.service.queue.rabbitmq.ScriptedQueue.State;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
-import dev.drydock.sim.service.spec.RabbitMqSpec.Overflow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.engine.balance.QueueWitness.Step;
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.sim.service.queue.ModelBroker;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import java.time.Duration;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

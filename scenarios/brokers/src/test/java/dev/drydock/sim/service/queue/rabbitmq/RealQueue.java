@@ -7,7 +7,6 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import dev.drydock.live.service.HangGuard;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -8,7 +8,6 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.queue.ModelBroker;
-import dev.drydock.sim.service.spec.RabbitMqSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

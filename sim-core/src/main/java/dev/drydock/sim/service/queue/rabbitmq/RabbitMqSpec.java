@@ -1,10 +1,12 @@
-package dev.drydock.sim.service.spec;
+package dev.drydock.sim.service.queue.rabbitmq;
 
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.spec.BrokerSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -168,6 +170,57 @@ public record RabbitMqSpec(
         return "RabbitMQ";
     }
 
+    @Override
+    public String description() {
+        return system() + ", " + type.name().toLowerCase(Locale.ROOT) + " queue"
+                + (autoAck ? ", autoAck" : prefetch > 0 ? ", prefetch " + prefetch : "");
+    }
+
+    @Override
+    public int topics() {
+        return 1;
+    }
+
+    @Override
+    public int partitions() {
+        return 0;
+    }
+
+    @Override
+    public boolean hashesKeys() {
+        return false;
+    }
+
+    @Override
+    public boolean acknowledgesAtOnce() {
+        return autoAck;
+    }
+
+    @Override
+    public boolean limitsDeliveries() {
+        return window() < Integer.MAX_VALUE;
+    }
+
+    @Override
+    public boolean expires() {
+        return messageTtlNanos.isPresent() || expiresIndividually();
+    }
+
+    @Override
+    public boolean expiresIndividually() {
+        return expiration.isPresent();
+    }
+
+    @Override
+    public long joinNanos() {
+        return 0;
+    }
+
+    @Override
+    public boolean scalesByLag() {
+        return false;
+    }
+
     /** Returns the max number of unacknowledged messages of a consumer. */
     public int window() {
         if (autoAck) {
@@ -181,10 +234,5 @@ public record RabbitMqSpec(
         return deliveryLimit
                 .or(() -> Optional.of(USUAL_DELIVERY_LIMIT))
                 .filter(limit -> type == Type.QUORUM && limit >= 0);
-    }
-
-    /** Returns true if messages have a time to live. */
-    public boolean expires() {
-        return messageTtlNanos.isPresent() || expiration.isPresent();
     }
 }

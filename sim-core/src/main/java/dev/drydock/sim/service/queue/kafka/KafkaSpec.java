@@ -1,8 +1,10 @@
-package dev.drydock.sim.service.spec;
+package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
+import dev.drydock.record.Evidence;
+import dev.drydock.sim.service.spec.BrokerSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -206,8 +208,48 @@ public record KafkaSpec(
     }
 
     @Override
-    public int allPartitions() {
-        return topics * partitions;
+    public String description() {
+        return system() + ", " + (topics == 1 ? "" : topics + " topics of ")
+                + new Evidence(partitions, "partition").words();
+    }
+
+    @Override
+    public boolean hashesKeys() {
+        return !ignoreKeys;
+    }
+
+    @Override
+    public boolean acknowledgesAtOnce() {
+        return false;
+    }
+
+    @Override
+    public boolean limitsDeliveries() {
+        return true;
+    }
+
+    @Override
+    public boolean expires() {
+        return false;
+    }
+
+    @Override
+    public boolean expiresIndividually() {
+        return false;
+    }
+
+    /** A new classic group waits twice for further members; in the other protocol, partitions move within two heartbeats. */
+    @Override
+    public long joinNanos() {
+        return 2
+                * (groupProtocol == GroupProtocol.CLASSIC
+                        ? Math.max(initialRebalanceDelayNanos, heartbeatNanos())
+                        : heartbeatNanos());
+    }
+
+    @Override
+    public boolean scalesByLag() {
+        return true;
     }
 
     /** Returns the time between heartbeats. */

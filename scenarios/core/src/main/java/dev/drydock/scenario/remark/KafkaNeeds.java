@@ -1,0 +1,78 @@
+package dev.drydock.scenario.remark;
+
+import dev.drydock.sim.service.queue.kafka.KafkaSpec;
+import dev.drydock.sim.service.spec.BrokerSpec;
+import dev.drydock.sim.service.spec.ServerSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** What the settings of Kafka need. */
+final class KafkaNeeds extends BrokerNeeds {
+    private static final List<Need<ServiceSpec>> OF_KEYS = List.of(
+            Need.of(
+                    "groupProtocol assignor sessionTimeout heartbeatInterval maxPollInterval maxPollRecords enableAutoCommit"
+                            + " autoCommitInterval initialRebalanceDelay leaveGroupOnClose maxAttempts backOff deadLetterTopic",
+                    ServiceSpec::isConsumed,
+                    "the queue has no consumers",
+                    "add consumers"),
+            Need.of(
+                    "batchSize",
+                    service -> kafka(service).ignoreKeys(),
+                    "the key chooses the partition",
+                    "set ignoreKeys"),
+            Need.of(
+                    "deliveryTimeout",
+                    service -> !service.contents().outages().isEmpty(),
+                    "the broker is never down",
+                    "add outages to a queue"),
+            Need.of(
+                    "autoCommitInterval",
+                    service -> kafka(service).enableAutoCommit(),
+                    "consumers commit after each poll",
+                    "set enableAutoCommit"),
+            Need.of(
+                    "initialRebalanceDelay",
+                    service -> kafka(service).groupProtocol() == KafkaSpec.GroupProtocol.CLASSIC,
+                    "only the classic protocol waits",
+                    "set groupProtocol to classic"),
+            Need.of(
+                    "sessionTimeout leaveGroupOnClose",
+                    BrokerNeeds::isDisturbed,
+                    "no consumer ever stops or falls silent",
+                    ADD_FAULT),
+            Need.of("maxAttempts backOff deadLetterTopic", BrokerNeeds::mayFail, NO_FAILURE, ADD_FAILURE));
+
+    @Override
+    boolean concerns(BrokerSpec broker) {
+        return broker instanceof KafkaSpec;
+    }
+
+    @Override
+    List<Need<ServiceSpec>> ofKeys() {
+        return OF_KEYS;
+    }
+
+    /** Finds a group with more members than partitions, which is right for standby consumers but often a mistake. */
+    @Override
+    Optional<Remark> idleConsumers(ServiceSpec service) {
+        if (!service.isConsumed() || service.servers().containers().isPresent()) {
+            return Optional.empty();
+        }
+        KafkaSpec kafka = kafka(service);
+        int members =
+                service.servers().servers().stream().mapToInt(ServerSpec::cores).sum();
+        int working = kafka.strategy() == KafkaSpec.Assignor.RANGE ? kafka.partitions() : kafka.allPartitions();
+        if (members <= working) {
+            return Optional.empty();
+        }
+        return Optional.of(new Remark(
+                service.serversKey(),
+                "has " + members + " consumers, of which only " + working + " can have a partition of Kafka",
+                "set partitions to at least " + members + ", unless the others are meant to stand by"));
+    }
+
+    private static KafkaSpec kafka(ServiceSpec service) {
+        return (KafkaSpec) service.broker().orElseThrow();
+    }
+}
