@@ -1,5 +1,7 @@
 package dev.drydock.record;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -99,11 +101,17 @@ public final class Measures {
 
     /** Loads the catalogue at its first use. */
     private static final class Own {
-        static final MeasureCatalogue CATALOGUE =
-                new MeasureCatalogue(ServiceLoader.load(DeclaredMeasures.class, Measures.class.getClassLoader())
-                        .iterator()
-                        .next()
-                        .measures());
+        static final MeasureCatalogue CATALOGUE = new MeasureCatalogue(declared());
+
+        private static List<Measure> declared() {
+            List<ModuleMeasures> modules = new ArrayList<>();
+            ServiceLoader.load(ModuleMeasures.class, Measures.class.getClassLoader())
+                    .forEach(modules::add);
+            modules.sort(Comparator.comparingInt(ModuleMeasures::rank));
+            return modules.stream()
+                    .flatMap(module -> module.measures().stream())
+                    .toList();
+        }
     }
 
     private Measures() {}
