@@ -32,6 +32,14 @@
   <!-- In reading order, which is also dependency order: docs/architecture.md. -->
   <modules>
     <module>sim-core/testing</module>
+    <module>sim-core/deterministic.xml</module>
+    <module>sim-core/contract</module>
+    <module>sim-core/record</module>
+    <module>sim-core/histories</module>
+    <module>sim-core/engine</module>
+    <module>sim-core/search</module>
+    <module>sim-core/services</module>
+    <module>sim-core/containers</module>
     <module>sim-core</module>
     <module>raft</module>
     <module>paxos</module>
@@ -146,6 +154,41 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-contract</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-record</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-histories</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-services</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-containers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>dev.drydock</groupId>
         <artifactId>drydock-sim-core</artifactId>

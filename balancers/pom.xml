@@ -5,8 +5,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.drydock</groupId>
-    <artifactId>drydock</artifactId>
+    <artifactId>drydock-deterministic</artifactId>
     <version>0.3.0</version>
+    <relativePath>../sim-core/deterministic.xml</relativePath>
   </parent>
   <artifactId>drydock-balancers</artifactId>
   <name>Drydock: balancers</name>
@@ -18,18 +19,4 @@
       <artifactId>drydock-sim-core</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>de.thetaphi</groupId>
-        <artifactId>forbiddenapis</artifactId>
-        <configuration>
-          <includes>
-            <include>**/*.class</include>
-          </includes>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

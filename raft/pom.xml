@@ -5,8 +5,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.drydock</groupId>
-    <artifactId>drydock</artifactId>
+    <artifactId>drydock-deterministic</artifactId>
     <version>0.3.0</version>
+    <relativePath>../sim-core/deterministic.xml</relativePath>
   </parent>
   <artifactId>drydock-raft</artifactId>
   <name>Drydock: raft</name>
@@ -17,42 +18,5 @@
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-sim-core</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.soabase.record-builder</groupId>
-      <artifactId>record-builder-core</artifactId>
-    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- Copies of records (@RecordBuilder): only what is used. -->
-            <arg>-AenableGetters=false</arg>
-            <arg>-AaddStaticBuilder=false</arg>
-            <arg>-AemptyDefaultForOptional=false</arg>
-          </compilerArgs>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>io.soabase.record-builder</groupId>
-              <artifactId>record-builder-processor</artifactId>
-              <version>${record-builder.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>de.thetaphi</groupId>
-        <artifactId>forbiddenapis</artifactId>
-        <configuration>
-          <includes>
-            <include>**/*.class</include>
-          </includes>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -27,7 +27,17 @@
   <dependencies>
     <dependency>
       <groupId>dev.drydock</groupId>
-      <artifactId>drydock-sim-core</artifactId>
+      <artifactId>drydock-contract</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-record</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

@@ -33,6 +33,41 @@
     <dependencies>
       <dependency>
         <groupId>dev.drydock</groupId>
+        <artifactId>drydock-contract</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-record</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-histories</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-services</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-containers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
         <artifactId>drydock-sim-core</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -22,7 +22,7 @@ fail() {
 
 # A source tree whose build copies the finished jars and counts itself.
 mkdir -p "$tree/.mvn" "$tree/scenarios/library/raft"
-for module in sim-core raft paxos balancers live reports benchmarks/turns benchmarks/regression scenarios/core scenarios/cli; do
+for module in sim-core sim-core/engine raft paxos balancers live reports benchmarks/turns benchmarks/regression scenarios/core scenarios/cli; do
   mkdir -p "$tree/$module/src/main"
   echo source >"$tree/$module/src/main/Source.java"
   echo pom >"$tree/$module/pom.xml"
@@ -85,7 +85,7 @@ touch "$tree/raft/src/main/Source.java"
 grep -q 'sources have changed' "$work/err" || fail "a change is noticed"
 [ "$(builds)" = 2 ] || fail "a change builds"
 sleep 1
-rm "$tree/raft/src/main/Source.java"
+rm "$tree/sim-core/engine/src/main/Source.java"
 "$tree/drydock" list >/dev/null 2>&1 || fail "after a source was deleted"
 [ "$(builds)" = 3 ] || fail "a deleted source builds"
 

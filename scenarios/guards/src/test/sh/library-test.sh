@@ -125,7 +125,7 @@ prints drydock-junit drydock-scenarios-core
   fail "drydock-junit must not bring these"
 echo "       drydock-junit with all its libraries and JUnit: $(tr '\n' '\0' <"$work/out" | xargs -0 cat | wc -c | awk '{ printf "%.1f", $1 / 1e6 }') MB"
 for kind in sources:java javadoc:html; do
-  ends 0 unzip -l "$package/repository/dev/drydock/drydock-sim-core/$version/drydock-sim-core-$version-${kind%:*}.jar"
+  ends 0 unzip -l "$package/repository/dev/drydock/drydock-contract/$version/drydock-contract-$version-${kind%:*}.jar"
   prints "dev/drydock/protocol/Effects.${kind#*:}"
 done
 

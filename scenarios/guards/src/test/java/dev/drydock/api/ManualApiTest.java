@@ -30,7 +30,7 @@ class ManualApiTest {
             + ApiFile.PATH + " and then their members, as PublicApiTest says; or use other classes";
 
     private static final List<String> LIBRARIES =
-            List.of("sim-core", "raft", "paxos", "balancers", "live", "reports", "scenarios/core", "scenarios/junit");
+            List.of("sim-core", "sim-core/contract", "sim-core/record", "sim-core/histories", "sim-core/engine", "sim-core/search", "sim-core/services", "sim-core/containers", "raft", "paxos", "balancers", "live", "reports", "scenarios/core", "scenarios/junit");
 
     /** Pages that explain Drydock's own code. */
     private static final Set<String> ABOUT_INTERNALS = Set.of(

@@ -23,8 +23,10 @@ import org.apache.commons.codec.digest.DigestUtils;
  * @param date of the files in the jars of Javadoc
  */
 record MavenRepository(Path checkout, Path folder, Path javadoc, Instant date) {
+    /** Without it, Maven cannot read the poms of its children. */
+    private static final String SECOND_PARENT = "sim-core/deterministic.xml";
 
-    /** Writes the parent, the BOM, the former names, and every library that {@code drydock-packages} depends on. */
+    /** Writes the parents, the BOM, the former names, and every library that {@code drydock-packages} depends on. */
     void write() throws IOException {
         Pom project = Pom.of(checkout);
         add(project, ".pom", Files.readAllBytes(project.file()));
@@ -33,7 +35,7 @@ record MavenRepository(Path checkout, Path folder, Path javadoc, Instant date) {
             Optional<Path> jar = ClassPath.jar(fileName(module, ".jar"));
             // The other jar on the class path is a tool of this build.
             boolean isLibrary = jar.isPresent() && !module.artifact().equals("drydock-build");
-            if (isLibrary || name.startsWith("scenarios/packages/")) {
+            if (isLibrary || name.startsWith("scenarios/packages/") || name.equals(SECOND_PARENT)) {
                 add(module, ".pom", Files.readAllBytes(module.file()));
             }
             if (isLibrary) {

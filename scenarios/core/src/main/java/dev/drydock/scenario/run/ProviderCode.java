@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 
-/** Identifies the code that simulates a trial: the plug-ins, this module, and every jar or folder that has a provider, Drydock's own too. */
+/** Identifies the code that simulates a trial: the plug-ins, the simulator, and every jar or folder that has a provider, Drydock's own too. */
 final class ProviderCode {
     /** The digests of jars that are not plug-ins: a process goes on running the code that it has started with. */
     private static final Map<Path, String> CLASS_PATH = new ConcurrentHashMap<>();
@@ -61,16 +61,16 @@ final class ProviderCode {
     }
 
     private static List<Path> places(Protocols protocols) {
-        Stream<Path> found = Stream.<Collection<?>>of(
+        Stream<Class<?>> providers = Stream.<Collection<?>>of(
                         protocols.byName().values(),
                         protocols.policies().values(),
                         protocols.placements().values(),
                         protocols.orchestrators().values(),
                         protocols.parts().values(),
-                        protocols.measureProviders(),
-                        List.of(protocols))
+                        protocols.measureProviders())
                 .flatMap(Collection::stream)
-                .map(Object::getClass)
+                .map(Object::getClass);
+        Stream<Path> found = Stream.concat(providers, SimulatorModules.classes().stream())
                 .distinct()
                 .flatMap(ProviderCode::place);
         return Stream.concat(found, protocols.jars().stream()).distinct().toList();

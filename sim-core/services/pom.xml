@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.drydock</groupId>
+    <artifactId>drydock-deterministic</artifactId>
+    <version>0.3.0</version>
+    <relativePath>../deterministic.xml</relativePath>
+  </parent>
+  <artifactId>drydock-services</artifactId>
+  <name>Drydock: services</name>
+  <description>Simulates servers, balancers, connections, registries and message queues.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-engine</artifactId>
+    </dependency>
+  </dependencies>
+</project>
