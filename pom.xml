@@ -50,6 +50,8 @@
     <module>benchmarks/regression</module>
     <module>scenarios/build</module>
     <module>scenarios/core</module>
+    <module>scenarios/player</module>
+    <module>scenarios/packages/scenarios-core</module>
     <module>scenarios/cli</module>
     <module>scenarios</module>
     <module>scenarios/junit</module>
@@ -243,12 +245,22 @@
       </dependency>
       <dependency>
         <groupId>dev.drydock</groupId>
-        <artifactId>drydock-scenarios-core</artifactId>
+        <artifactId>drydock-runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-player</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.drydock</groupId>
         <artifactId>drydock-scenarios-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-runner</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.drydock</groupId>
-      <artifactId>drydock-scenarios-core</artifactId>
+      <artifactId>drydock-player</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
@@ -98,7 +98,7 @@
         </dependency>
         <dependency>
           <groupId>dev.drydock</groupId>
-          <artifactId>drydock-scenarios-core</artifactId>
+          <artifactId>drydock-runner</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -9,9 +9,9 @@
     <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>drydock-scenarios-core</artifactId>
-  <name>Drydock: scenarios, core</name>
-  <description>Reads scenario files and manifests, runs them in the simulator, and plays them. No command line, no live runs.</description>
+  <artifactId>drydock-runner</artifactId>
+  <name>Drydock: runner</name>
+  <description>Reads scenario files and manifests, and runs them in the simulator.</description>
 
   <properties>
     <test.forks>2</test.forks>

@@ -58,7 +58,7 @@
         </dependency>
         <dependency>
           <groupId>dev.drydock</groupId>
-          <artifactId>drydock-scenarios-core</artifactId>
+          <artifactId>drydock-runner</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -30,7 +30,7 @@
     </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
-      <artifactId>drydock-scenarios-core</artifactId>
+      <artifactId>drydock-player</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>

@@ -47,7 +47,7 @@
     </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
-      <artifactId>drydock-scenarios-core</artifactId>
+      <artifactId>drydock-runner</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

@@ -103,6 +103,16 @@
       </dependency>
       <dependency>
         <groupId>dev.drydock</groupId>
+        <artifactId>drydock-runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-player</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
         <artifactId>drydock-scenarios-core</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -29,8 +29,23 @@ class ManualApiTest {
     private static final String ADVICE = "Users are told to use these classes. Add these lines to scenarios/guards/"
             + ApiFile.PATH + " and then their members, as PublicApiTest says; or use other classes";
 
-    private static final List<String> LIBRARIES =
-            List.of("sim-core", "sim-core/contract", "sim-core/record", "sim-core/histories", "sim-core/engine", "sim-core/search", "sim-core/services", "sim-core/containers", "raft", "paxos", "balancers", "live", "reports", "scenarios/core", "scenarios/junit");
+    private static final List<String> LIBRARIES = List.of(
+            "sim-core",
+            "sim-core/contract",
+            "sim-core/record",
+            "sim-core/histories",
+            "sim-core/engine",
+            "sim-core/search",
+            "sim-core/services",
+            "sim-core/containers",
+            "raft",
+            "paxos",
+            "balancers",
+            "live",
+            "reports",
+            "scenarios/core",
+            "scenarios/player",
+            "scenarios/junit");
 
     /** Pages that explain Drydock's own code. */
     private static final Set<String> ABOUT_INTERNALS = Set.of(

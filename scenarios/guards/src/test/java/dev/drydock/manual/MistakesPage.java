@@ -41,7 +41,7 @@ final class MistakesPage {
                         .forEach(mistake -> rows.add(List.of(
                                 protocol,
                                 "[" + Markdown.code(mistake.name())
-                                        + "](../scenarios/core/src/test/resources/seeded-mistakes/" + protocol + "/"
+                                        + "](../scenarios/player/src/test/resources/seeded-mistakes/" + protocol + "/"
                                         + mistake.name() + ".txt)",
                                 Markdown.text(mistake.description()),
                                 mistake.breaks()))));

@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("browser")
 class LectureBrowserTest {
     private static final URI PAGE = LabTab.PAGE.toAbsolutePath().normalize().toUri();
-    private static final Path SOLUTIONS = Path.of("../core/src/test/resources/solutions");
+    private static final Path SOLUTIONS = Path.of("../player/src/test/resources/solutions");
     private static final JsonMapper JSON = new JsonMapper();
 
     /** What the tests do in the page. {@code idle} ends when the view has done all that it was asked. */
