@@ -1,5 +1,7 @@
 package dev.drydock.manifest;
 
+import java.util.List;
+import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Visible;
 import java.util.Optional;
 
@@ -17,6 +19,13 @@ public record Finding(
     /** Creates a finding that cannot change an answer. */
     public Finding(Kind kind, String file, int line, int column, String path, String text) {
         this(kind, file, line, column, path, text, Optional.empty());
+    }
+
+    /** Converts the syntax errors of a file. */
+    public static List<Finding> errors(Mistakes mistakes) {
+        return mistakes.all().stream()
+                .map(each -> new Finding(Kind.ERROR, each.source(), each.line(), each.column(), each.path(), each.message()))
+                .toList();
     }
 
     /** Returns the same with another omission. */

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.FileFindings;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.Target;
@@ -10,11 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects findings about files. */
-final class Findings {
+/** Collects findings about Compose files; how severe they are can depend on the target. */
+final class Findings extends FileFindings {
     private final Optional<Target> target;
-    private final List<String> files = new ArrayList<>();
-    private final LinkedHashSet<Finding> all = new LinkedHashSet<>();
 
     /**
      * @param target that the files are intended for; empty if unknown
@@ -25,13 +24,6 @@ final class Findings {
 
     Optional<Target> target() {
         return target;
-    }
-
-    /** Registers the next file; findings are sorted in the order of the files. */
-    void file(String name) {
-        if (!files.contains(name)) {
-            files.add(name);
-        }
     }
 
     void error(Spot spot, String path, String text) {
@@ -59,28 +51,10 @@ final class Findings {
      * @param omission how ignoring it can change an answer; empty if it cannot
      */
     void ignored(Spot spot, String path, String text, Optional<Omission> omission) {
-        file(spot.file());
-        all.add(new Finding(Finding.Kind.IGNORED, spot.file(), spot.line(), spot.column(), path, text, omission));
+        add(new Finding(Finding.Kind.IGNORED, spot.file(), spot.line(), spot.column(), path, text, omission));
     }
 
     private void add(Finding.Kind kind, Spot spot, String path, String text) {
-        file(spot.file());
-        all.add(new Finding(kind, spot.file(), spot.line(), spot.column(), path, text));
-    }
-
-    /** Adds syntax errors of a file. */
-    void add(Mistakes mistakes) {
-        mistakes.all()
-                .forEach(each ->
-                        error(new Spot(each.source(), each.line(), each.column()), each.path(), each.message()));
-    }
-
-    /** All findings, in the order of the files. */
-    List<Finding> sorted() {
-        List<Finding> sorted = new ArrayList<>(all);
-        sorted.sort(Comparator.<Finding>comparingInt(each -> files.indexOf(each.file()))
-                .thenComparingInt(Finding::line)
-                .thenComparingInt(Finding::column));
-        return sorted;
+        add(new Finding(kind, spot.file(), spot.line(), spot.column(), path, text));
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.ValueInFile;
 import dev.drydock.manifest.Target;
 import dev.drydock.scenario.text.Nearest;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.function.Function;
  * @param spot where it begins; for a missing value, where the nearest enclosing one begins
  * @param tree empty for a missing value
  */
-record Part(Findings findings, Spot spot, String path, Optional<Tree> tree) {
+record Part(Findings findings, Spot spot, String path, Optional<Tree> tree) implements ValueInFile {
 
     static Part of(Findings findings, Tree.Entry entry, String path) {
         return new Part(findings, entry.key(), path, some(entry.value()));
@@ -36,7 +37,7 @@ record Part(Findings findings, Spot spot, String path, Optional<Tree> tree) {
         Tree.Entry entry = tree.isPresent() && tree.get() instanceof Tree.Keys keys
                 ? keys.entries().get(key)
                 : null;
-        String below = path.isEmpty() ? key : path + "." + key;
+        String below = pathOf(key);
         return entry == null ? new Part(findings, spot, below, Optional.empty()) : of(findings, entry, below);
     }
 
@@ -132,28 +133,17 @@ record Part(Findings findings, Spot spot, String path, Optional<Tree> tree) {
     /** The whole number here. One that is out of range is reported, and counts as missing. */
     int whole(int least, int most, int otherwise) {
         OptionalLong value = whole();
-        if (value.isPresent() && (value.getAsLong() < least || value.getAsLong() > most)) {
-            error("must be a whole number from " + least + " to " + most + ", not " + value.getAsLong());
-            return otherwise;
-        }
-        return (int) value.orElse(otherwise);
+        return value.isPresent() && checkRange(value.getAsLong(), least, most) ? (int) value.getAsLong() : otherwise;
     }
 
     /** One of several words; any other is reported. */
     <T> T choice(Map<String, T> words, T otherwise) {
         Optional<String> word = word();
-        if (word.isEmpty() || isUnset()) {
-            return otherwise;
-        }
-        T value = words.get(word.get());
-        if (value == null) {
-            error("unknown value '" + word.get() + "'" + Nearest.hint(word.get(), words.keySet()));
-            return otherwise;
-        }
-        return value;
+        return word.isEmpty() || isUnset() ? otherwise : lookUp(word.get(), words, otherwise);
     }
 
-    void error(String text) {
+    @Override
+    public void error(String text) {
         findings.error(spot, path, text);
     }
 

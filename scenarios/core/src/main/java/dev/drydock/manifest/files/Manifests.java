@@ -95,14 +95,7 @@ public final class Manifests {
                     add(file, source.manifest(file, LARGEST_BYTES));
                 } catch (Mistakes e) {
                     anyLarge |= isLarge(source.locate(file, ScenarioFiles.Kind.MANIFEST));
-                    e.all()
-                            .forEach(each -> findings.add(new Finding(
-                                    Finding.Kind.ERROR,
-                                    each.source(),
-                                    each.line(),
-                                    each.column(),
-                                    each.path(),
-                                    each.message())));
+                    findings.addAll(Finding.errors(e));
                 }
             }
         }

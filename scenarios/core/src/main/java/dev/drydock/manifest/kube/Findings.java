@@ -1,5 +1,7 @@
 package dev.drydock.manifest.kube;
 
+import java.util.Collection;
+import dev.drydock.manifest.FileFindings;
 import dev.drydock.manifest.Finding;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.TextPosition;
@@ -12,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects findings about files. */
-final class Findings {
-    private final Map<String, Integer> files = new HashMap<>();
-    private final List<Finding> others = new ArrayList<>();
+/** Collects findings about manifests, with those of each object. */
+final class Findings extends FileFindings {
     private final List<ObjectFindings> objects = new ArrayList<>();
     private final boolean strict;
 
@@ -26,22 +26,13 @@ final class Findings {
         this.strict = strict;
     }
 
-    /** Registers the next file; findings are sorted in the order of the files. */
-    void file(String name) {
-        files.putIfAbsent(name, files.size());
-    }
-
     /** Adds the findings of one object, including later ones. */
     void add(ObjectFindings objectFindings) {
         objects.add(objectFindings);
     }
 
     void add(Finding.Kind kind, String file, TextPosition place, String path, String text) {
-        others.add(new Finding(kind, file, place.line(), place.column(), path, text));
-    }
-
-    void add(Finding finding) {
-        others.add(finding);
+        add(new Finding(kind, file, place.line(), place.column(), path, text));
     }
 
     /** A finding about something that the API server rejects. */
@@ -55,25 +46,16 @@ final class Findings {
                 strict ? text : text + " (kubectl apply rejects it)");
     }
 
-    /** Adds syntax errors of a file. */
-    void add(Mistakes mistakes) {
-        mistakes.all()
-                .forEach(each -> others.add(new Finding(
-                        Finding.Kind.ERROR, each.source(), each.line(), each.column(), each.path(), each.message())));
-    }
-
-    /** Removes the findings of a file, because it cannot be read completely. */
-    void leaveOut(String file) {
-        others.removeIf(each -> each.file().equals(file));
+    @Override
+    public void leaveOut(String file) {
+        super.leaveOut(file);
         objects.removeIf(each -> each.file().equals(file));
     }
 
-    /**
-     * All findings, in the order of the files. A rejection by the API server is omitted where there is already an
-     * error.
-     */
-    List<Finding> sorted() {
-        LinkedHashSet<Finding> all = new LinkedHashSet<>(others);
+    /** Includes those of objects. A rejection by the API server is omitted where there is already an error. */
+    @Override
+    protected Collection<Finding> all() {
+        LinkedHashSet<Finding> all = new LinkedHashSet<>(super.all());
         objects.forEach(each -> all.addAll(each.found()));
         Set<List<String>> wrong = new HashSet<>();
         for (Finding each : all) {
@@ -88,10 +70,6 @@ final class Findings {
                 }
             }
         }
-        List<Finding> sorted = new ArrayList<>(all);
-        sorted.sort(Comparator.<Finding>comparingInt(each -> files.getOrDefault(each.file(), -1))
-                .thenComparingInt(Finding::line)
-                .thenComparingInt(Finding::column));
-        return sorted;
+        return all;
     }
 }

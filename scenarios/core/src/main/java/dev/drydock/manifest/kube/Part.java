@@ -1,5 +1,6 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.ValueInFile;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Omission;
 import dev.drydock.scenario.text.Nearest;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** A value at one position of an object, which may be missing. Reading a key marks it as used. */
-final class Part {
+final class Part implements ValueInFile {
     private static final long LONGEST_SECONDS = 300_000_000L;
     private static final long SECOND = 1_000_000_000L;
 
@@ -63,7 +64,8 @@ final class Part {
         return present;
     }
 
-    String path() {
+    @Override
+    public String path() {
         return path;
     }
 
@@ -73,7 +75,7 @@ final class Part {
 
     /** The value of a key; missing if the key is missing or has no value. */
     Part at(String key) {
-        String below = path.isEmpty() ? key : path + "." + key;
+        String below = pathOf(key);
         objectFindings.ask(below);
         return present
                 ? nearest.under(key)
@@ -149,15 +151,9 @@ final class Part {
     /** A whole number in the range of an int; empty if the value is missing or the type check has rejected it. */
     OptionalInt whole() {
         OptionalLong read = text().map(YamlScalars::whole).orElse(OptionalLong.empty());
-        if (read.isEmpty()) {
-            return OptionalInt.empty();
-        }
-        long number = read.getAsLong();
-        if (number != (int) number) {
-            error("must be a whole number from " + Integer.MIN_VALUE + " to " + Integer.MAX_VALUE + ", not " + number);
-            return OptionalInt.empty();
-        }
-        return OptionalInt.of((int) number);
+        return read.isPresent() && checkRange(read.getAsLong(), Integer.MIN_VALUE, Integer.MAX_VALUE)
+                ? OptionalInt.of((int) read.getAsLong())
+                : OptionalInt.empty();
     }
 
     /** A whole number of at least {@code least}. */
@@ -192,19 +188,12 @@ final class Part {
 
     /** One of these words; {@code otherwise} if the value is missing, or an empty text that is not one of them. */
     <T> T choice(Map<String, T> words, T otherwise) {
-        Optional<String> text = text();
-        if (text.isEmpty()) {
-            return otherwise;
-        }
-        T chosen = words.getOrDefault(text.get(), text.get().isEmpty() ? otherwise : null);
-        if (chosen == null) {
-            error("unknown value '" + text.get() + "'" + Nearest.hint(text.get(), words.keySet()));
-            return otherwise;
-        }
-        return chosen;
+        Optional<String> word = text().filter(text -> !text.isEmpty() || words.containsKey(text));
+        return word.isEmpty() ? otherwise : lookUp(word.get(), words, otherwise);
     }
 
-    void error(String text) {
+    @Override
+    public void error(String text) {
         objectFindings.report(Finding.Kind.ERROR, place(), path, text);
     }
 
