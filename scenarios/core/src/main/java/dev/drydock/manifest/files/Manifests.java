@@ -41,10 +41,10 @@ public final class Manifests {
 
     /** Like the other method, for the files of a scenario. */
     public static Imported read(List<Path> files, ImportOptions options, ScenarioFiles source) {
-        return source instanceof RememberedManifests remembered
-                ? remembered.imported(files, options, () -> parse(files, options, source))
-                : parse(files, options, source);
+        return source.parsed(new Request(List.copyOf(files), options), Imported.class, () -> parse(files, options, source));
     }
+
+    private record Request(List<Path> files, ImportOptions options) {}
 
     private static Imported parse(List<Path> files, ImportOptions options, ScenarioFiles source) {
         Given given = new Given(files, source);

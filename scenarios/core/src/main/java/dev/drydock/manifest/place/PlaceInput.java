@@ -4,7 +4,7 @@ import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.files.Manifests;
-import dev.drydock.manifest.files.RememberedManifests;
+import dev.drydock.scenario.text.RememberingFiles;
 import dev.drydock.manifest.scenario.ImportedScenario;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.protocol.InputException;
@@ -181,7 +181,7 @@ public record PlaceInput(
             Protocols protocols) {
         String name = String.join(" ", files.stream().map(Path::toString).toList());
         List<Path> absolute = files.stream().map(Path::toAbsolutePath).toList();
-        ScenarioFiles source = new RememberedManifests(name);
+        ScenarioFiles source = new RememberingFiles(name);
         Imported imported = Manifests.read(absolute, reading, source);
         if (!imported.isAccepted() || imported.workloads().isEmpty()) {
             // Messages name the files as the user did.

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.text;
 
+import java.util.function.Supplier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -46,6 +47,15 @@ public interface ScenarioFiles {
     /** Reads an env file. Docker accepts any bytes, so other encodings than UTF-8 are read too. */
     default String variables(Path name) throws UnreadableFile {
         return TextFile.readData(locate(name, Kind.VARIABLES), ScenarioText.LARGEST_BYTES);
+    }
+
+    /**
+     * Returns what a parser makes of these files. An implementation may return its earlier result for an equal request.
+     *
+     * @param request everything that the result depends on, apart from the content of the files
+     */
+    default <T> T parsed(Object request, Class<T> type, Supplier<T> parser) {
+        return parser.get();
     }
 
     /** The files on disk, relative to the folder of this scenario file. */

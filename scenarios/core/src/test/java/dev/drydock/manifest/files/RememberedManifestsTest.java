@@ -2,6 +2,7 @@ package dev.drydock.manifest.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.scenario.text.RememberingFiles;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Target;
@@ -19,7 +20,7 @@ class RememberedManifestsTest {
     void theSameFilesAndOptionsGiveTheSameImport(@TempDir Path folder) throws IOException {
         List<Path> files =
                 List.of(Files.writeString(folder.resolve("compose.yaml"), "services: { web: { image: web } }"));
-        RememberedManifests source = new RememberedManifests("scenario.yaml");
+        RememberingFiles source = new RememberingFiles("scenario.yaml");
         Imported first = Manifests.read(files, ImportOptions.DEFAULT, source);
 
         assertThat(first).isEqualTo(Manifests.read(files, ImportOptions.DEFAULT));
