@@ -155,7 +155,14 @@ class PlaceCommandTest {
                 "1");
         assertThat(done.err()).isEmpty();
         assertThat(status).isZero();
-        assertThat(done.out()).contains("machine m1").contains("11.1 s");
+        assertThat(done.out()).contains("machine m1").contains("11.1 s").doesNotContain("if there is space");
+    }
+
+    @Test
+    void aPredictionForReplicasThatFitNowhereHasACondition() {
+        int status = drydock("place", shop.toString(), "--machines", "3,cpu=4,memory=8GiB", "--policy", "worst-fit", "--blast", "--trials", "1");
+        assertThat(status).isZero();
+        assertThat(done.out()).containsPattern("machine m1 .* s if there is space");
     }
 
     @Test

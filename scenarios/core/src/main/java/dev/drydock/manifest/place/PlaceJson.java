@@ -76,7 +76,7 @@ public record PlaceJson(List<Input> inputs) {
                             .map(replica -> new Container(
                                     replica.demand().group(),
                                     replica.demand().replica() + 1,
-                                    replica.isPending() ? null : machineName(result, replica.machine())))
+                                    replica.isPending() ? null : result.machineName(replica.machine())))
                             .toList(),
                     result.decisions().stream()
                             .map(each -> Choice.of(result, each))
@@ -106,7 +106,7 @@ public record PlaceJson(List<Input> inputs) {
             return new Choice(
                     decision.replica(),
                     decision.machine().isPresent()
-                            ? machineName(result, decision.machine().getAsInt())
+                            ? result.machineName(decision.machine().getAsInt())
                             : null,
                     decision.text(),
                     decision.looks().stream().map(look -> Look.of(result, look)).toList());
@@ -122,7 +122,7 @@ public record PlaceJson(List<Input> inputs) {
             String refusedBy) {
         static Look of(PlaceResult result, Decision.Look look) {
             return new Look(
-                    machineName(result, look.machine()),
+                    result.machineName(look.machine()),
                     look.refusedBy().isEmpty() ? Optional.of(new Score(look.scores(), look.total())) : Optional.empty(),
                     look.refusedBy());
         }
@@ -172,9 +172,5 @@ public record PlaceJson(List<Input> inputs) {
                     blast.simulated().map(EstimateJson::of),
                     blast.quorum().map(EstimateJson::of));
         }
-    }
-
-    private static String machineName(PlaceResult result, int machine) {
-        return result.layout().machines().get(machine).name();
     }
 }

@@ -68,6 +68,10 @@ record PlaceResult(
                 decisions);
     }
 
+    String machineName(int number) {
+        return layout.machines().get(number).name();
+    }
+
     /** Returns true if a machine has more than fits, which happens under Compose. */
     boolean isOverbooked() {
         return isOverbooked(packing);

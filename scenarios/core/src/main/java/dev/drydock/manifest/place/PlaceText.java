@@ -114,7 +114,7 @@ final class PlaceText {
         List<Block> items = new ArrayList<>();
         for (Decision decision : result.decisions()) {
             String where = decision.machine().isPresent()
-                    ? " -> " + machine(result, decision.machine().getAsInt())
+                    ? " -> " + result.machineName(decision.machine().getAsInt())
                     : " pending";
             items.add(new Block.Item(
                     decision.replica() + where + (decision.text().isEmpty() ? "" : ": " + decision.text()),
@@ -122,10 +122,6 @@ final class PlaceText {
                     decision.looks().isEmpty() ? List.of() : looks(result, decision)));
         }
         return items;
-    }
-
-    private static String machine(PlaceResult result, int number) {
-        return result.layout().machines().get(number).name();
     }
 
     private static List<Block> looks(PlaceResult result, Decision decision) {
@@ -145,7 +141,7 @@ final class PlaceText {
                 .thenComparingDouble(look -> -look.total())
                 .thenComparingInt(Look::machine));
         for (Look look : ordered.subList(0, Math.min(MAX_LOOKS, ordered.size()))) {
-            List<String> row = new ArrayList<>(List.of(machine(result, look.machine())));
+            List<String> row = new ArrayList<>(List.of(result.machineName(look.machine())));
             plugins.forEach(plugin -> row.add(number(look.scores().get(plugin))));
             if (plugins.size() > 1) {
                 row.add(look.refusedBy().isEmpty() ? number(look.total()) : "");

@@ -30,8 +30,8 @@ final class AccessLog implements Log.Format {
 
     /** Recognises the format by the first lines of a file. */
     static Optional<Log.Format> of(List<String> start) {
-        List<List<String>> records = start.stream()
-                .map(AccessLog::fields)
+        List<List<String>> lines = start.stream().map(AccessLog::fields).toList();
+        List<List<String>> records = lines.stream()
                 .filter(fields ->
                         fields.size() > 2 && Moment.of(bare(fields.getFirst())).isPresent())
                 .toList();
@@ -39,7 +39,7 @@ final class AccessLog implements Log.Format {
             return Optional.empty();
         }
         boolean common = records.getFirst().get(1).startsWith("\"");
-        if (!common && fields(start.getFirst()).isEmpty()) {
+        if (!common && lines.getFirst().isEmpty()) {
             // A table with a line of names may also have times in brackets.
             return Optional.empty();
         }
