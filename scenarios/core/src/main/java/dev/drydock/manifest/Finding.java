@@ -1,8 +1,8 @@
 package dev.drydock.manifest;
 
-import java.util.List;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Visible;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,7 +24,8 @@ public record Finding(
     /** Converts the syntax errors of a file. */
     public static List<Finding> errors(Mistakes mistakes) {
         return mistakes.all().stream()
-                .map(each -> new Finding(Kind.ERROR, each.source(), each.line(), each.column(), each.path(), each.message()))
+                .map(each ->
+                        new Finding(Kind.ERROR, each.source(), each.line(), each.column(), each.path(), each.message()))
                 .toList();
     }
 

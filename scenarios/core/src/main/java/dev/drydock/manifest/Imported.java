@@ -2,7 +2,10 @@ package dev.drydock.manifest;
 
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The content of imported files.
@@ -11,18 +14,34 @@ import java.util.List;
  * @param machines Nodes among the manifests
  * @param routes destinations of requests: Services among the manifests, or the names of Compose services
  * @param findings in the order of the files
+ * @param originalNames for each workload that was renamed because its name was taken: the name in its manifest
+ * @param jobTemplates the pod template of each Job as it is written, by name
  */
 public record Imported(
         Origin origin,
         List<WorkloadSpec> workloads,
         List<MachineSpec> machines,
         List<Route> routes,
-        List<Finding> findings) {
+        List<Finding> findings,
+        SortedMap<String, String> originalNames,
+        SortedMap<String, String> jobTemplates) {
     public Imported {
         workloads = List.copyOf(workloads);
         machines = List.copyOf(machines);
         routes = List.copyOf(routes);
         findings = List.copyOf(findings);
+        originalNames = Collections.unmodifiableSortedMap(new TreeMap<>(originalNames));
+        jobTemplates = Collections.unmodifiableSortedMap(new TreeMap<>(jobTemplates));
+    }
+
+    /** Creates the content of files without renamed workloads and Jobs. */
+    public Imported(
+            Origin origin,
+            List<WorkloadSpec> workloads,
+            List<MachineSpec> machines,
+            List<Route> routes,
+            List<Finding> findings) {
+        this(origin, workloads, machines, routes, findings, new TreeMap<>(), new TreeMap<>());
     }
 
     /** Kinds of imported files. */
@@ -41,6 +60,11 @@ public record Imported(
             workloads = List.copyOf(workloads);
             ports = List.copyOf(ports);
         }
+    }
+
+    /** Returns the same with other findings. */
+    public Imported with(List<Finding> others) {
+        return new Imported(origin, workloads, machines, routes, others, originalNames, jobTemplates);
     }
 
     /** True if there are no errors in the files. */

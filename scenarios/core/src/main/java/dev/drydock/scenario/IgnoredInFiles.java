@@ -5,7 +5,6 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Omissions;
 import dev.drydock.manifest.ReplicaReset;
 import dev.drydock.scenario.text.Visible;
-import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -99,7 +98,8 @@ public final class IgnoredInFiles {
 
     /** Names pods that an update does not touch, although its name suggests it. */
     private static List<String> leftAlone(Deployed deployed) {
-        List<WorkloadSpec> all = deployed.files().orElseThrow().imported().workloads();
+        Imported imported = deployed.files().orElseThrow().imported();
+        List<WorkloadSpec> all = imported.workloads();
         List<String> sentences = new ArrayList<>();
         updates(deployed)
                 .forEach(update -> update.to().map(to -> to.imported().workloads()).orElse(all).stream()
@@ -113,7 +113,8 @@ public final class IgnoredInFiles {
                             }
                             if (update.to().isEmpty()) {
                                 all.stream()
-                                        .filter(other -> isNamesake(other, update.workload(), terms.namespace()))
+                                        .filter(other ->
+                                                isNamesake(imported, other, update.workload(), terms.namespace()))
                                         .forEach(other -> sentences.add(update.workload()
                                                 + " is the one in the namespace "
                                                 + terms.namespace() + "; that in "
@@ -124,13 +125,11 @@ public final class IgnoredInFiles {
         return sentences.stream().map(Visible::of).toList();
     }
 
-    /** A workload whose name is taken gets its kind or namespace before it. */
-    private static boolean isNamesake(WorkloadSpec other, String name, String namespace) {
-        return other.kube()
-                .map(KubeTerms::namespace)
-                .filter(own -> !own.equals(namespace))
-                .filter(own -> Stream.of("deployment", "statefulset", "daemonset", own)
-                        .anyMatch(prefix -> other.name().equals(prefix + "-" + name)))
-                .isPresent();
+    /** Returns true if a workload of another namespace has this name in its manifest. */
+    private static boolean isNamesake(Imported imported, WorkloadSpec other, String name, String namespace) {
+        return name.equals(imported.originalNames().get(other.name()))
+                && other.kube()
+                        .filter(terms -> !terms.namespace().equals(namespace))
+                        .isPresent();
     }
 }

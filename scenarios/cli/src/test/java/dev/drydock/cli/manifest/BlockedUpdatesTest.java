@@ -154,6 +154,16 @@ class BlockedUpdatesTest {
     }
 
     @Test
+    void onlyAWorkloadThatWasRenamedIsANamesake() throws IOException {
+        String first = web("", "", "") + "---\n";
+        String prefixed = web("", "", "").replace("{ name: web }", "{ name: prod-web, namespace: prod }");
+        assertThat(update(files.write("a.yaml", first + prefixed))).doesNotContain("is the one in the namespace");
+
+        String replicaSet = prefixed.replace("prod-web", "web").replace("Deployment", "ReplicaSet");
+        assertThat(update(files.write("a.yaml", first + replicaSet))).contains("that in prod is called replicaset-web");
+    }
+
+    @Test
     void aChangedJobIsNamed() throws IOException {
         String old = web("", "", "")
                 + object("batch/v1", "Job", "template: { spec: { containers: [ { name: j, image: j:1 } ] } }");

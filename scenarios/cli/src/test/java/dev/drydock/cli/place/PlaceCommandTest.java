@@ -160,7 +160,16 @@ class PlaceCommandTest {
 
     @Test
     void aPredictionForReplicasThatFitNowhereHasACondition() {
-        int status = drydock("place", shop.toString(), "--machines", "3,cpu=4,memory=8GiB", "--policy", "worst-fit", "--blast", "--trials", "1");
+        int status = drydock(
+                "place",
+                shop.toString(),
+                "--machines",
+                "3,cpu=4,memory=8GiB",
+                "--policy",
+                "worst-fit",
+                "--blast",
+                "--trials",
+                "1");
         assertThat(status).isZero();
         assertThat(done.out()).containsPattern("machine m1 .* s if there is space");
     }

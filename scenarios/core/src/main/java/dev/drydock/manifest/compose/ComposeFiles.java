@@ -35,8 +35,7 @@ public final class ComposeFiles {
             return refused(findings);
         }
         Imported imported = new ProjectReader(findings, profiles(options, source), disk).read(project.get());
-        return new Imported(
-                imported.origin(), imported.workloads(), imported.machines(), imported.routes(), findings.sorted());
+        return imported.with(findings.sorted());
     }
 
     /**

@@ -4,11 +4,6 @@ import dev.drydock.manifest.FileFindings;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.Target;
-import dev.drydock.scenario.text.Mistakes;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 
 /** Collects findings about Compose files; how severe they are can depend on the target. */

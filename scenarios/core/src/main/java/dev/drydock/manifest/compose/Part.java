@@ -1,8 +1,7 @@
 package dev.drydock.manifest.compose;
 
-import dev.drydock.manifest.ValueInFile;
 import dev.drydock.manifest.Target;
-import dev.drydock.scenario.text.Nearest;
+import dev.drydock.manifest.ValueInFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

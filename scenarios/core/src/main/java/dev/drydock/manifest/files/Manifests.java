@@ -1,12 +1,10 @@
 package dev.drydock.manifest.files;
 
-import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Definition;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Imported.Origin;
-import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.compose.ComposeFiles;
 import dev.drydock.manifest.kube.KubernetesManifests;
@@ -19,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads Compose files and manifests after determining their kind. */
@@ -41,7 +38,8 @@ public final class Manifests {
 
     /** Like the other method, for the files of a scenario. */
     public static Imported read(List<Path> files, ImportOptions options, ScenarioFiles source) {
-        return source.parsed(new Request(List.copyOf(files), options), Imported.class, () -> parse(files, options, source));
+        return source.parsed(
+                new Request(List.copyOf(files), options), Imported.class, () -> parse(files, options, source));
     }
 
     private record Request(List<Path> files, ImportOptions options) {}
@@ -126,7 +124,7 @@ public final class Manifests {
             List<Finding> all = new ArrayList<>(read.findings());
             kustomizations.forEach(each -> all.add(new Finding(
                     Finding.Kind.IGNORED, each.file(), 1, 1, "", "ignored: build it with 'kubectl kustomize'")));
-            return new Imported(read.origin(), read.workloads(), read.machines(), read.routes(), all);
+            return read.with(all);
         }
 
         /** True if the file is larger than the limit for Compose files. */
@@ -149,17 +147,5 @@ public final class Manifests {
         return given.manifests.isEmpty()
                 ? ComposeFiles.definitions(files, options)
                 : KubernetesManifests.definitions(given.manifests);
-    }
-
-    /** Finds Jobs whose pod template changes, which {@code kubectl apply} refuses as long as they exist. */
-    public static List<Omission> changedJobs(List<Path> before, List<Path> after) {
-        Map<String, String> old = KubernetesManifests.jobTemplates(new Given(before).manifests);
-        return KubernetesManifests.jobTemplates(new Given(after).manifests).entrySet().stream()
-                .filter(job -> !old.getOrDefault(job.getKey(), job.getValue()).equals(job.getValue()))
-                .map(job -> new Omission(
-                        "the change of the Job '" + job.getKey() + "'",
-                        "fail as immutable unless the old Job is gone",
-                        Concern.PODS))
-                .toList();
     }
 }

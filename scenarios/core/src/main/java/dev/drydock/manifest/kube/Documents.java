@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -26,7 +27,7 @@ final class Documents {
     private final Set<String> keys = new HashSet<>();
     private final Set<String> jobs = new HashSet<>();
     private final Map<String, String> securityLevels = new HashMap<>();
-    private final Map<String, String> jobTemplates = new TreeMap<>();
+    private final SortedMap<String, String> jobTemplates = new TreeMap<>();
     private boolean anyRead;
 
     /**
@@ -44,7 +45,7 @@ final class Documents {
     }
 
     /** The pod template of each Job as it is written, by name. */
-    Map<String, String> jobTemplates() {
+    SortedMap<String, String> jobTemplates() {
         return jobTemplates;
     }
 

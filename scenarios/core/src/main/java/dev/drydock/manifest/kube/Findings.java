@@ -1,17 +1,13 @@
 package dev.drydock.manifest.kube;
 
-import java.util.Collection;
 import dev.drydock.manifest.FileFindings;
 import dev.drydock.manifest.Finding;
-import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.TextPosition;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Collects findings about manifests, with those of each object. */

@@ -79,13 +79,6 @@ public final class KubernetesManifests {
         return Definitions.of(manifests.workloads);
     }
 
-    /** Returns the pod template of each Job as it is written, by name. */
-    public static Map<String, String> jobTemplates(List<ScenarioText> files) {
-        Documents documents = new Documents(new Findings(false), manifest -> {});
-        files.stream().filter(file -> file.text().contains("Job")).forEach(documents::read);
-        return documents.jobTemplates();
-    }
-
     private Imported readAll(List<ScenarioText> files) {
         files.forEach(this::readFirst);
         Documents documents = new Documents(findings, this::read);
@@ -104,7 +97,9 @@ public final class KubernetesManifests {
                 workloads.all(),
                 List.copyOf(machines.values()),
                 attachments.routes(),
-                findings.sorted());
+                findings.sorted(),
+                workloads.originalNames(),
+                documents.jobTemplates());
     }
 
     /** Reads the objects that apply to pods even if they are defined further below or in another file. */

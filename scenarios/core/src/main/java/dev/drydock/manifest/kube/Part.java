@@ -1,9 +1,8 @@
 package dev.drydock.manifest.kube;
 
-import dev.drydock.manifest.ValueInFile;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Omission;
-import dev.drydock.scenario.text.Nearest;
+import dev.drydock.manifest.ValueInFile;
 import dev.drydock.scenario.text.TextPosition;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -29,6 +30,7 @@ final class Workloads {
 
     private final Map<String, Running> all = new LinkedHashMap<>();
     private final Set<String> names = new HashSet<>();
+    private final SortedMap<String, String> originalNames = new TreeMap<>();
     /** Workloads by namespace and by each label of their pods, in their order. */
     private final Map<List<String>, List<Running>> byLabel = new HashMap<>();
 
@@ -71,6 +73,7 @@ final class Workloads {
                                 List.of(manifest.namespace(), key, value), label -> new ArrayList<>())
                         .add(running));
         if (!name.equals(workload.name())) {
+            originalNames.put(name, workload.name());
             manifest.root()
                     .warn("the name '" + workload.name() + "' is already taken: this workload is called '" + name
                             + "'");
@@ -90,6 +93,11 @@ final class Workloads {
                         workload.dependsOn(),
                         workload.swarm(),
                         workload.kube());
+    }
+
+    /** Returns the name in the manifest for each workload that was given another. */
+    SortedMap<String, String> originalNames() {
+        return originalNames;
     }
 
     void each(BiConsumer<Manifest, WorkloadSpec> to) {

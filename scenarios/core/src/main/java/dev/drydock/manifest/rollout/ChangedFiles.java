@@ -136,7 +136,7 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
                 .toList();
         List<String> warnings =
                 new ArrayList<>(Omissions.about().in(inactive(Consequences.of(was, is, target), consequences)));
-        warnings.addAll(Omissions.about().in(Manifests.changedJobs(before, after)));
+        warnings.addAll(Omissions.about().in(changedJobs(old, now)));
         List<String> updated = consequences.stream()
                 .filter(each -> each.effect() == DeployEffect.REPLACED)
                 .map(Consequence::workload)
@@ -184,6 +184,19 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
         Map<String, WorkloadSpec> all = new HashMap<>();
         imported.workloads().forEach(each -> all.put(each.name(), each));
         return all;
+    }
+
+    /** Finds Jobs whose pod template changes, which {@code kubectl apply} refuses as long as they exist. */
+    private static List<Omission> changedJobs(Imported before, Imported after) {
+        return after.jobTemplates().entrySet().stream()
+                .filter(job -> !before.jobTemplates()
+                        .getOrDefault(job.getKey(), job.getValue())
+                        .equals(job.getValue()))
+                .map(job -> new Omission(
+                        "the change of the Job '" + job.getKey() + "'",
+                        "fail as immutable unless the old Job is gone",
+                        Concern.PODS))
+                .toList();
     }
 
     /** Finds changed Compose services that are not shown because their profile is not active. */

@@ -1,8 +1,8 @@
 package dev.drydock.scenario.text;
 
-import java.util.function.Supplier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * Finds the files that a scenario names, directly or through other files. Names are absolute, or relative to the

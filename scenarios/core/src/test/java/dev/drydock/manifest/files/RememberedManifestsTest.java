@@ -2,10 +2,10 @@ package dev.drydock.manifest.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.scenario.text.RememberingFiles;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Target;
+import dev.drydock.scenario.text.RememberingFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
