@@ -109,12 +109,8 @@ final class Ignored {
     }
 
     private boolean hasNamedVolume(Tree mounts) {
-        return new Part(findings, mounts.spot(), "", Optional.of(mounts))
-                .elements().stream()
-                        .anyMatch(mount -> mount.text()
-                                .map(text -> text.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]+:.*"))
-                                .orElseGet(() -> mount.at("type").word().equals(Optional.of("volume"))
-                                        && mount.at("source").word().isPresent()));
+        return !NamedVolume.among(new Part(findings, mounts.spot(), "", Optional.of(mounts)))
+                .isEmpty();
     }
 
     /** The active service that a path belongs to, whose name may contain dots; empty if it is not active. */

@@ -128,17 +128,8 @@ final class ProjectReader {
                 source.word().ifPresent(name -> defined(root, section, name, source));
             }
         }
-        for (Part mount : service.at("volumes").elements()) {
-            if (mount.text().isPresent()) {
-                String[] parts = mount.text().orElse("").split(":", -1);
-                if (parts.length > 1 && parts[0].matches("[a-zA-Z0-9][a-zA-Z0-9_.-]+")) {
-                    defined(root, "volumes", parts[0], mount);
-                }
-            } else if (mount.at("type").word().orElse("").equals("volume")) {
-                Part source = mount.at("source");
-                source.word().ifPresent(name -> defined(root, "volumes", name, source));
-            }
-        }
+        NamedVolume.among(service.at("volumes"))
+                .forEach(volume -> defined(root, "volumes", volume.name(), volume.at()));
         service.at("models").names().forEach((name, at) -> defined(root, "models", name, at));
     }
 
