@@ -3,6 +3,7 @@ package dev.drydock.bench.balance;
 import dev.drydock.protocol.balance.Context;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.protocol.balance.Request;
+import dev.drydock.protocol.hash.SplitMix;
 import dev.drydock.sim.random.RandomStream;
 
 /** Requests with random keys and sizes, and servers that each hold 0 to 19 requests of one millisecond. */
@@ -24,7 +25,7 @@ final class Loads implements Context, Request {
     /** Moves on to the next request, one microsecond later. */
     void next() {
         now += 1000;
-        key += 0x9e3779b97f4a7c15L;
+        key += SplitMix.GOLDEN_GAMMA;
     }
 
     @Override

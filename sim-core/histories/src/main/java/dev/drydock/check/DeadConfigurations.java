@@ -1,5 +1,6 @@
 package dev.drydock.check;
 
+import dev.drydock.protocol.hash.SplitMix;
 import java.util.Arrays;
 
 /**
@@ -105,7 +106,7 @@ final class DeadConfigurations {
     private long hash() {
         long hash = length;
         for (int i = 0; i < length - setLength; i++) {
-            hash = (hash ^ scratch[i]) * 0x9E3779B97F4A7C15L;
+            hash = (hash ^ scratch[i]) * SplitMix.GOLDEN_GAMMA;
             hash ^= hash >>> 29;
         }
         return hash;

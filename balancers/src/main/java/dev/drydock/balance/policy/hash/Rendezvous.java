@@ -7,6 +7,7 @@ import dev.drydock.protocol.balance.Context;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Request;
 import dev.drydock.protocol.balance.Servers;
+import dev.drydock.protocol.hash.SplitMix;
 import java.util.function.IntPredicate;
 import org.apache.commons.math3.util.FastMath;
 
@@ -63,7 +64,7 @@ public final class Rendezvous implements Policy {
 
     /** Returns a hash that is uniform in (0, 1). */
     static double hash(long key, long name) {
-        return ((Hashes.mix(key ^ name) >>> 12) + 0.5) * 0x1p-52;
+        return ((SplitMix.mix(key ^ name) >>> 12) + 0.5) * 0x1p-52;
     }
 
     static double score(double hash, double weight) {

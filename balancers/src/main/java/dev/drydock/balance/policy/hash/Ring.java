@@ -1,6 +1,7 @@
 package dev.drydock.balance.policy.hash;
 
 import dev.drydock.protocol.balance.Servers;
+import dev.drydock.protocol.hash.SplitMix;
 import java.util.Arrays;
 
 /**
@@ -99,7 +100,7 @@ final class Ring {
     }
 
     private static long point(long name, int node) {
-        return Hashes.mix(name + node * 0x9E37_79B9_7F4A_7C15L) >>> 1;
+        return SplitMix.mix(name + node * SplitMix.GOLDEN_GAMMA) >>> 1;
     }
 
     /** Returns the number of points. */

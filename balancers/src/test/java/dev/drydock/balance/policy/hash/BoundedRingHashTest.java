@@ -10,6 +10,7 @@ import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.Servers.Server;
+import dev.drydock.protocol.hash.SplitMix;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
@@ -45,7 +46,7 @@ class BoundedRingHashTest {
                 int avoid =
                         draws.nextInt(4) > 0 || servers.count() == 1 ? -1 : servers.at(draws.nextInt(servers.count()));
                 int picked =
-                        harness.key(Hashes.mix(draws.nextInt(3))).avoid(avoid).pick(policy);
+                        harness.key(SplitMix.mix(draws.nextInt(3))).avoid(avoid).pick(policy);
                 assertThat(picked).isNotEqualTo(avoid);
                 assertThat(load(running, picked) + 1)
                         .isLessThanOrEqualTo(bound(servers, picked, avoid, running, factor));
@@ -76,7 +77,7 @@ class BoundedRingHashTest {
         plain.servers(Servers.alike(10), 0);
         PickHarness harness = new PickHarness(1);
         for (int key = 0; key < 1_000; key++) {
-            harness.key(Hashes.mix(key));
+            harness.key(SplitMix.mix(key));
             assertThat(harness.pick(bounded)).isEqualTo(harness.pick(plain));
         }
     }

@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.placement;
 
+import dev.drydock.protocol.hash.SplitMix;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -55,7 +56,7 @@ final class GroupCounts {
     /** Returns the slot of the pair, or the free slot where it belongs. */
     private int slot(long pair) {
         int mask = pairs.length - 1;
-        long mixed = pair * 0x9e3779b97f4a7c15L;
+        long mixed = pair * SplitMix.GOLDEN_GAMMA;
         int slot = (int) (mixed >>> 32) & mask;
         while (pairs[slot] != pair && pairs[slot] != NONE) {
             slot = (slot + 1) & mask;

@@ -1,23 +1,18 @@
 package dev.drydock.sim.random;
 
 import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.protocol.hash.SplitMix;
 
 /**
  * A stream of random numbers: xoroshiro128++ (Blackman and Vigna, "Scrambled Linear Pseudorandom Number Generators",
  * 2021), seeded by SplitMix64. Integer arithmetic only, so it is the same on every machine.
  */
 public final class RandomStream implements Randomness {
-    private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
-
     private long s0;
     private long s1;
 
     public RandomStream(long seed) {
-        s0 = mix(seed + GOLDEN_GAMMA);
-        s1 = mix(seed + 2 * GOLDEN_GAMMA);
-        if ((s0 | s1) == 0) {
-            s0 = GOLDEN_GAMMA;
-        }
+        reset(seed);
     }
 
     /** Creates a stream in this state of xoroshiro128++; not both words may be 0. */
@@ -28,10 +23,10 @@ public final class RandomStream implements Randomness {
 
     /** Resets the stream to the start of the stream with this seed. */
     public void reset(long seed) {
-        s0 = mix(seed + GOLDEN_GAMMA);
-        s1 = mix(seed + 2 * GOLDEN_GAMMA);
+        s0 = mix(seed + SplitMix.GOLDEN_GAMMA);
+        s1 = mix(seed + 2 * SplitMix.GOLDEN_GAMMA);
         if ((s0 | s1) == 0) {
-            s0 = GOLDEN_GAMMA;
+            s0 = SplitMix.GOLDEN_GAMMA;
         }
     }
 
@@ -46,9 +41,7 @@ public final class RandomStream implements Randomness {
      * 2014).
      */
     public static long mix(long z) {
-        z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
-        return z ^ (z >>> 31);
+        return SplitMix.mix(z);
     }
 
     /** Returns the number of which this is the {@link #mix}. */

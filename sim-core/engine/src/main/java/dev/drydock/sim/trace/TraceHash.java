@@ -1,5 +1,6 @@
 package dev.drydock.sim.trace;
 
+import dev.drydock.protocol.hash.SplitMix;
 import java.util.Locale;
 
 /**
@@ -8,13 +9,11 @@ import java.util.Locale;
  * 2014).
  */
 public final class TraceHash {
-    private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
-
-    private long hash = GOLDEN_GAMMA;
+    private long hash = SplitMix.GOLDEN_GAMMA;
 
     /** Adds a word to the hash. */
     public void fold(long word) {
-        hash = Long.rotateLeft((hash ^ word) * 0xbf58476d1ce4e5b9L, 31) + GOLDEN_GAMMA;
+        hash = Long.rotateLeft((hash ^ word) * SplitMix.FIRST_MULTIPLIER, 31) + SplitMix.GOLDEN_GAMMA;
     }
 
     /** Adds a text to the hash. */
@@ -29,10 +28,7 @@ public final class TraceHash {
 
     /** Returns the hash of everything added so far. */
     public long value() {
-        long z = hash;
-        z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
-        return z ^ (z >>> 31);
+        return SplitMix.mix(hash);
     }
 
     /** Returns the hash as 16 hexadecimal digits. */

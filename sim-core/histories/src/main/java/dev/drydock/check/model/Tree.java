@@ -1,5 +1,6 @@
 package dev.drydock.check.model;
 
+import dev.drydock.protocol.hash.SplitMix;
 import dev.drydock.record.Call;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class Tree {
     }
 
     private static long mixed(long number) {
-        long bits = (number + 1) * 0x9E3779B97F4A7C15L;
+        long bits = (number + 1) * SplitMix.GOLDEN_GAMMA;
         bits = (bits ^ (bits >>> 32)) * 0xD6E8FEB86659FD93L;
         return bits ^ (bits >>> 32);
     }

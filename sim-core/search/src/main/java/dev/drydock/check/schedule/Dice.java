@@ -1,9 +1,9 @@
 package dev.drydock.check.schedule;
 
+import dev.drydock.protocol.hash.SplitMix;
+
 /** Random numbers from a seed, equal on every machine: SplitMix64 (Steele, Lea and Flood, 2014). */
 public final class Dice {
-    private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
-
     private long state;
 
     /** Starts a sequence; equal seeds give equal sequences. */
@@ -30,10 +30,7 @@ public final class Dice {
     }
 
     private long next() {
-        state += GOLDEN_GAMMA;
-        long z = state;
-        z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
-        return z ^ (z >>> 31);
+        state += SplitMix.GOLDEN_GAMMA;
+        return SplitMix.mix(state);
     }
 }

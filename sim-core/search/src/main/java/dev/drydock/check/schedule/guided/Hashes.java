@@ -1,13 +1,15 @@
 package dev.drydock.check.schedule.guided;
 
+import dev.drydock.protocol.hash.SplitMix;
+
 /** Hashes that are equal on every machine and in every run. */
 final class Hashes {
     private Hashes() {}
 
     /** Returns the hash of a sequence with one more value. */
     static long with(long hash, long value) {
-        long mixed = (hash + 0x9e3779b97f4a7c15L) * 0xbf58476d1ce4e5b9L + value;
-        mixed = (mixed ^ (mixed >>> 29)) * 0x94d049bb133111ebL;
+        long mixed = (hash + SplitMix.GOLDEN_GAMMA) * SplitMix.FIRST_MULTIPLIER + value;
+        mixed = (mixed ^ (mixed >>> 29)) * SplitMix.SECOND_MULTIPLIER;
         return mixed ^ (mixed >>> 32);
     }
 

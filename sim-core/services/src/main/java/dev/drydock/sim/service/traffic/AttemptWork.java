@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.traffic;
 
+import dev.drydock.protocol.hash.SplitMix;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 
@@ -8,8 +9,6 @@ import dev.drydock.sim.random.RandomStream;
  * attempt, so that it is the same whenever and wherever a policy sends the attempt (common random numbers).
  */
 public final class AttemptWork {
-    private static final long STEP = 0x9e3779b97f4a7c15L;
-
     private final Distribution work;
     private final RandomStream draws = new RandomStream(0);
 
@@ -24,7 +23,7 @@ public final class AttemptWork {
      * @param attempt its number, from 0; the first has the request's own seed
      */
     public static long seed(long request, int attempt) {
-        return attempt == 0 ? request : RandomStream.mix(~request + attempt * STEP);
+        return attempt == 0 ? request : SplitMix.mix(~request + attempt * SplitMix.GOLDEN_GAMMA);
     }
 
     /** Returns the work of an attempt after the first, in nanoseconds of a core of speed 1. */

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.traffic;
 
+import dev.drydock.protocol.hash.SplitMix;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.Assignment;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -27,7 +28,7 @@ public final class BalancerChoice {
             case RANDOM -> random.nextInt(count);
             case ROUND_ROBIN -> (int) (turns++ % count);
             // Uses other bits than policies that hash the key.
-            case BY_KEY -> (int) Math.unsignedMultiplyHigh(key * 0x9e3779b97f4a7c15L, count);
+            case BY_KEY -> (int) Math.unsignedMultiplyHigh(key * SplitMix.GOLDEN_GAMMA, count);
         };
     }
 }

@@ -1,11 +1,9 @@
 package dev.drydock.sim.service.traffic;
 
-import dev.drydock.sim.random.RandomStream;
+import dev.drydock.protocol.hash.SplitMix;
 
 /** The random properties of a request to a service. One object is reused for all requests. */
 public final class RequestDraw {
-    private static final long STEP = 0x9e3779b97f4a7c15L;
-
     /** Work in nanoseconds of a core of speed 1. */
     public long work;
     /** Hash of its key. */
@@ -17,11 +15,11 @@ public final class RequestDraw {
 
     /** Returns the seed of a part, numbered from 0, of the request or part with this seed. */
     public static long part(long seed, int number) {
-        return RandomStream.mix(seed + (number + 1) * STEP);
+        return SplitMix.mix(seed + (number + 1) * SplitMix.GOLDEN_GAMMA);
     }
 
     /** Returns the key of a part: the first has the key of the whole, the others have their own. */
     public static long keyOfPart(long key, int number) {
-        return number == 0 ? key : RandomStream.mix(key + number * STEP);
+        return number == 0 ? key : SplitMix.mix(key + number * SplitMix.GOLDEN_GAMMA);
     }
 }
