@@ -5,13 +5,18 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.files.RunFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 
 /**
  * The record of a run with what its folder says about single trials.
@@ -33,13 +38,15 @@ record StoredResults(RunRecord record, List<VariantTrials> variants, boolean has
     private static Optional<List<VariantTrials>> fromTable(RunRecord record, Path table) {
         List<VariantTrials> variants =
                 record.variants().stream().map(VariantTrials::new).toList();
-        try (BufferedReader in = Files.newBufferedReader(table)) {
-            List<String> headings = CsvRows.next(in);
+        try (BufferedReader in = Files.newBufferedReader(table);
+                CSVParser parser = CSVFormat.RFC4180.parse(in)) {
+            Iterator<CSVRecord> rows = parser.iterator();
+            List<String> headings = rows.hasNext() ? rows.next().toList() : List.of();
             // A swept key may have the name of a later column.
             Map<String, Integer> columns = new TreeMap<>();
             headings.forEach(heading -> columns.put(heading, headings.lastIndexOf(heading)));
-            for (List<String> row = CsvRows.next(in); !row.isEmpty(); row = CsvRows.next(in)) {
-                List<String> cells = row;
+            while (rows.hasNext()) {
+                List<String> cells = rows.next().toList();
                 UnaryOperator<String> cell = name -> cells.get(columns.getOrDefault(name, -1));
                 String notHeld = cell.apply("notHeld");
                 variants.get(Integer.parseInt(cells.getFirst()) - 1)
@@ -51,7 +58,7 @@ record StoredResults(RunRecord record, List<VariantTrials> variants, boolean has
                                         notHeld.isEmpty() ? List.of() : List.of(notHeld.split("; ", -1))),
                                 measure -> !cell.apply(measure).isEmpty());
             }
-        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException missingOrEdited) {
+        } catch (IOException | UncheckedIOException | IllegalArgumentException | IndexOutOfBoundsException missingOrEdited) {
             return Optional.empty();
         }
         return Optional.of(variants).filter(all -> all.stream().allMatch(VariantTrials::fitsRecord));
