@@ -2,6 +2,7 @@ package dev.drydock.trial;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureRange;
 import dev.drydock.sim.measure.Part;
 import java.util.Map;
 import java.util.Optional;
@@ -37,11 +38,8 @@ final class DeclaredValues {
             throw new InputException(
                     who + " may set only the measures that its provider declares in measures(), not " + name);
         }
-        Measure.Unit unit = declared.get().unit();
-        if (value == null || !(value >= 0 && value <= unit.most() && Double.isFinite(value))) {
-            throw new InputException("the measure " + name + " must be "
-                    + (unit == Measure.Unit.SHARE ? "from 0 to 1" : "finite and at least 0") + ", but " + who
-                    + " set it to " + value + "; leave it out if there is nothing to measure");
-        }
+        MeasureRange.violation(name, declared.get().unit(), value == null ? Double.NaN : value).ifPresent(rule -> {
+            throw new InputException(rule + ", but " + who + " set it to " + value + "; leave it out if there is nothing to measure");
+        });
     }
 }

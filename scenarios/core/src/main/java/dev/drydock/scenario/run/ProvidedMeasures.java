@@ -3,6 +3,7 @@ package dev.drydock.scenario.run;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureProvider;
+import dev.drydock.record.MeasureRange;
 import dev.drydock.record.MeasuredTrial;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecordBuilder;
@@ -28,12 +29,10 @@ final class ProvidedMeasures {
         for (MeasureProvider provider : providers) {
             Measure measure = provider.measure();
             provider.value(trial).ifPresent(value -> {
-                if (!(value >= 0 && value <= measure.unit().most() && Double.isFinite(value))) {
-                    throw new InputException("the measure " + measure.name() + " must be "
-                            + (measure.unit() == Measure.Unit.SHARE ? "from 0 to 1" : "finite and at least 0")
-                            + ", but " + provider.getClass().getName() + " returned " + value
+                MeasureRange.violation(measure.name(), measure.unit(), value).ifPresent(rule -> {
+                    throw new InputException(rule + ", but " + provider.getClass().getName() + " returned " + value
                             + "; return no value if there is nothing to measure");
-                }
+                });
                 values.put(measure.name(), value);
             });
         }
