@@ -6,6 +6,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
@@ -63,9 +64,7 @@ public final class Answer {
         }
         String answer = beside.flatMap(comparison -> LiveAnswer.of(run, comparison))
                 .map(text -> followed(withLosses(run, run.variants(), text), Caveats.overload(run).stream()))
-                .or(() -> RankingAnswer.of(run)
-                        .or(() -> RankingAnswer.none(run))
-                        .map(text -> withLosses(run, RankingAnswer.unranked(run), text)))
+                .or(() -> ranking(run))
                 .or(() -> LivenessAnswer.of(run).map(text -> followed(text, Caveats.clientTimeout(run).stream())))
                 .orElseGet(() -> findings(run));
         boolean ofOutages = run.comparing() == null
@@ -84,6 +83,13 @@ public final class Answer {
                         Caveats.notChecked(run).stream())
                 .flatMap(each -> each);
         return Optional.of(followed(answer, caveats)).filter(text -> !text.isEmpty());
+    }
+
+    private static Optional<String> ranking(RunRecord run) {
+        List<Contest> contests = Contest.of(run);
+        return RankingAnswer.of(run, contests)
+                .or(() -> RankingAnswer.none(run))
+                .map(text -> withLosses(run, RankingAnswer.unranked(contests), text));
     }
 
     private static List<Measure> stated(RunRecord run) {

@@ -24,9 +24,12 @@ import java.util.stream.Stream;
 public final class RankingAnswer {
     private RankingAnswer() {}
 
-    /** Names the best variant of each comparison, and the comparisons without a ranking; empty if the run ranks nothing. */
-    public static Optional<String> of(RunRecord run) {
-        List<Contest> all = Contest.of(run);
+    /**
+     * Names the best variant of each comparison, and the comparisons without a ranking; empty if the run ranks nothing.
+     *
+     * @param all the comparisons of the run
+     */
+    public static Optional<String> of(RunRecord run, List<Contest> all) {
         List<Contest> ranked =
                 all.stream().filter(contest -> contest.comparison().isPresent()).toList();
         List<Contest> unranked =
@@ -40,8 +43,8 @@ public final class RankingAnswer {
     }
 
     /** Returns the variants that are in no ranking, and whose losses the answer therefore does not name. */
-    public static List<VariantRecord> unranked(RunRecord run) {
-        return Contest.of(run).stream()
+    public static List<VariantRecord> unranked(List<Contest> all) {
+        return all.stream()
                 .flatMap(contest -> contest.comparison()
                         .map(comparison -> comparison.leftOut().stream().map(contest.records()::get))
                         .orElseGet(contest.records()::stream))

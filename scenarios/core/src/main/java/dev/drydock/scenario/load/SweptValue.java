@@ -135,9 +135,9 @@ record SweptValue(Map<String, String> labels, List<Setting> settings) {
         Map<String, String> labels = new TreeMap<>(name);
         List<Setting> settings = new ArrayList<>();
         for (String key : keys) {
-            YamlValue value = point.under(key).orElseThrow();
-            labels.put(key, value.inline());
-            settings.add(value.settingOf(key));
+            Setting setting = point.under(key).orElseThrow().settingOf(key);
+            labels.put(key, setting.yaml());
+            settings.add(setting);
         }
         return new SweptValue(labels, settings);
     }

@@ -13,6 +13,7 @@ import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
@@ -32,6 +33,10 @@ final class ComparisonSetup {
     private final ScenarioText text;
     private final Protocols protocols;
     private final List<Setting> settings;
+
+    /** The file with the user's settings, without those that the comparison adds. */
+    private final Document document;
+
     private final List<String> references = new ArrayList<>();
     private Loaded loaded;
     private String key;
@@ -47,11 +52,12 @@ final class ComparisonSetup {
         this.text = run.text();
         this.protocols = run.protocols();
         this.settings = new ArrayList<>(run.settings());
+        this.document = text.document(settings);
         this.loaded = run.loaded();
         if (keys().contains(VariantNames.POINT)) {
             ofPoints.add(VariantNames.POINT);
         }
-        ofPoints.addAll(SweepForm.keysOfPoints(text.document(settings)));
+        ofPoints.addAll(SweepForm.keysOfPoints(document));
         this.measure = choices.measure() == null
                 ? null
                 : new EntryMeasures(loaded.scenario().services(), protocols.measures())
@@ -265,8 +271,7 @@ final class ComparisonSetup {
     }
 
     private boolean isInSweep() {
-        return text.document(settings)
-                .root()
+        return document.root()
                 .under("sweep")
                 .filter(sweep -> sweep.entries().containsKey(key))
                 .isPresent();
@@ -274,8 +279,7 @@ final class ComparisonSetup {
 
     /** Policies as written in the file and the settings. */
     private List<String> written(String service) {
-        YamlValue policy = text.document(settings)
-                .root()
+        YamlValue policy = document.root()
                 .under("services")
                 .flatMap(all -> all.under(service))
                 .flatMap(one -> one.under("balancer"))

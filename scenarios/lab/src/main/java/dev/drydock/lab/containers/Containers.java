@@ -111,7 +111,7 @@ public final class Containers {
      *  "placements": [{"policy": "swarm", "placed": 2, "pending": 1, "machines": 3, "used": 2, "cpu": 0.5, "memory": 0.25,
      *                  "containers": [{"workload": "web", "replica": 1, "machine": "m1"},
      *                                 {"workload": "web", "replica": 2, "machine": null}], ...}],
-     *  "text": "what the command prints", "html": "the same for the page, without the notes"}
+     *  "html": "what the command prints, for the page and without the notes"}
      * }</pre>
      *
      * {@code drydock schema place} describes all keys of a placement; those of {@code --explain} and {@code --blast} are
@@ -124,7 +124,6 @@ public final class Containers {
             Placements placements = Placements.of(input, asked, protocols);
             Map<String, Object> answer = JsonTree.of(placements.json());
             answer.put("notes", placements.notes().stream().map(Choices::named).toList());
-            answer.put("text", placements.text(TextStyle.PLAIN.width(), false));
             answer.put("html", new BlockHtml().of(placements.blocks(List.of())).render());
             return answer;
         });
