@@ -7,6 +7,7 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         if (!open.isEmpty()) {
             MoreTrials more = MoreTrials.toDecide(keys, comparison);
             int trials = comparison.variants().getFirst().measuredTrials();
-            sentences.add((trials == 1 ? "One trial is" : trials + " trials are") + " too few to judge " + list(open)
+            sentences.add((trials == 1 ? "One trial is" : trials + " trials are") + " too few to judge " + Words.listed(open, "and")
                     + "; " + more.live()
                     + (more.enough() ? " should be enough" : " will decide more, though perhaps not all")
                     + ", in about " + more.minutes(live) + " min:");
@@ -87,7 +88,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
     }
 
     private static Optional<String> phrases(List<KeyMeasure> keys, Status status) {
-        return Optional.of(named(keys, status)).filter(some -> !some.isEmpty()).map(ModelVerdict::list);
+        return Optional.of(named(keys, status)).filter(some -> !some.isEmpty()).map(some -> Words.listed(some, "and"));
     }
 
     private static List<String> named(List<KeyMeasure> keys, Status status) {
@@ -95,11 +96,5 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
                 .filter(key -> key.status() == status)
                 .map(key -> "the " + key.phrase())
                 .toList();
-    }
-
-    private static String list(List<String> parts) {
-        return parts.size() == 1
-                ? parts.getFirst()
-                : String.join(", ", parts.subList(0, parts.size() - 1)) + " and " + parts.getLast();
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.manifest;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.text.Visible;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -104,9 +105,11 @@ public final class Omissions {
                         .toList();
     }
 
+    /** Lists names as in a sentence; of a long list only the first, and how many more there are. */
     private static String listed(List<String> names) {
-        int shown = names.size() > MOST_NAMES + 1 ? MOST_NAMES : names.size() - 1;
-        String last = shown == names.size() - 1 ? names.getLast() : (names.size() - shown) + " more";
-        return shown == 0 ? last : String.join(", ", names.subList(0, shown)) + " and " + last;
+        if (names.size() <= MOST_NAMES + 1) {
+            return Words.listed(names, "and");
+        }
+        return String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
     }
 }

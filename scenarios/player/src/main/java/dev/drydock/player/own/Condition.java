@@ -1,5 +1,6 @@
 package dev.drydock.player.own;
 
+import dev.drydock.report.wording.Words;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -24,8 +25,8 @@ record Condition(String claim, String denial, BooleanSupplier test, Supplier<Str
     /** Returns the condition that all of these hold. */
     static Condition all(List<Condition> parts) {
         return new Condition(
-                joined(parts.stream().map(Condition::claim).toList(), " and "),
-                joined(parts.stream().map(Condition::denial).toList(), " or "),
+                Words.listed(parts.stream().map(Condition::claim).toList(), "and"),
+                Words.listed(parts.stream().map(Condition::denial).toList(), "or"),
                 () -> !anyIs(false, parts),
                 () -> parts.stream()
                         .filter(part -> !part.holds())
@@ -43,11 +44,5 @@ record Condition(String claim, String denial, BooleanSupplier test, Supplier<Str
             }
         }
         return false;
-    }
-
-    private static String joined(List<String> parts, String last) {
-        return parts.size() == 1
-                ? parts.getFirst()
-                : String.join(", ", parts.subList(0, parts.size() - 1)) + last + parts.getLast();
     }
 }
