@@ -1,0 +1,41 @@
+package dev.drydock.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.cli.terminal.Exit;
+import dev.drydock.scenario.Protocols;
+import org.junit.jupiter.api.Test;
+
+/** An unexpected exception is blamed on a plug-in only if it passed through one. */
+class ProblemTest {
+    private static StackTraceElement frame(String loader, String type, int line) {
+        return new StackTraceElement(loader, null, null, "org.example." + type, "pick", type + ".java", line);
+    }
+
+    private static RuntimeException thrown(Throwable cause, StackTraceElement... frames) {
+        RuntimeException thrown = new RuntimeException("no luck", cause);
+        thrown.setStackTrace(frames);
+        return thrown;
+    }
+
+    @Test
+    void namesTheInnermostLineOfAPlugIn() {
+        Throwable cause = thrown(
+                null,
+                frame("app", "Library", 1),
+                frame(Protocols.PLUG_INS, "Inner", 12),
+                frame(Protocols.PLUG_INS, "Outer", 34));
+
+        Problem problem = Problem.of(thrown(cause, frame(Protocols.PLUG_INS, "Wrapper", 56)));
+
+        assertThat(problem.exitStatus()).isEqualTo(Exit.FAULT);
+        assertThat(problem.text()).startsWith("error in a plug-in, at org.example.Inner.pick (Inner.java:12): ");
+    }
+
+    @Test
+    void namesNoLineWithoutAPlugIn() {
+        assertThat(Problem.of(thrown(null, frame("app", "Library", 1))).text())
+                .startsWith("internal error")
+                .doesNotContain("Library.java");
+    }
+}
