@@ -38,8 +38,10 @@ final class DeclaredValues {
             throw new InputException(
                     who + " may set only the measures that its provider declares in measures(), not " + name);
         }
-        MeasureRange.violation(name, declared.get().unit(), value == null ? Double.NaN : value).ifPresent(rule -> {
-            throw new InputException(rule + ", but " + who + " set it to " + value + "; leave it out if there is nothing to measure");
-        });
+        MeasureRange.violation(name, declared.get().unit(), value == null ? Double.NaN : value)
+                .ifPresent(rule -> {
+                    throw new InputException(rule + ", but " + who + " set it to " + value
+                            + "; leave it out if there is nothing to measure");
+                });
     }
 }

@@ -55,7 +55,8 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         if (!open.isEmpty()) {
             MoreTrials more = MoreTrials.toDecide(keys, comparison);
             int trials = comparison.variants().getFirst().measuredTrials();
-            sentences.add((trials == 1 ? "One trial is" : trials + " trials are") + " too few to judge " + Words.listed(open, "and")
+            sentences.add((trials == 1 ? "One trial is" : trials + " trials are") + " too few to judge "
+                    + Words.listed(open, "and")
                     + "; " + more.live()
                     + (more.enough() ? " should be enough" : " will decide more, though perhaps not all")
                     + ", in about " + more.minutes(live) + " min:");

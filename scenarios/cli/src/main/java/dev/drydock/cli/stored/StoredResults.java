@@ -58,7 +58,10 @@ record StoredResults(RunRecord record, List<VariantTrials> variants, boolean has
                                         notHeld.isEmpty() ? List.of() : List.of(notHeld.split("; ", -1))),
                                 measure -> !cell.apply(measure).isEmpty());
             }
-        } catch (IOException | UncheckedIOException | IllegalArgumentException | IndexOutOfBoundsException missingOrEdited) {
+        } catch (IOException
+                | UncheckedIOException
+                | IllegalArgumentException
+                | IndexOutOfBoundsException missingOrEdited) {
             return Optional.empty();
         }
         return Optional.of(variants).filter(all -> all.stream().allMatch(VariantTrials::fitsRecord));

@@ -1,6 +1,6 @@
 package dev.drydock.scenario.remark;
 
-import dev.drydock.record.Evidence;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
@@ -102,7 +102,7 @@ final class QueueScaling {
         }
         int partitions =
                 brokers.stream().mapToInt(BrokerSpec::allPartitions).max().orElseThrow();
-        String all = new Evidence(partitions, "partition").words();
+        String all = CountText.grouped(partitions, "partition");
         boolean alone =
                 autoscaler.targets().isEmpty() && autoscaler.queueTargets().size() == 1;
         if (target.count() == QueueTarget.Count.LAG && autoscaler.max() <= partitions) {

@@ -30,8 +30,9 @@ final class ProvidedMeasures {
             Measure measure = provider.measure();
             provider.value(trial).ifPresent(value -> {
                 MeasureRange.violation(measure.name(), measure.unit(), value).ifPresent(rule -> {
-                    throw new InputException(rule + ", but " + provider.getClass().getName() + " returned " + value
-                            + "; return no value if there is nothing to measure");
+                    throw new InputException(
+                            rule + ", but " + provider.getClass().getName() + " returned " + value
+                                    + "; return no value if there is nothing to measure");
                 });
                 values.put(measure.name(), value);
             });

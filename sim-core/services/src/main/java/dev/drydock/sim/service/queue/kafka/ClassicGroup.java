@@ -1,7 +1,7 @@
 package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.engine.Timer;
-import dev.drydock.record.Evidence;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.service.queue.kafka.Member.Stage;
 import java.util.List;
 
@@ -148,7 +148,7 @@ final class ClassicGroup extends Group {
             member.stage = Stage.PREPARED;
         } else if (member.equals(leader)) {
             if (simulation.now() > 0) {
-                kafka.parts.remark("the rebalance ends with " + new Evidence(members.size(), "member").words());
+                kafka.parts.remark("the rebalance ends with " + CountText.grouped(members.size(), "member"));
             }
             member.stage = Stage.GRANTED;
             answerSyncing(Stage.GRANTED);

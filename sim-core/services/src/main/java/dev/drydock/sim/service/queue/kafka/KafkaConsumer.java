@@ -2,7 +2,7 @@ package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.protocol.balance.Ended;
-import dev.drydock.record.Evidence;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Outcome;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.Consumer;
@@ -177,7 +177,7 @@ final class KafkaConsumer extends Consumer {
                     message,
                     Ended.FAILED,
                     current.number,
-                    "its consumer gave up after " + new Evidence(current.failures, "attempt").words());
+                    "its consumer gave up after " + CountText.grouped(current.failures, "attempt"));
             member.advance(current);
         } else {
             ledger.returned(message, server().number(), "its consumer tries it again");

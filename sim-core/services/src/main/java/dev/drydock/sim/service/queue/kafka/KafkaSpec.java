@@ -3,7 +3,7 @@ package dev.drydock.sim.service.queue.kafka;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
-import dev.drydock.record.Evidence;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
@@ -210,7 +210,7 @@ public record KafkaSpec(
     @Override
     public String description() {
         return system() + ", " + (topics == 1 ? "" : topics + " topics of ")
-                + new Evidence(partitions, "partition").words();
+                + CountText.grouped(partitions, "partition");
     }
 
     @Override
