@@ -20,8 +20,6 @@ import java.util.zip.ZipFile;
 
 /** Checks before any measurement that the patterns match a benchmark, and suggests similar names if not. */
 final class BenchPatterns {
-    private static final String LIST = "META-INF/BenchmarkList";
-
     /** A line of JMH's benchmark list: class, generated class and method, each after its length. */
     private static final Pattern LINE = Pattern.compile("JMH S \\d+ (\\S+) S \\d+ \\S+ S \\d+ (\\S+) .*");
 
@@ -89,11 +87,11 @@ final class BenchPatterns {
 
     private static String text(Path jarOrFolder) throws IOException {
         if (Files.isDirectory(jarOrFolder)) {
-            Path list = jarOrFolder.resolve(LIST);
+            Path list = jarOrFolder.resolve(Build.BENCHMARK_LIST);
             return Files.exists(list) ? Files.readString(list) : "";
         }
         try (ZipFile jar = new ZipFile(jarOrFolder.toFile())) {
-            ZipEntry list = jar.getEntry(LIST);
+            ZipEntry list = jar.getEntry(Build.BENCHMARK_LIST);
             return list == null ? "" : new String(jar.getInputStream(list).readAllBytes(), StandardCharsets.UTF_8);
         }
     }
