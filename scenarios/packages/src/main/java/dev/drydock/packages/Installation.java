@@ -1,7 +1,7 @@
 package dev.drydock.packages;
 
 import dev.drydock.cli.Drydock;
-import dev.drydock.cli.terminal.Commit;
+import dev.drydock.scenario.run.Commit;
 import dev.drydock.live.fleet.image.ContentDigest;
 import java.io.IOException;
 import java.io.PrintWriter;

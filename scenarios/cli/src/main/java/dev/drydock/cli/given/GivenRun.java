@@ -9,6 +9,8 @@ import dev.drydock.scenario.text.NearbyFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import dev.drydock.record.files.Build;
+import dev.drydock.record.files.RunHead;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -46,6 +48,11 @@ public record GivenRun(RunFolder folder, RunRecord record) {
      */
     boolean isFromSource() {
         return record.search() == null && inputs().index().fromSource();
+    }
+
+    /** Returns the build that made the run; empty for runs of versions up to 0.3.0. */
+    public Optional<Build> build() {
+        return RunHead.of(folder).flatMap(RunHead::build);
     }
 
     /** Returns true if it was measured, not simulated. */

@@ -5,6 +5,8 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.InputIndex;
 import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.record.files.Build;
+import dev.drydock.scenario.run.DrydockVersion;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,11 @@ record Causes(List<String> all, boolean otherVersion) {
                     version.equals(again.version())
                             ? "an earlier build of Drydock " + version + " made the original"
                             : "Drydock " + version + " made the original, and this is " + again.version());
+        } else {
+            Build running = DrydockVersion.build();
+            original.build()
+                    .filter(build -> !build.code().equals(running.code()))
+                    .ifPresent(build -> all.add("the build " + build.name() + " made the original, and this is " + running.name()));
         }
         if (original.inputs().index().files().isEmpty()
                 && inputs.stream().anyMatch(file -> file.kind() != InputIndex.Kind.PLUGIN)) {
@@ -57,8 +64,7 @@ record Causes(List<String> all, boolean otherVersion) {
 
     String sentence() {
         return all.isEmpty()
-                ? "Version and files are the same, so this is another build of Drydock, the record was edited, or a"
-                        + " plug-in is not deterministic."
+                ? "Drydock and the files are the same, so the record was edited, or a plug-in is not deterministic."
                 : (all.size() == 1 ? "Likely cause: " : "Likely causes: ") + String.join("; ", all) + ".";
     }
 }

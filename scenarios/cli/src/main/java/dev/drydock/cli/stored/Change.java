@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -35,9 +36,10 @@ record Change(
     private static final int DIGITS = 12;
     private static final List<String> WORDS = List.of("scenario", "about");
 
-    /** Returns all differences: those of version and world, of files, and of keys. */
+    /** Returns all differences: those of version, world and build, of files, and of keys. */
     static List<Change> between(GivenRun a, GivenRun b) {
         List<Change> changes = new ArrayList<>(between(facts(a), facts(b)));
+        ofBuilds(a, b).ifPresent(changes::add);
         changes.addAll(between(files(a), files(b)));
         Map<String, String> ofA = keys(a.record());
         Map<String, String> ofB = keys(b.record());
@@ -48,6 +50,16 @@ record Change(
                         || isWritten(change.what, b.record()))
                 .forEach(changes::add);
         return changes;
+    }
+
+    /** Returns the builds if they differ within one version. */
+    private static Optional<Change> ofBuilds(GivenRun a, GivenRun b) {
+        if (!a.record().version().equals(b.record().version())) {
+            return Optional.empty();
+        }
+        return a.build().flatMap(first -> b.build()
+                .filter(second -> !second.code().equals(first.code()))
+                .map(second -> new Change("build of Drydock", first.name(), second.name())));
     }
 
     private static boolean isWritten(String key, RunRecord run) {

@@ -8,8 +8,7 @@ import picocli.CommandLine.IVersionProvider;
 public final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
-        String home = System.getProperty("drydock.home");
-        String commit = home == null ? "" : Commit.of(Path.of(home));
+        String commit = DrydockVersion.commit();
         return new String[] {
             "drydock " + DrydockVersion.number() + (commit.isEmpty() ? "" : " (" + commit + ")"),
             "java " + Runtime.version() + " on " + System.getProperty("os.name") + " " + System.getProperty("os.arch")

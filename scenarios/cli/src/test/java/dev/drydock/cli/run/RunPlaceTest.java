@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +116,6 @@ class RunPlaceTest {
         Files.writeString(old.resolve(RunFolder.RUN), "{\n  \"format\": 1, \"interrupted\": false}");
 
         assertThat(keep(PLAIN, null, false, "new")).isNotEqualTo(old);
-        assertThat(RunHead.of(new RunFolder(old))).contains(new RunHead("", false, ""));
+        assertThat(RunHead.of(new RunFolder(old))).contains(new RunHead("", false, "", Optional.empty()));
     }
 }

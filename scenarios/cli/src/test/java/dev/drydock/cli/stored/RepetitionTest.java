@@ -14,6 +14,8 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.run.StoredInputs;
+import dev.drydock.record.files.RunHead;
+import dev.drydock.scenario.run.DrydockVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,6 +151,25 @@ class RepetitionTest {
         assertThat(other.status())
                 .as("as before, for scripts that repeat old runs")
                 .isZero();
+    }
+
+    @Test
+    void anotherBuildOfTheSameVersionIsNamed() throws IOException {
+        Path run = lab.run("run", Even.class, "--trials", 2);
+        assertThat(RunHead.of(new RunFolder(run)).flatMap(RunHead::build)).contains(DrydockVersion.build());
+        Path json = run.resolve(RunFolder.RUN);
+        Files.writeString(
+                json,
+                Files.readString(json)
+                        .replaceFirst("\"build\": \\{[^}]*}", "\"build\": {\"code\": \"0123\", \"commit\": \"abcd\"}"));
+
+        assertThat(flat(repeat(run).out())).startsWith("The same").doesNotContain("0123 of");
+        assertThat(flat(drydock("compare", run, folder.resolve("again")).out()))
+                .contains("build of Drydock", "0123 of commit abcd");
+
+        Done other = repeat(run, "--plugin", lab.plugin(Lopsided.class));
+        assertThat(flat(other.out())).contains("the build 0123 of commit abcd made the original, and this is");
+        assertThat(other.status()).isEqualTo(1);
     }
 
     @Test

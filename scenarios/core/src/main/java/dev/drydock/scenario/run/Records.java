@@ -30,7 +30,7 @@ public final class Records {
      * @throws RecordFileException if one of them cannot be written
      */
     public static void write(RunRecord run, String fingerprint, History history, RunFolder folder) {
-        folder.write(run, fingerprint);
+        folder.write(run, fingerprint, DrydockVersion.build());
         write(history, folder);
     }
 
@@ -88,7 +88,7 @@ public final class Records {
             RunFolder folder,
             boolean withReport,
             Consumer<String> warnings) {
-        folder.write(run, fingerprint);
+        folder.write(run, fingerprint, DrydockVersion.build());
         List<RecordFileException> missing = new ArrayList<>();
         try {
             write(history, folder);

@@ -118,6 +118,16 @@ public record RunFolder(Path path) {
      * @throws RecordFileException if one of the files cannot be written
      */
     public void write(RunRecord run, String fingerprint) {
+        write(run, fingerprint, null);
+    }
+
+    /**
+     * Writes the run as {@link #write(RunRecord, String)} does, with the build that made it.
+     *
+     * @param build null if it is unknown
+     * @throws RecordFileException if one of the files cannot be written
+     */
+    public void write(RunRecord run, String fingerprint, Build build) {
         byte[] latencies = LatencyLog.encode(run);
         write(LATENCIES, out -> out.write(latencies));
         boolean isLarge = SampleFile.isNeededBy(run);
@@ -131,7 +141,8 @@ public record RunFolder(Path path) {
                         .writerWithDefaultPrettyPrinter()
                         .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
                         .withAttribute(RunHead.FINGERPRINT, fingerprint)
-                        .withAttribute(WorkingFolder.KEY, WorkingFolder.from(path))
+                        .withAttribute(Build.KEY, build)
+.withAttribute(WorkingFolder.KEY, WorkingFolder.from(path))
                         .writeValue(out, run);
             } catch (JacksonIOException problem) {
                 throw problem.getCause();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The part of a record that identifies the run, read without its results.
@@ -13,8 +14,9 @@ import tools.jackson.core.JsonToken;
  * @param interrupted true if the run was stopped before all trials were done
  * @param startedFrom relative path from its folder to the folder in which it was started; empty in records of versions
  *     that did not write it
+ * @param build the build that made the run; empty in records of versions that did not write it
  */
-public record RunHead(String fingerprint, boolean interrupted, String startedFrom) {
+public record RunHead(String fingerprint, boolean interrupted, String startedFrom, Optional<Build> build) {
     /** The key in {@value RunFolder#RUN}. */
     static final String FINGERPRINT = "fingerprint";
 
@@ -26,6 +28,7 @@ public record RunHead(String fingerprint, boolean interrupted, String startedFro
         String fingerprint = "";
         boolean interrupted = false;
         String startedFrom = "";
+        Optional<Build> build = Optional.empty();
         boolean isRun = false;
         try (JsonParser json = RunJson.MAPPER.createParser(folder.file(RunFolder.RUN))) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
@@ -39,12 +42,18 @@ public record RunHead(String fingerprint, boolean interrupted, String startedFro
                     case "interrupted" -> interrupted = json.getBooleanValue();
                     case FINGERPRINT -> fingerprint = json.getString();
                     case WorkingFolder.KEY -> startedFrom = json.getString();
+                    case Build.KEY -> build = buildIn(json.readValueAsTree());
                     default -> json.skipChildren();
                 }
             }
         } catch (JacksonException damaged) {
             return Optional.empty();
         }
-        return isRun ? Optional.of(new RunHead(fingerprint, interrupted, startedFrom)) : Optional.empty();
+        return isRun ? Optional.of(new RunHead(fingerprint, interrupted, startedFrom, build)) : Optional.empty();
+    }
+
+    private static Optional<Build> buildIn(JsonNode json) {
+        return Optional.of(new Build(json.path("code").asString(""), json.path("commit").asString("")))
+                .filter(build -> !build.code().isEmpty());
     }
 }

@@ -73,10 +73,10 @@ final class RunJson {
     private interface WithoutHistograms {}
 
     @JsonAppend(
-            attrs = {@JsonAppend.Attr(RunHead.FINGERPRINT), @JsonAppend.Attr(WorkingFolder.KEY)},
+            attrs = {@JsonAppend.Attr(RunHead.FINGERPRINT), @JsonAppend.Attr(WorkingFolder.KEY), @JsonAppend.Attr(Build.KEY)},
             props = @JsonAppend.Prop(value = SeedText.class, name = SeedText.KEY))
     @JsonIgnoreProperties(
-            value = {RunHead.FINGERPRINT, WorkingFolder.KEY, SeedText.KEY},
+            value = {RunHead.FINGERPRINT, WorkingFolder.KEY, Build.KEY, SeedText.KEY},
             allowGetters = true)
     interface RunWithMore {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)

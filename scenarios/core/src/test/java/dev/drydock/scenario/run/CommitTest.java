@@ -1,4 +1,4 @@
-package dev.drydock.cli.terminal;
+package dev.drydock.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

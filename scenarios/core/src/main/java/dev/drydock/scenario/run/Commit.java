@@ -1,4 +1,4 @@
-package dev.drydock.cli.terminal;
+package dev.drydock.scenario.run;
 
 import java.io.IOException;
 import java.io.InputStream;
