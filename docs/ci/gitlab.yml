@@ -5,7 +5,7 @@
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:
     DRYDOCK: https://example.org/OWNER/drydock.git
-    DRYDOCK_TAG: v0.3.0 # part of the folder's name, so that runners with an older clone get the new version too
+    DRYDOCK_TAG: v0.4.0 # part of the folder's name, so that runners with an older clone get the new version too
     XDG_CACHE_HOME: $CI_PROJECT_DIR/.cache
     MAVEN_OPTS: -Dmaven.repo.local=$CI_PROJECT_DIR/.cache/maven
   cache:
