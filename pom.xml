@@ -32,7 +32,7 @@
   <!-- In reading order, which is also dependency order: docs/architecture.md. -->
   <modules>
     <module>sim-core/testing</module>
-    <module>sim-core/deterministic.xml</module>
+    <module>sim-core/deterministic</module>
     <module>sim-core/contract</module>
     <module>sim-core/record</module>
     <module>sim-core/histories</module>

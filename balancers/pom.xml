@@ -7,7 +7,7 @@
     <groupId>dev.drydock</groupId>
     <artifactId>drydock-deterministic</artifactId>
     <version>0.4.0</version>
-    <relativePath>../sim-core/deterministic.xml</relativePath>
+    <relativePath>../sim-core/deterministic/pom.xml</relativePath>
   </parent>
   <artifactId>drydock-balancers</artifactId>
   <name>Drydock: balancers</name>

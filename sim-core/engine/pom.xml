@@ -7,7 +7,7 @@
     <groupId>dev.drydock</groupId>
     <artifactId>drydock-deterministic</artifactId>
     <version>0.4.0</version>
-    <relativePath>../deterministic.xml</relativePath>
+    <relativePath>../deterministic/pom.xml</relativePath>
   </parent>
   <artifactId>drydock-engine</artifactId>
   <name>Drydock: engine</name>

@@ -1,8 +1,8 @@
 package dev.drydock.packages;
 
 import dev.drydock.cli.Drydock;
-import dev.drydock.scenario.run.Commit;
 import dev.drydock.live.fleet.image.ContentDigest;
+import dev.drydock.scenario.run.Commit;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -24,7 +24,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  */
 record MavenRepository(Path checkout, Path folder, Path javadoc, Instant date) {
     /** Without it, Maven cannot read the poms of its children. */
-    private static final String SECOND_PARENT = "sim-core/deterministic.xml";
+    private static final String SECOND_PARENT = "sim-core/deterministic";
 
     /** Writes the parents, the BOM, the former names, and every library that {@code drydock-packages} depends on. */
     void write() throws IOException {

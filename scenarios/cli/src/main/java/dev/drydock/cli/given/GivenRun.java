@@ -2,15 +2,15 @@ package dev.drydock.cli.given;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.Build;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.record.files.RunHead;
 import dev.drydock.scenario.run.StoredInputs;
 import dev.drydock.scenario.text.NearbyFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import dev.drydock.record.files.Build;
-import dev.drydock.record.files.RunHead;
 import java.nio.file.Path;
 import java.util.Optional;
 

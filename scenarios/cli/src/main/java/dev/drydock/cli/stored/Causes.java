@@ -2,10 +2,10 @@ package dev.drydock.cli.stored;
 
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.Build;
 import dev.drydock.record.files.InputIndex;
 import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.record.files.RunFolder;
-import dev.drydock.record.files.Build;
 import dev.drydock.scenario.run.DrydockVersion;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -40,7 +40,8 @@ record Causes(List<String> all, boolean otherVersion) {
             Build running = DrydockVersion.build();
             original.build()
                     .filter(build -> !build.code().equals(running.code()))
-                    .ifPresent(build -> all.add("the build " + build.name() + " made the original, and this is " + running.name()));
+                    .ifPresent(build ->
+                            all.add("the build " + build.name() + " made the original, and this is " + running.name()));
         }
         if (original.inputs().index().files().isEmpty()
                 && inputs.stream().anyMatch(file -> file.kind() != InputIndex.Kind.PLUGIN)) {

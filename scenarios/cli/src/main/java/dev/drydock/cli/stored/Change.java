@@ -57,9 +57,10 @@ record Change(
         if (!a.record().version().equals(b.record().version())) {
             return Optional.empty();
         }
-        return a.build().flatMap(first -> b.build()
-                .filter(second -> !second.code().equals(first.code()))
-                .map(second -> new Change("build of Drydock", first.name(), second.name())));
+        return a.build()
+                .flatMap(first -> b.build()
+                        .filter(second -> !second.code().equals(first.code()))
+                        .map(second -> new Change("build of Drydock", first.name(), second.name())));
     }
 
     private static boolean isWritten(String key, RunRecord run) {

@@ -1,7 +1,6 @@
 package dev.drydock.cli.terminal;
 
 import dev.drydock.scenario.run.DrydockVersion;
-import java.nio.file.Path;
 import picocli.CommandLine.IVersionProvider;
 
 /** Version of Drydock. */

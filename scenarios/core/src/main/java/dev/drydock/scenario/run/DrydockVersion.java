@@ -2,10 +2,10 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.files.Build;
 import dev.drydock.scenario.Protocols;
-import java.nio.file.Path;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Properties;
 
 /** The version and the build of Drydock, which records and trials name. */

@@ -142,7 +142,7 @@ public record RunFolder(Path path) {
                         .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
                         .withAttribute(RunHead.FINGERPRINT, fingerprint)
                         .withAttribute(Build.KEY, build)
-.withAttribute(WorkingFolder.KEY, WorkingFolder.from(path))
+                        .withAttribute(WorkingFolder.KEY, WorkingFolder.from(path))
                         .writeValue(out, run);
             } catch (JacksonIOException problem) {
                 throw problem.getCause();

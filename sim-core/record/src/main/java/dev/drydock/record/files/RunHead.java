@@ -53,7 +53,8 @@ public record RunHead(String fingerprint, boolean interrupted, String startedFro
     }
 
     private static Optional<Build> buildIn(JsonNode json) {
-        return Optional.of(new Build(json.path("code").asString(""), json.path("commit").asString("")))
+        return Optional.of(new Build(
+                        json.path("code").asString(""), json.path("commit").asString("")))
                 .filter(build -> !build.code().isEmpty());
     }
 }

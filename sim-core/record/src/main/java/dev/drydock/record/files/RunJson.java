@@ -73,7 +73,11 @@ final class RunJson {
     private interface WithoutHistograms {}
 
     @JsonAppend(
-            attrs = {@JsonAppend.Attr(RunHead.FINGERPRINT), @JsonAppend.Attr(WorkingFolder.KEY), @JsonAppend.Attr(Build.KEY)},
+            attrs = {
+                @JsonAppend.Attr(RunHead.FINGERPRINT),
+                @JsonAppend.Attr(WorkingFolder.KEY),
+                @JsonAppend.Attr(Build.KEY)
+            },
             props = @JsonAppend.Prop(value = SeedText.class, name = SeedText.KEY))
     @JsonIgnoreProperties(
             value = {RunHead.FINGERPRINT, WorkingFolder.KEY, Build.KEY, SeedText.KEY},

@@ -7,6 +7,7 @@
     <groupId>dev.drydock</groupId>
     <artifactId>drydock</artifactId>
     <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>drydock-deterministic</artifactId>
   <packaging>pom</packaging>
