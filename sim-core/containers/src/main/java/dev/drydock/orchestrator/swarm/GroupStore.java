@@ -13,6 +13,7 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.machine.MachineObserver;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.ForwardingObserver;
 import dev.drydock.sim.node.NodeObserver;
 import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
@@ -30,7 +31,7 @@ import java.util.function.Consumer;
  *
  * <p>The first manager is on the first machine, and so on; it crashes, returns and is cut off with its machine.
  */
-final class GroupStore extends Entity implements Store, Resident, MachineObserver {
+final class GroupStore extends Entity implements Store, Resident, MachineObserver, ForwardingObserver.Listener {
     private static final int LOOK = 0;
     private static final int APPLIED = 1;
     /** First session number of the registry's clients; each change has a session of its own. */
@@ -139,7 +140,24 @@ final class GroupStore extends Entity implements Store, Resident, MachineObserve
 
     @Override
     public <S> NodeObserver<S> hearing(NodeObserver<S> other) {
-        return new StoreObserver<>(other);
+        return new ForwardingObserver<>(other, this);
+    }
+
+    @Override
+    public void noted(int node, Note note) {
+        if (note instanceof Note.RoleChanged(Role role, long term)) {
+            leads[node] = role == Role.LEADER;
+            terms[node] = term;
+            lookSoon();
+        }
+    }
+
+    @Override
+    public void became(int node, Kind kind) {
+        if (kind == Kind.CRASHED || kind == Kind.HALTED) {
+            leads[node] = false;
+        }
+        lookSoon();
     }
 
     @Override
@@ -177,44 +195,6 @@ final class GroupStore extends Entity implements Store, Resident, MachineObserve
     public void cut(int machine, boolean off) {
         if (hosts(machine)) {
             network.isolate(machine, off);
-        }
-    }
-
-    /** Observes the nodes for the store and passes everything on to another observer. */
-    private final class StoreObserver<S> implements NodeObserver<S> {
-        private final NodeObserver<S> other;
-
-        StoreObserver(NodeObserver<S> other) {
-            this.other = other;
-        }
-
-        @Override
-        public void started(int node, S state) {
-            other.started(node, state);
-        }
-
-        @Override
-        public void stepped(int node, S before, S after) {
-            other.stepped(node, before, after);
-        }
-
-        @Override
-        public void noted(int node, Note note) {
-            other.noted(node, note);
-            if (note instanceof Note.RoleChanged(Role role, long term)) {
-                leads[node] = role == Role.LEADER;
-                terms[node] = term;
-                lookSoon();
-            }
-        }
-
-        @Override
-        public void became(int node, Kind kind, String why) {
-            other.became(node, kind, why);
-            if (kind == Kind.CRASHED || kind == Kind.HALTED) {
-                leads[node] = false;
-            }
-            lookSoon();
         }
     }
 }

@@ -2,10 +2,14 @@ package dev.drydock.sim.registry.ensemble;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.Message;
+import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Role;
 import dev.drydock.protocol.StateMachine;
 import dev.drydock.protocol.registry.StoreAndRegistry;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.node.ForwardingObserver;
 import dev.drydock.sim.node.NodeObserver;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
@@ -25,7 +29,7 @@ import java.util.function.Function;
  * <p>A trial begins in the steady state: the servers that are up at time 0 are registered, the balancers have their
  * lists, and one node starts an election at once. Otherwise the first half minute would measure the start.
  */
-public final class EnsembleDirectory implements Directory {
+public final class EnsembleDirectory implements Directory, ForwardingObserver.Listener {
     /** A protocol may set its election timer in several stages. */
     private static final int STAGES = 3;
 
@@ -149,7 +153,43 @@ public final class EnsembleDirectory implements Directory {
 
     @Override
     public <S> NodeObserver<S> hearing(NodeObserver<S> other) {
-        return new MemberObserver<>(ensemble, system, other);
+        return new ForwardingObserver<>(other, this);
+    }
+
+    @Override
+    public void noted(int node, Note note) {
+        Member member = ensemble.members().get(node);
+        if (note instanceof Note.RoleChanged(Role role, long term)) {
+            member.became(role, term);
+            changed(member);
+        } else if (note instanceof Note.LeaderKnown(NodeId leader, long term)) {
+            member.follows(ensemble.members().get(leader.number() - 1), term);
+            changed(member);
+        }
+    }
+
+    @Override
+    public void became(int node, TimelineEvent.Kind kind) {
+        Member member = ensemble.members().get(node);
+        switch (kind) {
+            case CRASHED, HALTED -> {
+                member.wentDown();
+                changed(member);
+            }
+            case STARTED -> changed(member);
+            case RESUMED -> ensemble.after(0, member::resumed);
+            default -> {}
+        }
+    }
+
+    @Override
+    public void became(String service, int server, Condition condition) {
+        registrant(service, server).became(condition);
+    }
+
+    /** Notes come in the middle of a step of the protocol, when nothing may be proposed. */
+    private void changed(Member member) {
+        ensemble.after(0, () -> system.changed(member));
     }
 
     @Override
@@ -168,11 +208,6 @@ public final class EnsembleDirectory implements Directory {
 
     private Registrant registrant(String service, int server) {
         return registrants.get(byName.get(service).firstId + server);
-    }
-
-    @Override
-    public void became(String service, int server, Condition condition) {
-        registrant(service, server).became(condition);
     }
 
     @Override

@@ -3,12 +3,16 @@ package dev.drydock.sim.registry.lease;
 import dev.drydock.engine.node.ClientReply;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Message;
+import dev.drydock.protocol.Note;
 import dev.drydock.protocol.RequestId;
+import dev.drydock.protocol.Role;
 import dev.drydock.protocol.StateMachine;
 import dev.drydock.protocol.registry.RegistryCommand;
 import dev.drydock.protocol.registry.StoreAndRegistry;
+import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.ForwardingObserver;
 import dev.drydock.sim.node.NodeObserver;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
@@ -24,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The registry of one group with all its users: a copy and a lessor at each node, the servers, and the balancers. */
-public final class LeaseDirectory implements Directory, Network.Receiver {
+public final class LeaseDirectory implements Directory, Network.Receiver, ForwardingObserver.Listener {
     /** Number of the client whose sessions lessors use for their proposals; the answers are ignored. */
     private static final int CLERK = 0;
 
@@ -73,7 +77,22 @@ public final class LeaseDirectory implements Directory, Network.Receiver {
 
     @Override
     public <S> NodeObserver<S> hearing(NodeObserver<S> other) {
-        return new DirectoryObserver<>(this, other);
+        return new ForwardingObserver<>(other, this);
+    }
+
+    @Override
+    public void noted(int node, Note note) {
+        if (note instanceof Note.RoleChanged changed) {
+            lessors.get(node).leads(changed.role() == Role.LEADER);
+        }
+    }
+
+    @Override
+    public void became(int node, Kind kind) {
+        if (kind == Kind.CRASHED || kind == Kind.HALTED) {
+            lessors.get(node).leads(false);
+            endpoints.get(node).down();
+        }
     }
 
     @Override
@@ -197,15 +216,6 @@ public final class LeaseDirectory implements Directory, Network.Receiver {
 
     List<String> listedAt(int node, String service) {
         return List.copyOf(lessors.get(node).copy().servers(service).keySet());
-    }
-
-    void leads(int node, boolean leader) {
-        lessors.get(node).leads(leader);
-    }
-
-    void down(int node) {
-        lessors.get(node).leads(false);
-        endpoints.get(node).down();
     }
 
     /** Called when a node's copy of a service's list has changed. */
