@@ -3,9 +3,6 @@ package dev.drydock.balance.policy.subset;
 import dev.drydock.balance.policy.CountingPolicy;
 import dev.drydock.balance.policy.PolicyOffer;
 import dev.drydock.balance.policy.hash.Hashes;
-import dev.drydock.protocol.About;
-import dev.drydock.protocol.Bounds;
-import dev.drydock.protocol.Range;
 import dev.drydock.protocol.balance.Context;
 import dev.drydock.protocol.balance.Request;
 import dev.drydock.protocol.balance.Servers;
@@ -24,31 +21,13 @@ import java.util.Comparator;
  * removed server shifts the others by one position.
  */
 public final class DeterministicSubsetting extends CountingPolicy {
-    private final Options options;
+    private final SubsetOptions options;
     private final Setup setup;
     private Subset subset = Subset.NONE;
 
-    private DeterministicSubsetting(Options options, Setup setup) {
+    private DeterministicSubsetting(SubsetOptions options, Setup setup) {
         this.options = options;
         this.setup = setup;
-    }
-
-    /**
-     * Options.
-     *
-     * @param size number of servers that a balancer uses, at least 1; all servers if there are no more
-     * @param choice how it chooses among them
-     */
-    public record Options(
-            @About("Number of servers that each balancer uses.") @Range(min = 1)
-            int size,
-
-            @About("Choice among these servers: random, two-choices or least-outstanding, by the balancer's own"
-                    + " requests.")
-            Choice choice) {
-        public Options {
-            Bounds.check(Options.class, size, choice);
-        }
     }
 
     @Override
@@ -80,13 +59,13 @@ public final class DeterministicSubsetting extends CountingPolicy {
     }
 
     /** Provides the policy. */
-    public static final class Provider extends PolicyOffer<Options> {
+    public static final class Provider extends PolicyOffer<SubsetOptions> {
         public Provider() {
             super(
                     "deterministic-subsetting",
                     "each balancer uses a slice of the servers, dealt out in rounds",
                     "Beyer et al., Site Reliability Engineering, 2016, chapter 20, deterministic subsetting",
-                    new Options(20, Choice.TWO_CHOICES),
+                    new SubsetOptions(20, Choice.TWO_CHOICES),
                     (options, setup) -> new DeterministicSubsetting(options, setup));
         }
 

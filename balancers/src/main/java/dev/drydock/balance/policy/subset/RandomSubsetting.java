@@ -3,9 +3,6 @@ package dev.drydock.balance.policy.subset;
 import dev.drydock.balance.policy.CountingPolicy;
 import dev.drydock.balance.policy.PolicyOffer;
 import dev.drydock.balance.policy.hash.Hashes;
-import dev.drydock.protocol.About;
-import dev.drydock.protocol.Bounds;
-import dev.drydock.protocol.Range;
 import dev.drydock.protocol.balance.Context;
 import dev.drydock.protocol.balance.Request;
 import dev.drydock.protocol.balance.Servers;
@@ -19,31 +16,13 @@ import java.util.Comparator;
  * of a subset. In return the number of balancers per server is binomial, so that some servers may get none.
  */
 public final class RandomSubsetting extends CountingPolicy {
-    private final Options options;
+    private final SubsetOptions options;
     private final long salt;
     private Subset subset = Subset.NONE;
 
-    private RandomSubsetting(Options options, Setup setup) {
+    private RandomSubsetting(SubsetOptions options, Setup setup) {
         this.options = options;
         this.salt = setup.random().nextLong();
-    }
-
-    /**
-     * Options.
-     *
-     * @param size number of servers that a balancer uses, at least 1; all servers if there are no more
-     * @param choice how it chooses among them
-     */
-    public record Options(
-            @About("Number of servers that each balancer uses.") @Range(min = 1)
-            int size,
-
-            @About("Choice among these servers: random, two-choices or least-outstanding, by the balancer's own"
-                    + " requests.")
-            Choice choice) {
-        public Options {
-            Bounds.check(Options.class, size, choice);
-        }
     }
 
     @Override
@@ -65,13 +44,13 @@ public final class RandomSubsetting extends CountingPolicy {
     }
 
     /** Provides the policy. */
-    public static final class Provider extends PolicyOffer<Options> {
+    public static final class Provider extends PolicyOffer<SubsetOptions> {
         public Provider() {
             super(
                     "random-subsetting",
                     "each balancer uses a few servers of its own random choice",
                     "gRFC A68, Random subsetting with rendezvous hashing LB policy",
-                    new Options(20, Choice.TWO_CHOICES),
+                    new SubsetOptions(20, Choice.TWO_CHOICES),
                     RandomSubsetting::new);
         }
 

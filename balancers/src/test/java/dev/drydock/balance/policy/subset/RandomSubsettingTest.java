@@ -16,7 +16,7 @@ class RandomSubsettingTest {
 
     private static Policy policy(int seed) {
         return new RandomSubsetting.Provider()
-                .create(new RandomSubsetting.Options(4, Choice.RANDOM), new Setup(0, 1, 0, new Draws(seed)));
+                .create(new SubsetOptions(4, Choice.RANDOM), new Setup(0, 1, 0, new Draws(seed)));
     }
 
     private static Set<Integer> subset(Policy policy, int servers) {

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The servers that each balancer uses, as seen from its choices. */
 class SubsettingTest {
-    private static final PolicyProvider<DeterministicSubsetting.Options> SLICES =
-            new DeterministicSubsetting.Provider();
+    private static final PolicyProvider<SubsetOptions> SLICES = new DeterministicSubsetting.Provider();
     private static final PolicyProvider<DeterministicAperture.Options> ARCS = new DeterministicAperture.Provider();
 
     /**
@@ -181,7 +180,7 @@ class SubsettingTest {
     }
 
     private static Set<Integer> slice(Servers servers, int balancer, int balancers, int size) {
-        var options = new DeterministicSubsetting.Options(size, Choice.LEAST_OUTSTANDING);
+        var options = new SubsetOptions(size, Choice.LEAST_OUTSTANDING);
         Policy policy = SLICES.create(options, Fleet.setup(balancer, balancers));
         policy.servers(servers, 0);
         // With the least outstanding, as many choices as there are servers in the subset use each once.
