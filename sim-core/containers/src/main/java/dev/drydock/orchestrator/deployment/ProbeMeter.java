@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.Track;
+import dev.drydock.record.course.Gauge;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
@@ -34,9 +35,7 @@ final class ProbeMeter {
         private final double[] failed = new double[intervals()];
 
         private final double[] killed = new double[intervals()];
-        private final double[] runningArea = new double[intervals()];
-        private int running;
-        private long changed;
+        private final Gauge running = new Gauge(window);
         private boolean checked;
 
         Tally(String container) {
@@ -45,16 +44,6 @@ final class ProbeMeter {
 
         double of(ProbeEvent event) {
             return events.getOrDefault(event, 0.0);
-        }
-
-        /** Adds the running replicas to the intervals up to a time within the load. */
-        void advance(long until) {
-            while (changed < until) {
-                int interval = (int) (changed / window.intervalNanos());
-                long span = Math.min(until - changed, window.intervalNanos() - changed % window.intervalNanos());
-                runningArea[interval] += (double) running * span;
-                changed += span;
-            }
         }
     }
 
@@ -102,8 +91,7 @@ final class ProbeMeter {
     void answers(Container container, boolean now) {
         Tally tally = tallies.get(container.workload());
         if (tally != null && tally.container.equals(container.spec().name())) {
-            tally.advance(Math.min(simulation.now(), window.endNanos()));
-            tally.running += now ? 1 : -1;
+            tally.running.add(now ? 1 : -1, Math.min(simulation.now(), window.endNanos()));
         }
     }
 
@@ -121,21 +109,12 @@ final class ProbeMeter {
     void record(Recording recording) {
         tallies.forEach((workload, tally) -> {
             if (tally.checked) {
-                recording.add(track("running", "Replicas that run, ready or not", workload, running(tally)));
+                tally.running.add(0, window.endNanos());
+                recording.add(tally.running.track("running", "Replicas that run, ready or not", workload));
                 recording.add(track(RESTARTS, "Restarts by probes so far", workload, sums(tally.killed)));
                 recording.add(track(FAILED, "Failed probes so far", workload, sums(tally.failed)));
             }
         });
-    }
-
-    private List<Double> running(Tally tally) {
-        tally.advance(window.endNanos());
-        List<Double> means = new ArrayList<>();
-        for (int i = 0; i < tally.runningArea.length; i++) {
-            long span = Math.min(window.intervalNanos(), window.endNanos() - i * window.intervalNanos());
-            means.add(Math.round(tally.runningArea[i] / span * 1e3) / 1e3);
-        }
-        return means;
     }
 
     private static List<Double> sums(double[] counts) {

@@ -5,7 +5,7 @@ import dev.drydock.record.Track;
 import java.util.List;
 
 /** A number that changes in steps: its mean in each interval, and its mean and maximum in the measured part of a trial. */
-final class Gauge {
+public final class Gauge {
     private final long warmup;
     private final long end;
     private final long interval;
@@ -18,7 +18,8 @@ final class Gauge {
 
     private long max;
 
-    Gauge(Window window) {
+    /** Starts at time 0 with the number 0. */
+    public Gauge(Window window) {
         this.warmup = window.warmupNanos();
         this.end = window.endNanos();
         this.interval = window.intervalNanos();
@@ -26,7 +27,7 @@ final class Gauge {
     }
 
     /** Changes the number. Adding 0 brings the results up to date. */
-    void add(long more, long now) {
+    public void add(long more, long now) {
         if (now != changed) {
             means.advance(now, value, changed, area);
             area += (double) value * (now - changed);
@@ -58,9 +59,16 @@ final class Gauge {
         return max;
     }
 
-    Track track(String name, String title, String owner) {
-        List<Double> rounded =
-                means.means().stream().map(mean -> Math.round(mean * 1e3) / 1e3).toList();
+    /** Returns the means of the intervals that had ended at the last change. */
+    public Track track(String name, String title, String owner) {
+        return track(name, title, owner, 1);
+    }
+
+    /** Returns the means of the intervals, for a number that is the sum over this many parts, as means over those parts. */
+    Track track(String name, String title, String owner, int parts) {
+        List<Double> rounded = means.means().stream()
+                .map(mean -> Math.round(mean / parts * 1e3) / 1e3)
+                .toList();
         return new Track(name, title, Measure.Unit.COUNT, owner, interval, rounded);
     }
 }

@@ -2,7 +2,6 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.TimelineEvent;
-import dev.drydock.record.Track;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -85,22 +84,14 @@ public final class ListStats {
 
     /** One kind of mistake, over all servers. */
     private final class Tally {
-        final IntervalMeans means = new IntervalMeans(0, window.intervalNanos(), window.endNanos());
-        long wrong;
-        long changed;
-        double area;
+        /** Number of pairs of a balancer and a server about which its list makes this mistake. */
+        final Gauge wrong = new Gauge(window);
+
         int periods;
         double periodNanos;
         long longest;
         boolean unfinished;
         long lost;
-
-        void add(long more, long now) {
-            means.advance(now, wrong, changed, area);
-            area += (double) wrong * (now - changed);
-            changed = now;
-            wrong += more;
-        }
     }
 
     /** Starts at time 0, with servers that answer and empty lists. */
@@ -167,7 +158,7 @@ public final class ListStats {
             server.area += (double) server.wrong * (now - server.changed);
             server.lastWrong = now;
         }
-        tally(server.mistake).add(balancers - server.wrong, now);
+        tally(server.mistake).wrong.add(balancers - server.wrong, now);
         server.wrong = balancers;
         server.changed = now;
     }
@@ -202,9 +193,9 @@ public final class ListStats {
         Mistake mistake = null;
         if (server >= 0) {
             mistake = servers[server].state == State.DEAD ? Mistake.DEAD_LISTED : null;
-        } else if (tally(Mistake.LIVING_REMOVED).wrong > 0) {
+        } else if (tally(Mistake.LIVING_REMOVED).wrong.value() > 0) {
             mistake = Mistake.LIVING_REMOVED;
-        } else if (tally(Mistake.NEW_UNLISTED).wrong > 0) {
+        } else if (tally(Mistake.NEW_UNLISTED).wrong.value() > 0) {
             mistake = Mistake.NEW_UNLISTED;
         }
         if (mistake == null || over || now < window.warmupNanos()) {
@@ -225,7 +216,7 @@ public final class ListStats {
             tally(server.mistake).unfinished |= server.wrong > 0;
             close(server, now);
         }
-        tallies.values().forEach(tally -> tally.add(0, now));
+        tallies.values().forEach(tally -> tally.wrong.add(0, now));
         over = true;
     }
 
@@ -274,11 +265,7 @@ public final class ListStats {
     /** Adds a track for each mistake: the number of servers, as a mean over the balancers. */
     public void record(String service, Recording recording) {
         for (Mistake mistake : Mistake.values()) {
-            List<Double> values = tally(mistake).means.means().stream()
-                    .map(sum -> Math.round(sum / lists.length * 1e3) / 1e3)
-                    .toList();
-            recording.add(new Track(
-                    mistake.measure, mistake.title, Measure.Unit.COUNT, service, window.intervalNanos(), values));
+            recording.add(tally(mistake).wrong.track(mistake.measure, mistake.title, service, lists.length));
         }
     }
 
