@@ -9,16 +9,13 @@ import dev.drydock.protocol.balance.LoadChanges;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.Setup;
-import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.information.IdleListener;
 import dev.drydock.sim.service.information.Information;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.JobSender;
 import dev.drydock.sim.service.server.Jobs;
-import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -27,8 +24,8 @@ import dev.drydock.sim.trace.Tracing;
 import java.util.List;
 
 /**
- * One simulated balancer of a service. Its attempts, answers, checks and probes take time to travel to and from
- * servers.
+ * One simulated balancer of a service. It chooses servers and keeps account of requests; {@link Transit} and
+ * {@link Prober} carry its messages.
  */
 public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobSender, IdleListener
         permits ConnectedBalancer {
@@ -38,9 +35,8 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     private final Jobs jobs;
     private final Information information;
     private final RandomStream random;
-    private final RandomStream network;
     private final Distances distances;
-    private final Arrivals arrivals;
+    private final Transit transit;
     private final Roster roster;
     private final Prober prober;
     /** Null if there are few servers. */
@@ -67,9 +63,8 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         this.jobs = servers.jobs();
         this.information = all.reports.information();
         this.random = simulation.stream(name(all, number));
-        this.network = simulation.stream(name(all, number) + "/network");
         this.distances = new Distances(all.spec.balancer(), all.zones, number);
-        this.arrivals = new Arrivals();
+        this.transit = new Transit(all, this, distances, simulation.stream(name(all, number) + "/network"));
         this.likely = servers.prefetcher == null ? null : new LikelyChoices(servers.prefetcher, random);
         this.roster = new Roster(
                 simulation,
@@ -123,26 +118,6 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         super.servers(among);
         if (watched != null) {
             watched.uses(among);
-        }
-    }
-
-    /** Messages on their way to a balancer. */
-    private final class Arrivals extends Entity {
-        private static final int ANSWER = 0;
-        private static final int UNROUTED = 1;
-        private static final int IDLE = 2;
-
-        Arrivals() {
-            super(Balancer.this.simulation);
-        }
-
-        @Override
-        protected void handle(int kind, long argument, Object payload) {
-            switch (kind) {
-                case IDLE -> idle((int) argument);
-                case UNROUTED -> unrouted(jobs.current(argument));
-                default -> arrived(jobs.at((int) argument), (Ended) payload);
-            }
         }
     }
 
@@ -252,31 +227,17 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         if (trace != null) {
             trace.sent(job);
         }
-        SimServer server = servers.at(job.server());
-        if (distances.to(job.server()) == null) {
-            server.arrive(job);
-        } else {
-            simulation.schedule(server, travel(job), SimServer.ARRIVE, job.row);
-        }
-    }
-
-    private long travel(Job job) {
-        return job.request == Job.CHECK
-                ? distances.to(job.server()).sample(network)
-                : distances.travel(job.server(), network);
+        transit.send(job);
     }
 
     @Override
     public void left(Job job, Ended ended) {
-        boolean instant = distances.to(job.server()) == null;
         if (job.request == Job.NOBODY) {
             abandoned(job);
-        } else if (instant && isBusy()) {
-            simulation.schedule(arrivals, 0, Arrivals.ANSWER, job.row, ended);
-        } else if (instant) {
+        } else if (transit.isInstant(job.server()) && !isBusy()) {
             arrived(job, ended);
         } else {
-            simulation.schedule(arrivals, travel(job), Arrivals.ANSWER, job.row, ended);
+            transit.answer(job, ended);
         }
     }
 
@@ -315,7 +276,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
 
     @Override
     protected void answerUnrouted(SimRequest request, Job job) {
-        simulation.schedule(arrivals, 0, Arrivals.UNROUTED, job.handle());
+        transit.answerUnrouted(job);
     }
 
     /**
@@ -333,12 +294,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
 
     @Override
     public void reportIdle(int server) {
-        Distribution latency = distances.to(server);
-        if (latency == null) {
-            idle(server);
-        } else {
-            simulation.schedule(arrivals, latency.sample(network), Arrivals.IDLE, server);
-        }
+        transit.reportIdle(server);
     }
 
     @Override
@@ -351,12 +307,10 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
             return;
         }
         job.request = Job.NOBODY;
-        SimServer server = servers.at(job.server());
-        Distribution latency = distances.to(job.server());
-        if (job.isLost() || (tell && latency == null)) {
-            server.cancel(job);
+        if (job.isLost()) {
+            servers.at(job.server()).cancel(job);
         } else if (tell) {
-            simulation.schedule(server, latency.sample(network), SimServer.CANCEL, job.handle());
+            transit.cancel(job);
         }
     }
 
