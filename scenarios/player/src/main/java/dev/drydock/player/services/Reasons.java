@@ -23,8 +23,7 @@ final class Reasons {
         int lane = attempts.lane(attempt);
         String own = tape.reason(attempts.why(attempt));
         if (lane < 0) {
-            // A policy's words are about a server that it took; those about connections are not.
-            return own != null && own.startsWith("had no ") ? own : "found no server that it may use";
+            return own != null ? own : "found no server that it may use";
         }
         String name = tape.lanes().get(lane).name();
         int looked = attempts.looked(attempt);

@@ -132,7 +132,7 @@ final class ConnectedBalancer extends Balancer {
         @Override
         public void explain(String why) {
             if (watched != null) {
-                watched.begin().explain(() -> why);
+                watched.beginByConnections(why);
             }
         }
 

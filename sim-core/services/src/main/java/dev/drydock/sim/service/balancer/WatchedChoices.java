@@ -25,6 +25,9 @@ final class WatchedChoices implements Context {
     private final int number;
     private final Decision decision = new Decision();
 
+    /** Whether the connections gave the reason of the decision, and not the policy. */
+    private boolean byConnections;
+
     WatchedChoices(Balancer balancer, int number, SimServers servers, ServiceWitness witness, int service) {
         this.balancer = balancer;
         this.number = number;
@@ -44,7 +47,15 @@ final class WatchedChoices implements Context {
     /** Starts a decision; the policy must read the returned context. */
     Context begin() {
         decision.begin();
+        byConnections = false;
         return this;
+    }
+
+    /** Starts a decision that the balancer's connections have made, for this reason. */
+    void beginByConnections(String why) {
+        decision.begin();
+        decision.explain(why);
+        byConnections = true;
     }
 
     /** Another server than the one that the policy picked gets the request, because a part of it was there already. */
@@ -54,6 +65,10 @@ final class WatchedChoices implements Context {
 
     void decided(SimRequest request, int server) {
         decision.choose(server);
+        if (server < 0 && !byConnections) {
+            // A policy's words are about a server that it took.
+            decision.explain(null);
+        }
         for (int place = 0; place < decision.count(); place++) {
             decision.requests(place, servers.requestsAt(decision.server(place)));
         }
