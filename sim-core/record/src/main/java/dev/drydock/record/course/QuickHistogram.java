@@ -5,28 +5,45 @@ import org.HdrHistogram.Histogram;
 
 /**
  * A histogram that records a value with a few instructions. It counts in the same buckets as a {@link Histogram},
- * and brings one up to date when that is read.
+ * and brings one up to date when that is read. Its first values are only listed: to sort a few is much quicker than to search
+ * and clear thousands of buckets.
  */
 final class QuickHistogram {
     /** For this number of values, a second set of counts does not pay. */
     private static final int FEW = 500;
 
+    private static final long[] NO_COUNTS = {};
+
     private final Histogram histogram;
+
     /** Each power of two has 2^bits buckets. Values below twice that number have a bucket each. */
     private final int bits;
-    /** The values that are not in the histogram yet, by bucket. */
-    private long[] counts = {};
+
+    /** The values that are not in the histogram yet, by bucket; empty while the list has room. */
+    private long[] counts = NO_COUNTS;
+
+    /** The array of counts from before it was cleared, all zero. */
+    private long[] spare = NO_COUNTS;
 
     private boolean pending;
 
     /** The first values; those from {@link #moved} on are not in the histogram yet. */
-    private final long[] first = new long[FEW];
+    private final long[] first;
 
     private int listed;
     private int moved;
 
+    /** The value of {@link #listed} when the list was last sorted. */
+    private int sorted;
+
     QuickHistogram(int significantDigits) {
+        this(significantDigits, FEW);
+    }
+
+    /** Creates a histogram that lists this number of values before it begins to count. */
+    QuickHistogram(int significantDigits, int mostListed) {
         this.histogram = new Histogram(significantDigits);
+        this.first = new long[mostListed];
         int exact = 0;
         while (histogram.sizeOfEquivalentValueRange(2L << exact) == 1) {
             exact++;
@@ -51,12 +68,42 @@ final class QuickHistogram {
         if (value < 0) {
             throw new IllegalArgumentException("a time must be at least 0, not " + value + " ns");
         }
-        if (listed < FEW) {
+        if (listed < first.length) {
             first[listed++] = value;
         } else {
-            counts = Arrays.copyOf(counts, ((bucket >> bits) + 1) << bits);
+            counts = counts.length < spare.length ? spare : Arrays.copyOf(counts, ((bucket >> bits) + 1) << bits);
             record(value);
         }
+    }
+
+    /** Returns a percentile from 1 to 100, rounded as in the histogram; 0 without values. */
+    long percentile(int percent) {
+        if (!isOnlyListed()) {
+            return percent == 100 ? histogram().getMaxValue() : histogram().getValueAtPercentile(percent);
+        }
+        if (sorted < listed) {
+            Arrays.sort(first, 0, listed);
+            sorted = listed;
+        }
+        return listed == 0 ? 0 : histogram.highestEquivalentValue(first[(percent * listed - 1) / 100]);
+    }
+
+    private boolean isOnlyListed() {
+        return moved == 0 && counts.length == 0;
+    }
+
+    /** Forgets all values. */
+    void clear() {
+        if (!isOnlyListed()) {
+            histogram().reset();
+        }
+        if (counts.length > 0) {
+            spare = counts;
+            counts = NO_COUNTS;
+        }
+        listed = 0;
+        moved = 0;
+        sorted = 0;
     }
 
     /** Returns the histogram of the values so far; always the same object. */

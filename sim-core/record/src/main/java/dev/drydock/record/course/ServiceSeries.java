@@ -6,11 +6,17 @@ import java.util.List;
 
 /** The results of a service's requests in intervals of equal length. */
 final class ServiceSeries {
+    private static final int SIGNIFICANT_DIGITS = 2;
+
+    /** Most intervals have no more successes than this. */
+    private static final int FEW = 128;
+
     private final long interval;
     private final long end;
-    private final IntervalLatencies spans = new IntervalLatencies();
+    private final QuickHistogram spans = new QuickHistogram(SIGNIFICANT_DIGITS, FEW);
     private final List<SeriesPoint> points = new ArrayList<>();
     private long from;
+    private long ok;
     private long failed;
     private double sum;
 
@@ -25,6 +31,7 @@ final class ServiceSeries {
             advance(now);
         }
         spans.record(span);
+        ok++;
         sum += span;
     }
 
@@ -50,7 +57,6 @@ final class ServiceSeries {
     }
 
     private void next() {
-        long ok = spans.count();
         points.add(new SeriesPoint(
                 from,
                 ok,
@@ -62,6 +68,7 @@ final class ServiceSeries {
                 ok == 0 ? 0 : sum / ok));
         from += interval;
         spans.clear();
+        ok = 0;
         sum = 0;
         failed = 0;
     }

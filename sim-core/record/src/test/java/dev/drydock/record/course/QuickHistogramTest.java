@@ -39,6 +39,30 @@ class QuickHistogramTest {
     }
 
     @Test
+    void percentilesEqualAHistogramsWithFewValuesAndWithMany() {
+        SplittableRandom random = new SplittableRandom(1);
+        QuickHistogram latencies = new QuickHistogram(2, 128);
+        for (int round = 0; round <= 300; round++) {
+            for (int count : new int[] {round, 300 - round}) {
+                Histogram plain = new Histogram(2);
+                for (int i = 0; i < count; i++) {
+                    long nanos = random.nextLong(1L << random.nextInt(40));
+                    latencies.record(nanos);
+                    plain.recordValue(nanos);
+                }
+                assertThat(latencies.percentile(50)).isEqualTo(plain.getValueAtPercentile(50));
+                assertThat(latencies.percentile(99)).isEqualTo(plain.getValueAtPercentile(99));
+                assertThat(latencies.percentile(100)).isEqualTo(plain.getMaxValue());
+                if (round % 2 == 0) {
+                    assertThat(latencies.histogram().getTotalCount()).isEqualTo(count);
+                    assertThat(latencies.percentile(50)).isEqualTo(plain.getValueAtPercentile(50));
+                }
+                latencies.clear();
+            }
+        }
+    }
+
+    @Test
     void refusesANegativeTime() {
         assertThatIllegalArgumentException().isThrownBy(() -> new QuickHistogram(3).record(-1));
     }
