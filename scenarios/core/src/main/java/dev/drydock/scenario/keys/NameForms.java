@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The forms of names of nodes and places, which must exist. */
@@ -109,7 +110,7 @@ final class NameForms {
             schema.put(
                     "anyOf",
                     List.of(
-                            Map.of("type", "string", "enum", ROLES),
+                            new TreeMap<>(Map.of("type", "string", "enum", ROLES)),
                             Map.of("type", "string"),
                             NAMES.schema(definitions)));
             return schema;

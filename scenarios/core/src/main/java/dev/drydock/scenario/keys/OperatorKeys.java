@@ -12,6 +12,7 @@ import dev.drydock.sim.operator.Task;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The entries of {@code operator}. The records of {@link Task} and {@link OperatorSpec} define their keys. */
 final class OperatorKeys {
@@ -78,7 +79,10 @@ final class OperatorKeys {
         @Override
         public Map<String, Object> schema(SchemaDefinitions definitions) {
             return Map.of(
-                    "anyOf", List.of(Map.of("type", "string", "enum", List.of(BEST)), SELECTOR.schema(definitions)));
+                    "anyOf",
+                    List.of(
+                            new TreeMap<>(Map.of("type", "string", "enum", List.of(BEST))),
+                            SELECTOR.schema(definitions)));
         }
 
         @Override
