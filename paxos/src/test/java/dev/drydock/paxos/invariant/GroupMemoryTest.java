@@ -3,6 +3,7 @@ package dev.drydock.paxos.invariant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.memory.Reach;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
@@ -45,7 +46,7 @@ class GroupMemoryTest {
     @Test
     void aNodeThatStillTakesStepsHoldsAllAfterItsSnapshot() {
         GroupMemory<String> memory = new GroupMemory<>();
-        long far = 2 * GroupMemory.ON_THE_WAY;
+        long far = 2 * Reach.ON_THE_WAY;
         memory.snapshot(DOWN, 0);
         memory.put(far, "x");
         memory.seen(DOWN);
@@ -57,15 +58,15 @@ class GroupMemoryTest {
     void aNodeThatStaysDownHoldsOnlyWhatMayBeOnItsWay() {
         GroupMemory<String> memory = new GroupMemory<>();
         memory.snapshot(DOWN, 0);
-        long last = 3 * GroupMemory.ON_THE_WAY;
+        long last = 3 * Reach.ON_THE_WAY;
         for (long slot = 1; slot <= last; slot++) {
             memory.put(slot, "x");
             memory.snapshot(UP, (slot - 1) / 10_000 * 10_000);
         }
-        assertThat(memory.capacity()).isLessThan(GroupMemory.ON_THE_WAY + 10_200);
+        assertThat(memory.capacity()).isLessThan(Reach.ON_THE_WAY + 10_200);
         assertThat(memory.find(1)).isNotNull();
-        assertThat(memory.find(GroupMemory.ON_THE_WAY)).isNotNull();
-        assertThat(memory.find(2 * GroupMemory.ON_THE_WAY)).isNull();
+        assertThat(memory.find(Reach.ON_THE_WAY)).isNotNull();
+        assertThat(memory.find(2 * Reach.ON_THE_WAY)).isNull();
         assertThat(memory.find(last)).isNotNull();
         memory.snapshot(DOWN, last);
         assertThat(memory.capacity()).isLessThan(10_200);

@@ -3,6 +3,7 @@ package dev.drydock.raft.invariant;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.WatchedParts;
+import dev.drydock.protocol.memory.Reach;
 import dev.drydock.raft.RaftState;
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
@@ -27,8 +28,6 @@ public final class LogMatching implements Invariant<RaftState> {
     /** By index and term, the first entries of other terms than the very first at their index. */
     private final TreeMap<Long, TreeMap<Long, Seen>> ofOtherTerms = new TreeMap<>();
 
-    private final Reach reach = new Reach();
-
     @Override
     public String name() {
         return "Log Matching";
@@ -41,15 +40,15 @@ public final class LogMatching implements Invariant<RaftState> {
 
     @Override
     public Optional<String> started(NodeId node, RaftState state) {
-        reach.update(node, state.log());
+        first.seen(node, state.log());
         return check(node, state.log(), 1);
     }
 
     @Override
     public Optional<String> stepped(NodeId node, RaftState before, RaftState after) {
-        reach.update(node, after.log());
+        first.seen(node, after.log());
         if (before.log().baseIndex() != after.log().baseIndex()) {
-            keepOnly(reach.withMembers(after));
+            forget(after);
         }
         long kept = after.log().commonPrefix(before.log());
         return kept == after.log().lastIndex() ? Optional.empty() : check(node, after.log(), kept + 1);
@@ -78,10 +77,10 @@ public final class LogMatching implements Invariant<RaftState> {
         return other == null || other.equals(seen);
     }
 
-    private void keepOnly(Reach needed) {
-        first.keepOnly(needed);
+    private void forget(RaftState state) {
+        first.forget(state.configuration().everyone().getLast());
         for (long index : new ArrayList<>(ofOtherTerms.keySet())) {
-            if (!needed.includesAny(index, index)) {
+            if (!first.isInReach(index)) {
                 ofOtherTerms.remove(index);
             }
         }

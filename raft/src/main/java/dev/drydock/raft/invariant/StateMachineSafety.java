@@ -3,6 +3,7 @@ package dev.drydock.raft.invariant;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.WatchedParts;
+import dev.drydock.protocol.memory.Reach;
 import dev.drydock.raft.RaftState;
 import java.util.Optional;
 
@@ -13,7 +14,6 @@ import java.util.Optional;
  */
 public final class StateMachineSafety implements Invariant<RaftState> {
     private final FirstEntries applied = new FirstEntries();
-    private final Reach reach = new Reach();
 
     @Override
     public String name() {
@@ -27,7 +27,7 @@ public final class StateMachineSafety implements Invariant<RaftState> {
 
     @Override
     public Optional<String> started(NodeId node, RaftState state) {
-        reach.update(node, state.log());
+        applied.seen(node, state.log());
         return check(node, state.log().baseIndex(), state);
     }
 
@@ -36,10 +36,10 @@ public final class StateMachineSafety implements Invariant<RaftState> {
         Optional<String> broken = check(node, before.lastApplied(), after);
         boolean compacted = before.log().baseIndex() != after.log().baseIndex();
         if (compacted || before.lastApplied() != after.lastApplied()) {
-            reach.update(node, after.log());
+            applied.seen(node, after.log());
         }
         if (compacted) {
-            applied.keepOnly(reach.withMembers(after));
+            applied.forget(after.configuration().everyone().getLast());
         }
         return broken;
     }

@@ -3,6 +3,7 @@ package dev.drydock.raft.invariant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.memory.Reach;
 import dev.drydock.raft.log.Log;
 import dev.drydock.raft.log.LogEntry;
 import dev.drydock.raft.log.LogPosition;
@@ -12,7 +13,6 @@ class FirstEntriesTest {
     private static final int SNAPSHOT_EVERY = 10_000;
 
     private final FirstEntries first = new FirstEntries();
-    private final Reach reach = new Reach();
 
     @Test
     void comparesTheEntryAndTheTermBeforeIt() {
@@ -31,7 +31,7 @@ class FirstEntriesTest {
 
     @Test
     void keepsOnlyWhatANodeThatStaysDownMayStillGet() {
-        reach.update(new NodeId(2), log(6, 1, 1));
+        first.seen(new NodeId(2), log(6, 1, 1));
         run(3 * Reach.ON_THE_WAY);
         assertThat(first.capacity()).isLessThan(Reach.ON_THE_WAY + 2 * SNAPSHOT_EVERY);
         assertThat(first.agrees(log(6, 1, 2), 7)).isFalse();
@@ -47,8 +47,8 @@ class FirstEntriesTest {
             first.agrees(log, log.lastIndex());
             if (log.lastIndex() % SNAPSHOT_EVERY == 0) {
                 log = log.compact(log.lastIndex());
-                reach.update(new NodeId(1), log);
-                first.keepOnly(reach);
+                first.seen(new NodeId(1), log);
+                first.forget(new NodeId(1));
             }
         }
     }
