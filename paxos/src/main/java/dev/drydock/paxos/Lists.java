@@ -1,6 +1,5 @@
 package dev.drydock.paxos;
 
-import dev.drydock.protocol.NodeId;
 import java.util.List;
 
 /** Operations on the short immutable lists in the states of nodes. */
@@ -31,19 +30,5 @@ public final class Lists {
         Object[] changed = list.toArray();
         changed[index] = element;
         return (List<E>) List.of(changed);
-    }
-
-    /** Whether a node is in a list. Takes constant time if the list is n1, n2, n3 and so on up to that node. */
-    public static boolean has(List<NodeId> nodes, NodeId node) {
-        int number = node.number();
-        if (number <= nodes.size() && nodes.get(number - 1).number() == number) {
-            return true;
-        }
-        for (int place = 0; place < nodes.size(); place++) {
-            if (nodes.get(place).number() == number) {
-                return true;
-            }
-        }
-        return false;
     }
 }

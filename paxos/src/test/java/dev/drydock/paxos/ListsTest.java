@@ -3,6 +3,7 @@ package dev.drydock.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.collection.NodeLists;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
@@ -19,7 +20,7 @@ class ListsTest {
         List<NodeId> plain = new ArrayList<>();
         for (int number : numbers) {
             NodeId node = new NodeId(number);
-            assertThat(Lists.has(nodes, node)).isEqualTo(plain.contains(node));
+            assertThat(NodeLists.has(nodes, node)).isEqualTo(plain.contains(node));
             nodes = Lists.plus(nodes, node);
             plain.add(node);
             assertThat(nodes).isEqualTo(plain);

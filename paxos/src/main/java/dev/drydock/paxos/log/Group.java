@@ -1,9 +1,9 @@
 package dev.drydock.paxos.log;
 
-import dev.drydock.paxos.Lists;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.collection.NodeLists;
 import java.util.List;
 
 /**
@@ -25,7 +25,7 @@ public record Group(NodeId self, List<NodeId> members, List<NodeId> peers) {
 
     /** Whether a node is a member other than this one. */
     public boolean isPeer(NodeId node) {
-        return node.number() != self.number() && Lists.has(members, node);
+        return node.number() != self.number() && NodeLists.has(members, node);
     }
 
     /** Sends one message to all other members. */

@@ -3,6 +3,7 @@ package dev.drydock.paxos.synod;
 import dev.drydock.paxos.Ballot;
 import dev.drydock.paxos.Lists;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.collection.NodeLists;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,7 +35,7 @@ public record Learner<V>(Ballot ballot, Optional<V> value, List<NodeId> acceptor
 
     /** Counts an acceptor that has accepted a proposal; ignores proposals with other numbers. */
     public Learner<V> with(NodeId acceptor, Ballot accepted) {
-        if (!accepted.equals(ballot) || Lists.has(acceptors, acceptor)) {
+        if (!accepted.equals(ballot) || NodeLists.has(acceptors, acceptor)) {
             return this;
         }
         return new Learner<>(ballot, value, Lists.plus(acceptors, acceptor));

@@ -2,6 +2,7 @@ package dev.drydock.raft.membership;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
+import dev.drydock.protocol.collection.NodeLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -70,10 +71,7 @@ public record Configuration(
 
     /** Whether a node is among the voters or the old voters. */
     public boolean isVoter(NodeId node) {
-        // Usually the voters are n1, n2 and so on.
-        boolean inItsPlace =
-                node.number() <= voters.size() && voters.get(node.number() - 1).equals(node);
-        return inItsPlace || voters.contains(node) || oldVoters.contains(node);
+        return NodeLists.has(voters, node) || NodeLists.has(oldVoters, node);
     }
 
     /** All nodes of the group in ascending order: voters, old voters and learners. */

@@ -1,7 +1,7 @@
 package dev.drydock.paxos.multi.membership;
 
-import dev.drydock.paxos.Lists;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.collection.NodeLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -51,7 +51,7 @@ public record Configurations(List<Configuration> inOrder) {
     /** Whether a node is an acceptor of the next slot or of a later one. */
     public boolean include(NodeId node) {
         for (int place = 0; place < inOrder.size(); place++) {
-            if (Lists.has(inOrder.get(place).members(), node)) {
+            if (NodeLists.has(inOrder.get(place).members(), node)) {
                 return true;
             }
         }

@@ -1,6 +1,5 @@
 package dev.drydock.paxos.multi.role;
 
-import dev.drydock.paxos.Lists;
 import dev.drydock.paxos.multi.log.Acceptance;
 import dev.drydock.paxos.multi.log.Proposal;
 import dev.drydock.paxos.multi.membership.Configuration;
@@ -8,6 +7,7 @@ import dev.drydock.paxos.multi.membership.Configurations;
 import dev.drydock.paxos.quorum.QuorumSystem;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.collection.LongMap;
+import dev.drydock.protocol.collection.NodeLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,7 @@ public record Phase1(List<NodeId> promises, LongMap<Proposal> heard, long decide
 
     /** Whether a phase-1 quorum of these acceptors has promised. */
     public boolean covers(List<NodeId> acceptors, QuorumSystem quorums) {
-        return quorums.isPhase1Quorum(acceptors, node -> Lists.has(promises, node));
+        return quorums.isPhase1Quorum(acceptors, node -> NodeLists.has(promises, node));
     }
 
     /** Whether a phase-1 quorum of each configuration has promised, and so the acceptors of every later slot. */
