@@ -4,7 +4,6 @@ import java.util.function.BooleanSupplier;
 
 /** The number of steps that searches may still take together. */
 final class Budget {
-    static final String TIME_UP = "the time limit was reached";
     static final String STEPS_USED_UP = "the step limit was reached";
 
     private static final int STEPS_BETWEEN_QUESTIONS = 1024;

@@ -28,7 +28,7 @@ final class EventOrder {
         ret = new int[invoked.length];
         int[] taken = new int[invoked.length];
         for (int i = 0; i < ret.length; i++) {
-            int first = before(returns, completed[i]);
+            int first = SortedTimes.before(returns, completed[i]);
             ret[i] = eventOfReturn[first + taken[first]++];
         }
     }
@@ -52,32 +52,12 @@ final class EventOrder {
 
     /** Returns the first event after an invocation at this time that is not itself numbered. */
     int firstAfter(long time) {
-        int calls = time == Long.MAX_VALUE ? invoked.length : before(invoked, time + 1);
-        return 1 + calls + before(returns, time);
+        int calls = time == Long.MAX_VALUE ? invoked.length : SortedTimes.before(invoked, time + 1);
+        return 1 + calls + SortedTimes.before(returns, time);
     }
 
     /** Returns true if an operation returned at this time. */
     boolean returnsAt(long time) {
         return Arrays.binarySearch(returns, time) >= 0;
-    }
-
-    /** Returns how many of the sorted times are earlier than the given one. */
-    private static int before(long[] sorted, long time) {
-        return before(sorted, sorted.length, time);
-    }
-
-    /** Like the other method, for the first {@code size} times. */
-    static int before(long[] sorted, int size, long time) {
-        int low = 0;
-        int high = size;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (sorted[middle] < time) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
     }
 }

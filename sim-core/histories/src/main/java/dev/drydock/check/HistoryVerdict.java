@@ -30,5 +30,8 @@ public sealed interface HistoryVerdict {
      * @param key the first undecided key
      * @param reason a sentence
      */
-    record Undecided(String key, String reason) implements HistoryVerdict {}
+    record Undecided(String key, String reason) implements HistoryVerdict {
+        /** The reason if the caller stopped the check. */
+        public static final String TIME_UP = "the time limit was reached";
+    }
 }

@@ -22,9 +22,6 @@ import java.util.function.ToLongFunction;
  * case is a simple and cheap form of a rule of {@link Search}.
  */
 final class KeyHistoryBuilder {
-    /** How histories of other systems write that a register has no value. */
-    static final String NIL = "nil";
-
     private static final int NONE = -1;
 
     /** Differs from all regular kinds: it would be a failed compare-and-set that stores a value. */
@@ -38,7 +35,7 @@ final class KeyHistoryBuilder {
 
     private KeyHistoryBuilder(CheckOptions options) {
         this.options = options;
-        values.put(NIL, Register.NOTHING);
+        values.put(OperationValues.NIL, Register.NOTHING);
     }
 
     static KeyHistory build(List<Operation> operations, CheckOptions options) {
@@ -79,7 +76,7 @@ final class KeyHistoryBuilder {
         if (operation.action() instanceof Action.Write write) {
             return failed ? null : new Coded(operation, place, Register.WRITE, 0, code(write.value()), ok);
         }
-        return ok ? new Coded(operation, place, Register.READ, code(UniqueValues.seen(operation)), 0, true) : null;
+        return ok ? new Coded(operation, place, Register.READ, code(OperationValues.seen(operation)), 0, true) : null;
     }
 
     private Coded code(Operation operation, int place, int expected, int value) {

@@ -93,13 +93,13 @@ final class KeyOperations {
 
     /** Returns true for the key's initial value. */
     boolean isInitial(String value) {
-        return value.equals(options.initial().orElse(KeyHistoryBuilder.NIL));
+        return value.equals(options.initial().orElse(OperationValues.NIL));
     }
 
     /** Returns the value that an operation saw, or expected to see; null if none. */
     String seen(int number) {
         return switch (all.get(number).action()) {
-            case Action.Read read -> read.value().orElse(KeyHistoryBuilder.NIL);
+            case Action.Read read -> read.value().orElse(OperationValues.NIL);
             case Action.Write write -> null;
             case Action.Cas cas -> cas.expected();
         };

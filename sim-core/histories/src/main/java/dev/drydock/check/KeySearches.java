@@ -59,7 +59,7 @@ final class KeySearches {
         for (long each = FIRST_ROUND; open.length > 0; each *= GROWTH) {
             long share = Math.min(each, (options.maxSteps() - spent.get()) / open.length);
             if (share <= 0 || stopped.get()) {
-                String reason = stopped.get() ? Budget.TIME_UP : Budget.STEPS_USED_UP;
+                String reason = stopped.get() ? HistoryVerdict.Undecided.TIME_UP : Budget.STEPS_USED_UP;
                 return new Found(Search.Result.UNDECIDED, open[0], reason);
             }
             int wrong = round(open, share);

@@ -103,7 +103,7 @@ public final class QuickOrder {
         if (operation.outcome() == Outcome.INFO || !KeyOperations.matters(operation, reading)) {
             return NONE;
         }
-        int value = values.number(UniqueValues.seen(operation));
+        int value = values.number(OperationValues.seen(operation));
         if (operation.outcome() == Outcome.OK) {
             return 2L * position[value] + 1;
         }
@@ -113,6 +113,6 @@ public final class QuickOrder {
     }
 
     private int lastStoredBefore(long time) {
-        return Math.max(INITIAL, EventOrder.before(times, size, time) - 1);
+        return Math.max(INITIAL, SortedTimes.before(times, size, time) - 1);
     }
 }

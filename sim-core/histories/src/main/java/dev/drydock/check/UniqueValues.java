@@ -1,6 +1,5 @@
 package dev.drydock.check;
 
-import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import java.util.Arrays;
@@ -66,7 +65,7 @@ final class UniqueValues {
             most += stored(operations.get(i)) == null ? 0 : 1;
         }
         UniqueValues values = new UniqueValues(most);
-        boolean fits = values.add(options.initial().orElse(KeyHistoryBuilder.NIL), Long.MIN_VALUE, Long.MIN_VALUE);
+        boolean fits = values.add(options.initial().orElse(OperationValues.NIL), Long.MIN_VALUE, Long.MIN_VALUE);
         for (int i = 0; fits && i < operations.size(); i++) {
             fits = values.store(operations.get(i));
         }
@@ -78,21 +77,7 @@ final class UniqueValues {
 
     /** Returns the new value that an operation stores if it takes effect; null if there is none. */
     static String stored(Operation operation) {
-        if (operation.outcome() == Outcome.FAIL) {
-            return null;
-        }
-        if (operation.action() instanceof Action.Write write) {
-            return write.value();
-        }
-        return operation.action() instanceof Action.Cas cas && !cas.value().equals(cas.expected()) ? cas.value() : null;
-    }
-
-    /** Returns the value that a read returned or a compare-and-set expected; null for a write. */
-    static String seen(Operation operation) {
-        if (operation.action() instanceof Action.Read read) {
-            return read.value().orElse(KeyHistoryBuilder.NIL);
-        }
-        return operation.action() instanceof Action.Cas cas ? cas.expected() : null;
+        return operation.outcome() == Outcome.FAIL ? null : OperationValues.made(operation);
     }
 
     private boolean store(Operation operation) {
@@ -100,7 +85,7 @@ final class UniqueValues {
         if (value == null) {
             return true;
         }
-        expected[count] = seen(operation);
+        expected[count] = OperationValues.seen(operation);
         return add(value, operation.invokedNanos(), operation.outcome() == Outcome.OK ? end(operation) : NEVER);
     }
 
@@ -124,7 +109,7 @@ final class UniqueValues {
         if (operation.invokedNanos() == operation.completedNanos()) {
             return false;
         }
-        String seen = seen(operation);
+        String seen = OperationValues.seen(operation);
         int value = seen == null ? NONE : number(seen);
         if (operation.outcome() == Outcome.FAIL) {
             if (value != NONE && !failsBefore(operation, value)) {

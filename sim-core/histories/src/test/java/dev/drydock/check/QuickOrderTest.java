@@ -44,7 +44,7 @@ class QuickOrderTest {
         String value = "nil";
         for (Operation operation : order) {
             latest = Math.max(latest, operation.invokedNanos());
-            String seen = UniqueValues.seen(operation);
+            String seen = OperationValues.seen(operation);
             boolean fits = seen == null || seen.equals(value) != (operation.outcome() == Outcome.FAIL);
             if (operation.completedNanos() <= latest || !fits) {
                 return false;

@@ -141,7 +141,7 @@ final class CheckedCalls<S> implements Checked {
         try {
             return task.get(Math.max(0, deadline.left().toMillis()) + GRACE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            return undecided("the time limit was reached");
+            return undecided(HistoryVerdict.Undecided.TIME_UP);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return undecided("the check was stopped");

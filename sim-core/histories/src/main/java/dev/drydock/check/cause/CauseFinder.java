@@ -2,6 +2,7 @@ package dev.drydock.check.cause;
 
 import dev.drydock.check.CheckOptions;
 import dev.drydock.check.Linearizability;
+import dev.drydock.check.OperationValues;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
@@ -45,7 +46,7 @@ public final class CauseFinder {
         }
         String value = Seen.value(culprit).get();
         MissingWrite missing =
-                new MissingWrite(operations, failed, options.initial().orElse(Seen.NIL));
+                new MissingWrite(operations, failed, options.initial().orElse(OperationValues.NIL));
         if (!sources.wasEverThere(culprit, value)) {
             return missing.explain(culprit, value);
         }

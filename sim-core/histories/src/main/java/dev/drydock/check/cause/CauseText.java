@@ -1,5 +1,6 @@
 package dev.drydock.check.cause;
 
+import dev.drydock.check.OperationValues;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
@@ -144,7 +145,7 @@ public record CauseText(Places places) {
 
     private String action(Operation operation) {
         String what = switch (operation.action()) {
-            case Action.Read read -> "read " + shown(read.value().orElse(Seen.NIL));
+            case Action.Read read -> "read " + shown(read.value().orElse(OperationValues.NIL));
             case Action.Write write -> "wrote " + shown(write.value());
             case Action.Cas cas -> "swapped " + shown(cas.expected()) + " for " + shown(cas.value());
         };
@@ -159,14 +160,14 @@ public record CauseText(Places places) {
 
     private static String brief(Operation operation) {
         return switch (operation.action()) {
-            case Action.Read read -> "read " + shown(read.value().orElse(Seen.NIL));
+            case Action.Read read -> "read " + shown(read.value().orElse(OperationValues.NIL));
             case Action.Write write -> "write " + shown(write.value());
             case Action.Cas cas -> "cas " + shown(cas.expected()) + " -> " + shown(cas.value());
         };
     }
 
     private static String seen(Operation observer) {
-        return shown(Seen.value(observer).orElse(Seen.NIL));
+        return shown(Seen.value(observer).orElse(OperationValues.NIL));
     }
 
     private static String either(List<String> values) {

@@ -1,5 +1,6 @@
 package dev.drydock.check.cause;
 
+import dev.drydock.check.OperationValues;
 import dev.drydock.check.cause.Cause.Likeness;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
@@ -59,7 +60,7 @@ final class MissingWrite {
             return new Cause.NeverWritten(observer, Likeness.TYPE, sameButForType);
         }
         boolean collection = isCollection(value);
-        boolean otherShape = !value.equals(Seen.NIL)
+        boolean otherShape = !value.equals(OperationValues.NIL)
                 && !writes.isEmpty()
                 && writes.stream().noneMatch(write -> isCollection(made(write)) == collection);
         if (!otherShape) {

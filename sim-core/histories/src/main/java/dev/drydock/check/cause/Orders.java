@@ -4,6 +4,7 @@ import dev.drydock.check.CheckOptions;
 import dev.drydock.check.FailedCas;
 import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.LinearizabilityChecker;
+import dev.drydock.check.OperationValues;
 import dev.drydock.record.Action;
 import dev.drydock.record.History;
 import dev.drydock.record.Operation;
@@ -84,7 +85,7 @@ final class Orders {
 
     /** Returns a read of this value with the times of an operation. */
     static Operation read(Operation operation, String value) {
-        Optional<String> held = Optional.of(value).filter(text -> !text.equals(Seen.NIL));
+        Optional<String> held = Optional.of(value).filter(text -> !text.equals(OperationValues.NIL));
         Action read = new Action.Read(operation.action().key(), held);
         return changed(operation, read, operation.completedNanos(), Outcome.OK);
     }

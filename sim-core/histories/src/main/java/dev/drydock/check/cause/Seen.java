@@ -1,36 +1,24 @@
 package dev.drydock.check.cause;
 
-import dev.drydock.record.Action;
+import dev.drydock.check.OperationValues;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import java.util.Optional;
 
 /** The values that operations see and store. */
 public final class Seen {
-    /** The value of an object that was never written. */
-    static final String NIL = "nil";
-
     private Seen() {}
 
     /** Returns the value that an operation certainly saw; empty if it saw none. */
     public static Optional<String> value(Operation operation) {
-        if (operation.outcome() != Outcome.OK) {
-            return Optional.empty();
-        }
-        return switch (operation.action()) {
-            case Action.Read read -> Optional.of(read.value().orElse(NIL));
-            case Action.Write write -> Optional.empty();
-            case Action.Cas cas -> Optional.of(cas.expected());
-        };
+        return operation.outcome() == Outcome.OK
+                ? Optional.ofNullable(OperationValues.seen(operation))
+                : Optional.empty();
     }
 
     /** Returns the value that an operation stores if it takes effect; empty if it changes nothing. */
     public static Optional<String> made(Operation operation) {
-        return switch (operation.action()) {
-            case Action.Read read -> Optional.empty();
-            case Action.Write write -> Optional.of(write.value());
-            case Action.Cas cas -> cas.expected().equals(cas.value()) ? Optional.empty() : Optional.of(cas.value());
-        };
+        return Optional.ofNullable(OperationValues.made(operation));
     }
 
     /** Returns true if an operation, if it took effect, left the object with this value. */

@@ -1,5 +1,6 @@
 package dev.drydock.check.cause;
 
+import dev.drydock.check.OperationValues;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
@@ -27,7 +28,7 @@ final class Sources {
      */
     Sources(List<Operation> operations, Optional<String> initial) {
         this.operations = operations;
-        this.initial = initial.orElse(Seen.NIL);
+        this.initial = initial.orElse(OperationValues.NIL);
     }
 
     /**

@@ -15,7 +15,6 @@ import java.util.function.BooleanSupplier;
  * as for {@link dev.drydock.check.LinearizabilityChecker}.
  */
 public final class CallChecker<S> {
-    private static final String TIME_UP = "the time limit was reached";
     private static final int FIRST_STEPS_PER_CALL = 50;
 
     private final Spec<S> spec;
@@ -66,7 +65,7 @@ public final class CallChecker<S> {
                 }
             }
             if (!hard.isEmpty() && stop.getAsBoolean()) {
-                return new HistoryVerdict.Undecided(hard.getFirst().getFirst().key(), TIME_UP);
+                return new HistoryVerdict.Undecided(hard.getFirst().getFirst().key(), HistoryVerdict.Undecided.TIME_UP);
             }
             open = hard;
         }

@@ -1,5 +1,6 @@
 package dev.drydock.check.model;
 
+import dev.drydock.check.SortedTimes;
 import dev.drydock.record.Call;
 import java.util.Comparator;
 import java.util.List;
@@ -22,17 +23,7 @@ final class Timeline {
 
     /** Returns the number of calls before a moment. */
     int before(long moment) {
-        int low = 0;
-        int high = times.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (times[middle] < moment) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return SortedTimes.before(times, moment);
     }
 
     /** Returns, for each number of calls from the first on, the sum of a value. */

@@ -7,6 +7,7 @@ import dev.drydock.check.FailedCas;
 import dev.drydock.check.Linearizability;
 import dev.drydock.check.LinearizabilityChecker;
 import dev.drydock.check.Model;
+import dev.drydock.check.OperationValues;
 import dev.drydock.record.Action;
 import dev.drydock.record.History;
 import dev.drydock.record.Operation;
@@ -189,7 +190,7 @@ class CauseTextTest {
     }
 
     private static Operation read(int process, long from, long to, String value) {
-        Optional<String> held = Optional.of(value).filter(text -> !text.equals(Seen.NIL));
+        Optional<String> held = Optional.of(value).filter(text -> !text.equals(OperationValues.NIL));
         return operation(process, new Action.Read("x", held), from, to, Outcome.OK);
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.check.cause;
 
+import dev.drydock.check.OperationValues;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
@@ -36,7 +37,7 @@ final class FaultyRegister {
     private final Fault fault;
     private final int values;
     private final List<String> past = new ArrayList<>();
-    private final String[] state = {Seen.NIL, Seen.NIL};
+    private final String[] state = {OperationValues.NIL, OperationValues.NIL};
     private String retried;
 
     /**
@@ -102,7 +103,8 @@ final class FaultyRegister {
     private Action action(int number, boolean errs, int side) {
         String now = state[side];
         return switch (random.nextInt(5)) {
-            case 0, 1 -> new Action.Read("x", Optional.of(seen(now, errs)).filter(value -> !value.equals(Seen.NIL)));
+            case 0, 1 ->
+                new Action.Read("x", Optional.of(seen(now, errs)).filter(value -> !value.equals(OperationValues.NIL)));
             case 2, 3 -> new Action.Write("x", value(number));
             default -> new Action.Cas("x", random.nextInt(3) > 0 ? now : value(number / 2), value(number));
         };
@@ -112,7 +114,7 @@ final class FaultyRegister {
         if (errs && fault == Fault.STALE_CACHE) {
             return past.get(Math.max(0, past.size() - 1 - random.nextInt(8)));
         }
-        return errs && fault == Fault.OTHER_TYPE && !now.equals(Seen.NIL) ? now + ".0" : now;
+        return errs && fault == Fault.OTHER_TYPE && !now.equals(OperationValues.NIL) ? now + ".0" : now;
     }
 
     private String value(int number) {
