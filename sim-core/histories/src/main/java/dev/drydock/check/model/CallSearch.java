@@ -142,7 +142,7 @@ final class CallSearch<S> {
         if (!agenda.isReady(from, call) || guide.isHopeless(call, from.state, agenda.deadline(from.position))) {
             return null;
         }
-        S after = SpecCalls.step(spec, from.state, calls.get(call)).orElse(null);
+        S after = guide.step(spec, from.state, calls.get(call), call).orElse(null);
         if (after == null || (!calls.get(call).isAnswered() && after.equals(from.state))) {
             return null;
         }

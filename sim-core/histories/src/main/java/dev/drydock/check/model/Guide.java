@@ -1,5 +1,6 @@
 package dev.drydock.check.model;
 
+import dev.drydock.record.Call;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,11 @@ interface Guide<S> {
     /** Returns a violation that needs no search. */
     default Optional<Violation> evident() {
         return Optional.empty();
+    }
+
+    /** Takes a step of the model with the call at a position. A guide that has parsed the call need not do so again. */
+    default Optional<S> step(Spec<S> spec, S before, Call call, int position) {
+        return SpecCalls.step(spec, before, call);
     }
 
     /** Returns true if a call without an answer can be left out of every valid order. */

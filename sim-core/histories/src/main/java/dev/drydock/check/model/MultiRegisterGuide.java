@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** A value that is written only once must stay in its register until all that read it have done so. */
@@ -22,6 +23,9 @@ final class MultiRegisterGuide implements Guide<Registers> {
     }
 
     private final Registers initial;
+
+    /** By call: its reads and writes; none if it failed. */
+    private final List<List<Access>> accesses = new ArrayList<>();
 
     /** By call: the last value that it writes to each key, and what it reads before it writes that key. */
     private final List<List<Content>> written = new ArrayList<>();
@@ -41,7 +45,8 @@ final class MultiRegisterGuide implements Guide<Registers> {
     private void add(Call call) {
         Map<Object, Content> writes = new LinkedHashMap<>();
         Set<Content> reads = new LinkedHashSet<>();
-        for (Access access : call.outcome() == Outcome.FAIL ? List.<Access>of() : MultiRegisterSpec.accesses(call)) {
+        accesses.add(call.outcome() == Outcome.FAIL ? List.of() : List.copyOf(MultiRegisterSpec.accesses(call)));
+        for (Access access : accesses.getLast()) {
             Content content = new Content(access.key(), access.value());
             if (access.writes()) {
                 writes.put(access.key(), content);
@@ -59,6 +64,11 @@ final class MultiRegisterGuide implements Guide<Registers> {
     /** Returns true if a content cannot come back once it is overwritten. */
     private boolean isUnique(Content content) {
         return writers.getOrDefault(content, 0) + (content.isIn(initial) ? 1 : 0) <= 1;
+    }
+
+    @Override
+    public Optional<Registers> step(Spec<Registers> spec, Registers before, Call call, int position) {
+        return MultiRegisterSpec.step(before, accesses.get(position));
     }
 
     @Override

@@ -62,8 +62,13 @@ final class MultiRegisterSpec implements BuiltIn<MultiRegisterSpec.Registers> {
 
     @Override
     public Optional<Registers> step(Registers before, Call call) {
+        return step(before, accesses(call));
+    }
+
+    /** Performs a transaction; empty if it read a value that the registers do not hold. */
+    static Optional<Registers> step(Registers before, List<Access> accesses) {
         Registers registers = before;
-        for (Access access : accesses(call)) {
+        for (Access access : accesses) {
             if (access.writes()) {
                 registers = registers.with(access.key(), access.value());
             } else if (!Objects.equals(registers.get(access.key()), access.value())) {
@@ -75,12 +80,12 @@ final class MultiRegisterSpec implements BuiltIn<MultiRegisterSpec.Registers> {
 
     /** Returns what a call wrote, and what it read if that is known. */
     static List<Access> accesses(Call call) {
-        boolean told = call.output() instanceof List || call.output() instanceof Map;
+        boolean hasValues = call.output() instanceof List || call.output() instanceof Map;
         List<Access> asked =
                 call.input() == null || ":read".equals(call.input()) ? List.of() : accesses(call, call.input());
         List<Access> writes = new ArrayList<>(asked);
         writes.removeIf(access -> !access.writes());
-        if (!told) {
+        if (!hasValues) {
             if (call.isAnswered() && (asked.isEmpty() ? call.output() != null : writes.size() < asked.size())) {
                 throw new IllegalArgumentException(
                         "the completion must have the values that were read, not " + Violation.brief(call.output()));
