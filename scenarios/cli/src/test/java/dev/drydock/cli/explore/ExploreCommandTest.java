@@ -82,6 +82,13 @@ class ExploreCommandTest {
     }
 
     @Test
+    void durabilityIsNotListedWithoutAWrite() {
+        assertThat(words(explore("raft --timeouts 1 --writes 0 --no-progress").out()))
+                .contains("Nothing was written.", "left out")
+                .doesNotContain("durability");
+    }
+
+    @Test
     void aPassSaysWhatItLeftUnchecked() {
         assertThat(words(explore("raft --timeouts 1 --writes 0").out()))
                 .containsPattern("^Passed: .* bounds. Nothing was written. \\d+ of 13 laws had nothing to check");

@@ -39,6 +39,9 @@ final class Moves<S> {
     private static final int CHANGES = 7;
     private static final int FREE = -1;
 
+    /** A bit for each kind of event that comes from clients, operators or faults of nodes. */
+    private static final int INPUTS = ~((1 << TIMEOUTS) | (1 << DUPLICATES));
+
     /** Receives each move, which is in the fields of {@link Moves} during the call. */
     interface Visitor {
         void visit();
@@ -81,8 +84,8 @@ final class Moves<S> {
     private long stateMessagesPrint;
     private long counts;
 
-    /** Whether the bounds allow another request or fault. */
-    private boolean hasInputs;
+    /** A bit for each kind of event of which the bounds allow another in that state. */
+    private int allowed;
 
     private Visitor visitor;
 
@@ -121,12 +124,10 @@ final class Moves<S> {
         System.arraycopy(numbers, start, state, 0, count);
         stateLength = count;
         counts = ((long) state[COUNTS] << 32) | (state[COUNTS + 1] & 0xffffffffL);
-        hasInputs = allows(counts, WRITES)
-                || allows(counts, READS)
-                || allows(counts, RETRIES)
-                || allows(counts, CHANGES)
-                || allows(counts, CRASHES)
-                || allows(counts, CORRUPTIONS);
+        allowed = 0;
+        for (int kind = 0; kind < limits.length; kind++) {
+            allowed |= allows(counts, kind) ? 1 << kind : 0;
+        }
         visitor = each;
         number = 0;
         stateNodesPrint = 0;
@@ -142,7 +143,7 @@ final class Moves<S> {
             if (lasting || isFirst(place)) {
                 int to = nodes.stimulus(state[place]).to;
                 move(to, state[place], FREE, lasting ? -1 : place);
-                if (!lasting && allows(counts, DUPLICATES)) {
+                if (!lasting && allows(DUPLICATES)) {
                     move(to, state[place], DUPLICATES, -1);
                 }
             }
@@ -166,29 +167,29 @@ final class Moves<S> {
             move(at, nodes.sync.id, FREE, -1);
         }
         moves(at, own.timeouts, own.timeouts.length, TIMEOUTS);
-        if (hasInputs) {
+        if ((allowed & INPUTS) != 0) {
             visitInputs(at, own);
         }
     }
 
     /** Visits the moves of clients, operators and faults. */
     private void visitInputs(int at, Node<S> own) {
-        if (allows(counts, WRITES)) {
+        if (allows(WRITES)) {
             move(at, requests.writes[used(counts, WRITES)].id, WRITES, -1);
         }
-        if (allows(counts, READS)) {
+        if (allows(READS)) {
             move(at, requests.reads[used(counts, READS)].id, READS, -1);
         }
         moves(at, requests.writes, used(counts, WRITES), RETRIES);
         moves(at, requests.reads, used(counts, READS), RETRIES);
-        if (allows(counts, CHANGES)) {
+        if (allows(CHANGES)) {
             Stimulus[] all = requests.changes[used(counts, CHANGES)];
             moves(at, all, all.length, CHANGES);
         }
-        if (allows(counts, CRASHES)) {
+        if (allows(CRASHES)) {
             move(at, nodes.restart.id, CRASHES, -1);
         }
-        if (allows(counts, CORRUPTIONS)) {
+        if (allows(CORRUPTIONS)) {
             for (int kept = 0; kept < own.value.disk().records().size(); kept++) {
                 move(at, requests.corruption(kept).id, CORRUPTIONS, -1);
             }
@@ -196,13 +197,17 @@ final class Moves<S> {
     }
 
     private void moves(int at, Stimulus[] stimuli, int count, int kind) {
-        for (int place = 0; place < count && allows(counts, kind); place++) {
+        for (int place = 0; place < count && allows(kind); place++) {
             move(at, stimuli[place].id, kind, -1);
         }
     }
 
     private static int used(long all, int kind) {
         return (int) (all >>> (8 * kind)) & 0xff;
+    }
+
+    private boolean allows(int kind) {
+        return (allowed & (1 << kind)) != 0;
     }
 
     private boolean allows(long all, int kind) {

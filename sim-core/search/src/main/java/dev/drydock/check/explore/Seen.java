@@ -1,6 +1,7 @@
 package dev.drydock.check.explore;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * A set of 64-bit fingerprints, in 12 to 24 bytes for each. It is divided into many tables, so that growing needs little
@@ -26,15 +27,14 @@ final class Seen {
     }
 
     /**
-     * Adds those of the first fingerprints that belong to one of some parts, and returns a bit for each that was new. Each
+     * Adds those of the first fingerprints that belong to one of some parts, and sets the bit of each that was new. Each
      * part can be added to by another thread.
      */
-    long[] addAll(long[] prints, int count, int part, int parts) {
-        long[] news = new long[Math.ceilDiv(count, 64)];
-        for (int word = 0; word < news.length; word++) {
+    void addAll(long[] prints, int count, int part, int parts, BitSet news) {
+        for (int word = 0; 64 * word < count; word++) {
             long own = 0;
             for (int bit = Math.min(64, count - 64 * word) - 1; bit >= 0; bit--) {
-                own = (own << 1) | (((((tableOf(prints[64 * word + bit]) * parts) >>> TABLE_BITS) ^ part) - 1) >>> 31);
+                own = (own << 1) | oneIfEqual(partOf(prints[64 * word + bit], parts), part);
             }
             // Most are found at once. No branch depends on these reads, so the processor waits for all of them
             // together.
@@ -46,10 +46,22 @@ final class Seen {
                 unknown |= Long.lowestOneBit(left) & ((difference | -difference) >> 63);
             }
             for (long left = unknown; left != 0; left &= left - 1) {
-                news[word] |= add(prints[64 * word + Long.numberOfTrailingZeros(left)]) ? Long.lowestOneBit(left) : 0;
+                int place = 64 * word + Long.numberOfTrailingZeros(left);
+                if (add(prints[place])) {
+                    news.set(place);
+                }
             }
         }
-        return news;
+    }
+
+    /** Returns the part of a fingerprint, from 0. All fingerprints of a table belong to the same part. */
+    private static int partOf(long print, int parts) {
+        return (tableOf(print) * parts) >>> TABLE_BITS;
+    }
+
+    /** Compares two numbers that are not negative without a branch, which the processor could not predict. */
+    private static int oneIfEqual(int one, int other) {
+        return ((one ^ other) - 1) >>> 31;
     }
 
     /** Adds a fingerprint, and returns true if it is new. */

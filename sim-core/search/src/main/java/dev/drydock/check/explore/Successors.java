@@ -2,6 +2,7 @@ package dev.drydock.check.explore;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /** The successors of a block of states, in the order of their moves. */
@@ -26,16 +27,16 @@ final class Successors {
     private long[] details = new long[2 << 6];
 
     /** For each part of the set of fingerprints, a bit for each state that was new to it. */
-    private final long[][] news;
+    private final BitSet[] news;
 
     Successors(int parts) {
-        news = new long[parts][];
+        news = new BitSet[parts];
+        Arrays.setAll(news, part -> new BitSet());
     }
 
     void clear() {
         states.clear();
         breaches.clear();
-        Arrays.fill(news, null);
     }
 
     /** Adds the state after the current move. */
@@ -53,25 +54,16 @@ final class Successors {
 
     /** Adds the fingerprints that belong to one part of a set, and notes which were new. */
     void sift(Seen seen, int part, int parts) {
-        news[part] = seen.addAll(prints, states.size(), part, parts);
+        news[part].clear();
+        seen.addAll(prints, states.size(), part, parts, news[part]);
     }
 
     /** Sets {@link #firsts}, after all parts have been sifted. */
     void findFirsts(int parts) {
-        long[] bits = news[0];
-        int count = 0;
-        for (int word = 0; word < bits.length; word++) {
-            for (int part = 1; part < parts; part++) {
-                bits[word] |= news[part][word];
-            }
-            count += Long.bitCount(bits[word]);
+        for (int part = 1; part < parts; part++) {
+            news[0].or(news[part]);
         }
-        firsts = new int[count];
-        for (int word = 0, place = 0; word < bits.length; word++) {
-            for (long left = bits[word]; left != 0; left &= left - 1) {
-                firsts[place++] = 64 * word + Long.numberOfTrailingZeros(left);
-            }
-        }
+        firsts = news[0].stream().toArray();
     }
 
     long ofNodes(int state) {

@@ -3,6 +3,7 @@ package dev.drydock.check.schedule;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Command;
 import dev.drydock.protocol.RequestId;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -13,13 +14,10 @@ import java.util.function.Function;
 public final class FairEnding {
     /** The name of the law that this must be possible. */
     public static final String LAW = "Progress";
-    /** What is wrong if that does not happen. */
-    public static final String NO_PROGRESS =
-            "from here on no new write is acknowledged, although all nodes run and no message is lost (the wait ends"
-                    + " after 10 s or four times the longest timer, or after 20,000 timeouts)";
 
-    private static final long PATIENCE_NANOS = 10_000_000_000L;
-    /** The patience is longer if it would not cover the longest timer this often. */
+    private static final long PATIENCE_SECONDS = 10;
+    private static final long PATIENCE_NANOS = PATIENCE_SECONDS * 1_000_000_000;
+    /** The patience is longer if it would not cover the longest timer this often; a word in {@link #NO_PROGRESS}. */
     private static final int TIMEOUTS = 4;
     /** Timers may be due at once for ever, and then no time passes. */
     private static final int MAX_ROUNDS = 20_000;
@@ -27,6 +25,14 @@ public final class FairEnding {
     private static final int IDLE_ROUNDS = 30;
     /** Far from the numbers of the clients of a script or a trial. */
     private static final long FIRST_CLIENT = 1_000_000_000;
+
+    /** Describes a violation of {@link #LAW}. */
+    public static final String NO_PROGRESS = String.format(
+            Locale.ROOT,
+            "from here on no new write is acknowledged, although all nodes run and no message is lost (the wait ends"
+                    + " after %d s or four times the longest timer, or after %,d timeouts)",
+            PATIENCE_SECONDS,
+            MAX_ROUNDS);
 
     private FairEnding() {}
 

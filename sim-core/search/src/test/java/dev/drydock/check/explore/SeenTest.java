@@ -42,9 +42,14 @@ class SeenTest {
                 .boxed()
                 .toList();
         Seen seen = new Seen();
-        assertThat(IntStream.range(0, parts)
-                        .flatMap(part -> BitSet.valueOf(seen.addAll(prints, prints.length - 1, part, parts)).stream()))
+        assertThat(IntStream.range(0, parts).flatMap(part -> addAllButLast(seen, prints, part, parts)))
                 .containsExactlyInAnyOrderElementsOf(firsts);
-        assertThat(seen.addAll(prints, prints.length - 1, 0, 1)).containsOnly(0);
+        assertThat(addAllButLast(seen, prints, 0, 1)).isEmpty();
+    }
+
+    private static IntStream addAllButLast(Seen seen, long[] prints, int part, int parts) {
+        BitSet news = new BitSet();
+        seen.addAll(prints, prints.length - 1, part, parts, news);
+        return news.stream();
     }
 }
