@@ -2,6 +2,7 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.TrialId;
+import dev.drydock.record.TrialOutcome;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.TrialSpec;
@@ -29,8 +30,16 @@ public final class SlicedTrial {
 
     /** Simulates a slice, and returns the result if it was the last. */
     public Optional<CheckedTrial> advance() {
-        return trial.advance(EVENTS, seed, id.number())
-                .map(outcome -> TrialChecks.kept(outcome, spec, id.variant() - 1, id.number(), protocols));
+        return trial.advance(EVENTS, seed, id.number()).map(this::checked);
+    }
+
+    /** Simulates the whole trial at once. */
+    CheckedTrial finish() {
+        return checked(trial.run(seed, id.number(), () -> false));
+    }
+
+    private CheckedTrial checked(TrialOutcome outcome) {
+        return TrialChecks.kept(outcome, spec, id.variant() - 1, id.number(), protocols);
     }
 
     /** The part of its simulated time that is done, from 0 to 1. */

@@ -10,10 +10,9 @@ import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Protocols;
-import dev.drydock.sim.cluster.ClusterRun;
+import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.measure.TrialRun;
-import dev.drydock.sim.workload.HistoryLimit;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
@@ -52,9 +51,7 @@ final class TrialChecks {
      */
     static TrialRun limited(TrialRun run, int whole) {
         for (Part part : run.parts()) {
-            if (part instanceof ClusterRun<?, ?> group) {
-                group.limit(new HistoryLimit(MOST_KEPT, PIECE, new RunningLinearizability(), whole));
-            }
+            part.limit(new HistoryLimit(MOST_KEPT, PIECE, new RunningLinearizability(), whole));
         }
         return run;
     }

@@ -3,7 +3,6 @@ package dev.drydock.scenario.run;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.TrialId;
 import dev.drydock.record.TrialOrder;
-import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialResult;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
@@ -50,10 +49,7 @@ public final class TrialSimulator implements TrialSource {
         Scenario scenario = scenario(id, variant(order));
         TrialSpec spec = scenario.trial(protocols);
         long seed = TrialSeeds.of(scenario.seed(), id.number());
-        TrialOutcome outcome = TrialChecks.prepare(
-                        spec, seed, TrialChecks.hasHistory(id.variant() - 1, id.number()), protocols.measureProviders())
-                .run(seed, id.number(), () -> false);
-        return new TrialResult(id, TrialChecks.kept(outcome, spec, id.variant() - 1, id.number(), protocols));
+        return new TrialResult(id, new SlicedTrial(id, spec, seed, protocols).finish());
     }
 
     /** Returns the scenario as this trial runs it: as in the pilot, or with the warm-up that the pilot found. */

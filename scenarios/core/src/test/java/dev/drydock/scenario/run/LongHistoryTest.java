@@ -13,9 +13,8 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TrialBytes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
-import dev.drydock.sim.cluster.ClusterRun;
+import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.TrialRun;
-import dev.drydock.sim.workload.HistoryLimit;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.nio.file.Path;
@@ -47,8 +46,7 @@ class LongHistoryTest {
 
     private static TrialOutcome limited(TrialSpec spec, int whole) {
         TrialRun run = Trials.of(spec, 1, null);
-        ((ClusterRun<?, ?>) run.parts().getFirst())
-                .limit(new HistoryLimit(KEPT, 20, new RunningLinearizability(), whole));
+        run.parts().getFirst().limit(new HistoryLimit(KEPT, 20, new RunningLinearizability(), whole));
         return run.run(1, 1, () -> false);
     }
 

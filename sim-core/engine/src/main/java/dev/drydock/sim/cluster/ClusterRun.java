@@ -16,6 +16,7 @@ import dev.drydock.record.course.OperationMeasures;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Replicas;
@@ -23,7 +24,6 @@ import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.ArrivalSpec;
-import dev.drydock.sim.workload.HistoryLimit;
 import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
         return new ClusterRun<>(spec, protocol, simulation, tracing, resident);
     }
 
-    /** Limits the history of the clients, if there are any, before the start. */
+    @Override
     public void limit(HistoryLimit limit) {
         if (cluster.clients != null) {
             cluster.clients.limit(limit);

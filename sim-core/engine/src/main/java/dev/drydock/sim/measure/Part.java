@@ -20,6 +20,9 @@ import org.HdrHistogram.Histogram;
  */
 public interface Part {
 
+    /** Limits the history of its clients, if it has any, before the start. */
+    default void limit(HistoryLimit limit) {}
+
     /** Starts at time 0. */
     void start();
 

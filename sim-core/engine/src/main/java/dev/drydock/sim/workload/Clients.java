@@ -11,6 +11,7 @@ import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.random.Distribution;

@@ -2,6 +2,7 @@ package dev.drydock.sim.workload;
 
 import dev.drydock.record.Operation;
 import dev.drydock.record.course.Recording;
+import dev.drydock.sim.measure.HistoryLimit;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.drydock.sim.workload;
+package dev.drydock.sim.measure;
 
 import dev.drydock.record.RunningCheck;
 
