@@ -7,6 +7,7 @@ import dev.drydock.player.story.Lesson;
 import dev.drydock.player.story.Narration;
 import dev.drydock.player.story.Passage;
 import dev.drydock.player.story.Playable;
+import dev.drydock.player.story.Pursuit;
 import dev.drydock.player.story.Story;
 import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
@@ -39,7 +40,7 @@ public final class ServicesPlay implements Playable {
     private Passage end;
 
     /** Null without a goal. */
-    private Pursuit pursuit;
+    private Pursuit<Condition> pursuit;
 
     /** A command, and the frame at which it was given. */
     private record Played(Passage passage, int from) {}
@@ -114,7 +115,22 @@ public final class ServicesPlay implements Playable {
     }
 
     private void pursue(Goal goal) {
-        pursuit = new Pursuit(goal, lastFrame(), frames.getLast(), simulator);
+        Frame frame = frames.getLast();
+        pursuit = new Pursuit<>(
+                goal,
+                lastFrame(),
+                (text, lastReached) -> Condition.read(text, frame, simulator),
+                Condition::claim,
+                this::holds);
+        AllowedControls.validate(goal, frame);
+    }
+
+    private boolean holds(Condition condition) {
+        return objection(condition).isEmpty();
+    }
+
+    private Optional<String> objection(Condition condition) {
+        return condition.objection().apply(frames.getLast());
     }
 
     private void simulate(Frame frame) {
@@ -132,7 +148,7 @@ public final class ServicesPlay implements Playable {
     private Optional<Frame> after(int from, String command) {
         Frame frame = frames.get(from);
         if (pursuit != null && from >= pursuit.from()) {
-            pursuit.check(command);
+            AllowedControls.check(pursuit.goal(), command);
         }
         if (!command.split(" ", 2)[0].equals("expect")) {
             return Optional.of(commands.after(frame, command));
@@ -148,7 +164,7 @@ public final class ServicesPlay implements Playable {
         played.add(new Played(passage, from));
         next.ifPresent(frames::add);
         if (pursuit != null) {
-            pursuit.look(lastFrame(), frames.getLast());
+            pursuit.look(lastFrame(), this::holds);
         }
     }
 
@@ -217,8 +233,9 @@ public final class ServicesPlay implements Playable {
     @Override
     public Map<String, Object> picture(int frame) {
         boolean pursued = pursuit != null && frame >= pursuit.from();
-        Map<String, Object> json =
-                new ServicesPicture(frames.get(frame), simulator, name -> pursued && pursuit.forbids(name)).json();
+        Map<String, Object> json = new ServicesPicture(
+                        frames.get(frame), simulator, name -> pursued && AllowedControls.forbids(pursuit.goal(), name))
+                .json();
         json.put("sandbox", pursuit == null && story().parts().isEmpty());
         return json;
     }
@@ -233,7 +250,8 @@ public final class ServicesPlay implements Playable {
 
     @Override
     public Optional<Attempt> attempt() {
-        return Optional.ofNullable(pursuit).map(each -> each.attempt(lastFrame(), frames.getLast()));
+        return Optional.ofNullable(pursuit)
+                .map(each -> each.attempt(condition -> objection(condition).orElse(""), lastFrame() - each.from()));
     }
 
     @Override

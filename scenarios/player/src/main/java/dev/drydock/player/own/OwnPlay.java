@@ -138,7 +138,7 @@ public final class OwnPlay {
                 : stage.perform(passage.command());
         remarks = TrialMoment.isOpening(passage.command()) ? lines : remarks;
         played.add(new Played(passage, position, from, stage.frame()));
-        stage.pursuit().ifPresent(Pursuit::count);
+        stage.countCommand();
         return lines;
     }
 
@@ -209,7 +209,7 @@ public final class OwnPlay {
                 // The tape has as many nodes as the group will ever have.
                 List<Passage> all = new ArrayList<>(before);
                 all.add(passage);
-                stage.pursuit().ifPresent(pursuit -> pursuit.check(group(), words));
+                stage.checkAllowed(words);
                 replay(all, Passage.of(""));
             } else {
                 lines = add(passage);
@@ -355,7 +355,7 @@ public final class OwnPlay {
 
     /** How far the student is; empty without a goal. */
     public Optional<Attempt> attempt() {
-        return stage.pursuit().map(Pursuit::attempt);
+        return stage.attempt();
     }
 
     /** The verdict of a regression script; empty for other scripts, and once a command was added or taken back. */
@@ -403,9 +403,7 @@ public final class OwnPlay {
 
     /** False if a goal forbids this kind of command at a frame. */
     public boolean allows(int frame, String command) {
-        return stage.pursuit()
-                .filter(pursuit -> frame >= pursuit.from() && !pursuit.allows(command.split(" ", 2)[0]))
-                .isEmpty();
+        return stage.allows(frame, command.split(" ", 2)[0]);
     }
 
     /** Returns the script with all commands and the text between them; it opens again with the same result. */

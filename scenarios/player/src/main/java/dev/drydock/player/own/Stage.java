@@ -1,5 +1,7 @@
 package dev.drydock.player.own;
 
+import dev.drydock.player.story.Attempt;
+import dev.drydock.player.story.Pursuit;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Script;
 import dev.drydock.player.story.Goal;
@@ -50,7 +52,10 @@ final class Stage {
     private Conditions conditions;
 
     /** Null without a goal. */
-    private Pursuit pursuit;
+    private Pursuit<Condition> pursuit;
+
+    /** The number of commands since the goal was set. */
+    private int commands;
 
     /**
      * @param scenarios finds the scenario that a script continues
@@ -105,8 +110,26 @@ final class Stage {
         return calls;
     }
 
-    Optional<Pursuit> pursuit() {
-        return Optional.ofNullable(pursuit);
+    /** How far the student is; empty without a goal. */
+    Optional<Attempt> attempt() {
+        return Optional.ofNullable(pursuit).map(each -> each.attempt(condition -> condition.actual().get(), commands));
+    }
+
+    /** Counts a command of the script towards the goal. */
+    void countCommand() {
+        commands++;
+    }
+
+    /** False if a goal forbids this kind of command at a frame. */
+    boolean allows(int frame, String verb) {
+        return pursuit == null || frame < pursuit.from() || AllowedCommands.allows(pursuit.goal(), verb);
+    }
+
+    /** @throws InputException if a goal forbids this command now */
+    void checkAllowed(List<String> command) {
+        if (pursuit != null) {
+            AllowedCommands.check(pursuit.goal(), group(), command);
+        }
     }
 
     /** Hands control to a student. */
@@ -117,7 +140,9 @@ final class Stage {
         if (!goal.forbidden().contains("write")) {
             vocabulary.acceptAny();
         }
-        pursuit = new Pursuit(goal, conditions, frame());
+        pursuit = new Pursuit<>(goal, frame(), conditions::ofGoal, Condition::claim, Condition::holds);
+        commands = 0;
+        AllowedCommands.validate(goal);
     }
 
     /**
@@ -145,14 +170,14 @@ final class Stage {
      * @throws InputException if it is invalid, or the protocol fails
      */
     List<String> perform(String command) {
-        List<String> lines = attempt(command);
+        List<String> lines = execute(command);
         if (!command.startsWith("expect ")) {
             performed.add(command);
         }
         return lines;
     }
 
-    private List<String> attempt(String command) {
+    private List<String> execute(String command) {
         List<String> typed = Arrays.asList(command.strip().split(" +"));
         try {
             if (TrialMoment.isOpening(command)) {
@@ -168,9 +193,7 @@ final class Stage {
                 choose(USUAL);
             }
             int broken = isOpen() ? group().violations().size() : 0;
-            if (pursuit != null) {
-                pursuit.check(group(), typed);
-            }
+            checkAllowed(typed);
             List<String> lines = new ArrayList<>(interpret(typed));
             lookAround(typed);
             List<String> violations = group().violations();
@@ -277,7 +300,7 @@ final class Stage {
     private void afterFrame() {
         calls.update(frame());
         if (pursuit != null) {
-            pursuit.look(frame());
+            pursuit.look(frame(), Condition::holds);
         }
     }
 

@@ -1,34 +1,23 @@
 package dev.drydock.player.own;
 
 import dev.drydock.check.schedule.Group;
-import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Goal;
-import dev.drydock.player.story.Stages;
 import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Nearest;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Follows a student on the way to a goal, and refuses the commands that it does not allow. */
-final class Pursuit {
+/** Decides which commands a student may give to a group on the way to a goal. */
+final class AllowedCommands {
     /** They break what protocols assume, or change the task. */
     private static final List<String> UNUSUAL =
             List.of("corrupt", "wipe", "lying-disk", "jump-clock", "spare", "log", "term", "expect");
 
-    private final Goal goal;
-    private final Stages<Condition> stages;
-    private int commands;
+    private AllowedCommands() {}
 
-    /**
-     * Begins at a frame.
-     *
-     * @throws WrongLine if the goal is invalid, or reached already
-     */
-    Pursuit(Goal goal, Conditions conditions, int from) {
-        this.goal = goal;
-        stages = new Stages<>(
-                goal, from, text -> conditions.ofGoal(text, this::lastReached), Condition::claim, Condition::holds);
+    /** @throws WrongLine if a goal allows or forbids a command that does not exist */
+    static void validate(Goal goal) {
         List<String> names = CommandUse.all();
         Stream.concat(goal.allowed().stream(), goal.forbidden().stream())
                 .filter(name -> !names.contains(name))
@@ -38,17 +27,7 @@ final class Pursuit {
                 });
     }
 
-    /** The first condition is tested once before the stages exist. */
-    private int lastReached() {
-        return stages == null ? -1 : stages.lastReached();
-    }
-
-    /** The frame at which the student takes over. */
-    int from() {
-        return stages.from();
-    }
-
-    boolean allows(String verb) {
+    static boolean allows(Goal goal, String verb) {
         return goal.forbidden().stream().noneMatch(name -> kind(name).equals(kind(verb)))
                 && (!UNUSUAL.contains(verb) || goal.allowed().contains(verb));
     }
@@ -70,26 +49,13 @@ final class Pursuit {
      *
      * @throws InputException if a student must not give it
      */
-    void check(Group<?, ?> group, List<String> command) {
-        if (!allows(command.getFirst())) {
+    static void check(Goal goal, Group<?, ?> group, List<String> command) {
+        if (!allows(goal, command.getFirst())) {
             throw new InputException("this goal must be reached without '" + command.getFirst() + "'");
         }
         if (command.getFirst().equals("timeout") && !CommandUse.isSet(group, command.get(1), command.get(2))) {
             throw new InputException("on the way to a goal only timers that are set can fire, and the " + command.get(2)
                     + " timer of " + command.get(1) + " is not");
         }
-    }
-
-    void count() {
-        commands++;
-    }
-
-    /** Looks whether the next conditions hold at this frame. */
-    void look(int frame) {
-        stages.look(frame, Condition::holds);
-    }
-
-    Attempt attempt() {
-        return stages.attempt(condition -> condition.actual().get(), commands);
     }
 }

@@ -3,15 +3,18 @@ package dev.drydock.player.story;
 import dev.drydock.protocol.InputException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
- * The conditions of a goal, which must hold one after the other, with the frame at which each was reached.
+ * Follows a student on the way to a goal: its conditions must hold one after the other, and it records the frame at which
+ * each was reached.
  *
  * @param <C> a condition
  */
-public final class Stages<C> {
+public final class Pursuit<C> {
     private final Goal goal;
     private final int from;
     private final Function<C, String> claim;
@@ -21,18 +24,24 @@ public final class Stages<C> {
     /**
      * Begins at a frame.
      *
-     * @param read reads a condition; may throw an InputException
+     * @param read reads a condition, which may ask for the frame at which the latest one was reached, or -1; may throw an
+     *     InputException
      * @param claim puts a condition into plain words
      * @param holds whether a condition holds at that frame
      * @throws WrongLine if a condition is invalid, or the first one holds already
      */
-    public Stages(Goal goal, int from, Function<String, C> read, Function<C, String> claim, Predicate<C> holds) {
+    public Pursuit(
+            Goal goal,
+            int from,
+            BiFunction<String, IntSupplier, C> read,
+            Function<C, String> claim,
+            Predicate<C> holds) {
         this.goal = goal;
         this.from = from;
         this.claim = claim;
         for (Goal.Stage stage : goal.stages()) {
             try {
-                conditions.add(read.apply(stage.condition()));
+                conditions.add(read.apply(stage.condition(), this::lastReached));
             } catch (InputException wrong) {
                 throw new WrongLine(stage.line(), "! goal: " + stage.condition() + ": " + wrong.getMessage(), wrong);
             }
@@ -44,13 +53,16 @@ public final class Stages<C> {
         }
     }
 
+    public Goal goal() {
+        return goal;
+    }
+
     /** The frame at which the student takes over. */
     public int from() {
         return from;
     }
 
-    /** The frame at which the latest condition was reached; -1 if none was. */
-    public int lastReached() {
+    private int lastReached() {
         return reachedAt.isEmpty() ? -1 : reachedAt.getLast();
     }
 
