@@ -60,7 +60,7 @@ public final class LoopTimer implements Timer {
         }
 
         @Override
-        @SuppressWarnings("ComparableAndEquals") // Plans are told apart by identity; two are never alike.
+        @SuppressWarnings("ComparableAndEquals") // Plans are compared by identity; no two are equal.
         public int compareTo(Plan other) {
             int byTime = Long.signum(at - other.at);
             return byTime != 0 ? byTime : Long.compare(sequence, other.sequence);

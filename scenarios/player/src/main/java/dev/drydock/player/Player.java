@@ -157,7 +157,7 @@ public final class Player {
         return course().tape().at(nanos);
     }
 
-    /** Tells what happened to a log entry on all nodes. */
+    /** Lists what happened to a log entry on all nodes. */
     public List<Map<String, Object>> entry(long index) {
         return course().entry(index);
     }

@@ -16,7 +16,7 @@ interface ChapterDialogue extends Dialogue {
      */
     void begin(String heading, int step);
 
-    /** True if all of it has been told, and its goal is reached. */
+    /** True if all of it has been shown, and its goal is reached. */
     boolean isOver();
 
     /** Returns the chapter with all further commands. */

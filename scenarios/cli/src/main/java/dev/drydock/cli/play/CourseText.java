@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 
-/** Tells what happens in a group: the steps of its nodes, and the events between them, such as a link that is cut. */
+/** Describes what happens in a group: the steps of its nodes, and the events between them, such as a link that is cut. */
 final class CourseText {
     /** Of more steps than this, only the last ones are shown. */
     static final int MOST_STEPS = 40;
@@ -59,20 +59,20 @@ final class CourseText {
                 events.add(outlook);
             }
         }
-        StringBuilder told = new StringBuilder();
+        StringBuilder lines = new StringBuilder();
         if (first > from) {
-            told.append(screen.style().faint("  ... " + (first - from) + " steps before these"))
+            lines.append(screen.style().faint("  ... " + (first - from) + " steps before these"))
                     .append('\n');
         }
         for (int position = first; position <= until; position++) {
             if (position > first) {
-                told.append(text.happened(player.scene(position, 0, 0), false));
+                lines.append(text.happened(player.scene(position, 0, 0), false));
             }
             while (!events.isEmpty() && events.getFirst().position() == position) {
-                told.append(screen.wrapped("  ", events.removeFirst().event()));
+                lines.append(screen.wrapped("  ", events.removeFirst().event()));
             }
         }
-        return told.toString();
+        return lines.toString();
     }
 
     /** Returns what a person should know after taking a trial over. */

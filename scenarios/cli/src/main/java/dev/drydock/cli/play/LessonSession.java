@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Plays the chapters of a script in turn, and keeps the commands that were given in each. If no person types, it tells
+ * Plays the chapters of a script in turn, and keeps the commands that were given in each. If no person types, it shows
  * chapters up to the next open goal, to which the commands from the pipe then apply.
  */
 final class LessonSession implements Dialogue {
@@ -35,7 +35,7 @@ final class LessonSession implements Dialogue {
     private int number;
     private ChapterDialogue chapter;
 
-    /** False if only the chapters that are asked for are told. */
+    /** False if only the chapters that are asked for are shown. */
     private boolean whole;
 
     /**

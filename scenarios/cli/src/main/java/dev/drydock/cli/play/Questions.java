@@ -40,7 +40,7 @@ final class Questions {
     /** Lists what happened to an entry of the log. */
     void entry(TypedLine line) {
         List<Map<String, Object>> life = player.entry(line.number(1));
-        told(
+        list(
                 life,
                 life.isEmpty() && player.entry(1).isEmpty()
                         ? "No node has shown an entry " + line.word(1)
@@ -55,7 +55,7 @@ final class Questions {
         if (from > until) {
             throw new InputException("'tell' needs the earlier place first");
         }
-        told(player.digest(from, until), "Nothing special happened then.");
+        list(player.digest(from, until), "Nothing special happened then.");
     }
 
     /** Returns the time of a place, which is a time or the number of a step. */
@@ -65,7 +65,7 @@ final class Questions {
                 : line.time(place);
     }
 
-    private void told(List<Map<String, Object>> events, String nothing) {
+    private void list(List<Map<String, Object>> events, String nothing) {
         events.forEach(event -> out.print(text.event(event, player.isByHand())));
         if (events.isEmpty()) {
             out.println(nothing);

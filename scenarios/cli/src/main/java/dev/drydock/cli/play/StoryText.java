@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells a story page by page, and asks its questions. */
+/** Shows a story page by page, and asks its questions. */
 final class StoryText {
     private final List<Part> pages = new ArrayList<>();
     private final Screen screen;
@@ -21,7 +21,7 @@ final class StoryText {
     /** Null unless a question is open. */
     private Question asked;
 
-    /** Tells nothing. */
+    /** Shows nothing. */
     StoryText(Screen screen) {
         this.screen = screen;
     }

@@ -55,12 +55,12 @@ public final class Course {
         return landmarks.find(what, position, forward);
     }
 
-    /** Tells what happened to a log entry on all nodes. */
+    /** Lists what happened to a log entry on all nodes. */
     public List<Map<String, Object>> entry(long index) {
         return entries.of(index);
     }
 
-    /** Retells a stretch of time in its key events. */
+    /** Summarizes a stretch of time in its key events. */
     public List<Map<String, Object>> digest(long from, long until) {
         return digest.of(from, until);
     }

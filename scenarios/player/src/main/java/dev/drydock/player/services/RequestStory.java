@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Tells what happened to one request, as a tree for JSON. */
+/** Describes what happened to one request, as a tree for JSON. */
 final class RequestStory {
     private final ServiceTape tape;
     private final Requests requests;

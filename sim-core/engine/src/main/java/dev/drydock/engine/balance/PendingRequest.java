@@ -154,7 +154,7 @@ public abstract class PendingRequest implements Request {
     }
 
     /** Adds an attempt that is now under way. */
-    @SuppressWarnings("ReferenceEquality") // Attempts are told apart by identity.
+    @SuppressWarnings("ReferenceEquality") // Attempts are compared by identity.
     void add(Attempt attempt) {
         attempts++;
         // Most requests have one attempt at a time. A read is cheaper than writing an unchanged value.
@@ -165,7 +165,7 @@ public abstract class PendingRequest implements Request {
     }
 
     /** Removes an attempt that has ended or was given up. */
-    @SuppressWarnings("ReferenceEquality") // Attempts are told apart by identity.
+    @SuppressWarnings("ReferenceEquality") // Attempts are compared by identity.
     void remove(Attempt attempt) {
         if (latest == attempt) {
             latest = attempt.before;

@@ -32,7 +32,7 @@ final class JobHeap extends OrderedJobs {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // Jobs are told apart by identity.
+    @SuppressWarnings("ReferenceEquality") // Jobs are compared by identity.
     void remove(Job job) {
         int at = job.place;
         Job last = heap[--size];
