@@ -147,7 +147,7 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
                 return reported(() -> {
                     try {
                         return own.start(start, watched(effects));
-                    } catch (RuntimeException thrown) {
+                    } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
                         failedToStart(start, thrown);
                         throw thrown;
                     }
@@ -164,7 +164,7 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
     }
 
     /** A start that fails leaves no state, so the group cannot report it as a step. */
-    private void failedToStart(Start start, RuntimeException thrown) {
+    private void failedToStart(Start start, Throwable thrown) {
         if (halting != null) {
             halting.accept(thrown);
             tape.became(

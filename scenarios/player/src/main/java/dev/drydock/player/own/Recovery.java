@@ -14,7 +14,7 @@ final class Recovery {
         stage.tape().afterEachStep(() -> {});
         try {
             return acknowledges(stage, replicated) ? Optional.empty() : Optional.of(FairEnding.NO_PROGRESS);
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | StackOverflowError | AssertionError failure) {
             return Optional.of("once all nodes run and no message is lost, " + failure.getMessage());
         }
     }

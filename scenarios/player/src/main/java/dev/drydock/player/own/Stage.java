@@ -1,10 +1,10 @@
 package dev.drydock.player.own;
 
-import dev.drydock.player.story.Attempt;
-import dev.drydock.player.story.Pursuit;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Script;
+import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Goal;
+import dev.drydock.player.story.Pursuit;
 import dev.drydock.player.story.WrongLine;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.InputException;
@@ -112,7 +112,8 @@ final class Stage {
 
     /** How far the student is; empty without a goal. */
     Optional<Attempt> attempt() {
-        return Optional.ofNullable(pursuit).map(each -> each.attempt(condition -> condition.actual().get(), commands));
+        return Optional.ofNullable(pursuit)
+                .map(each -> each.attempt(condition -> condition.actual().get(), commands));
     }
 
     /** Counts a command of the script towards the goal. */
@@ -203,10 +204,11 @@ final class Stage {
             throw wrong;
         } catch (IllegalArgumentException wrong) {
             throw new InputException(wrong.getMessage(), wrong);
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | StackOverflowError | AssertionError failure) {
             spoilt = true;
             if (!showsExceptions || frames == null) {
-                throw new InputException(String.valueOf(failure.getMessage()), failure);
+                String why = failure instanceof Error ? failure.toString() : String.valueOf(failure.getMessage());
+                throw new InputException(why, failure);
             }
             if (tape().violations().stream().noneMatch(Tape.Violation::thrown)) {
                 tape().thrown(failure);

@@ -79,7 +79,7 @@ final class Views<S, M extends Message, O extends Record> implements NodeSource 
         try {
             return Optional.of(
                     whole(display, Restart.of(protocol.create(), start).state()));
-        } catch (RuntimeException unreadable) {
+        } catch (RuntimeException | StackOverflowError | AssertionError unreadable) {
             // Starting the node reports it.
             return Optional.empty();
         }

@@ -37,7 +37,7 @@ final class Disks<S, M extends Message> {
             this.start = start;
             try {
                 read();
-            } catch (RuntimeException failure) {
+            } catch (RuntimeException | StackOverflowError | AssertionError failure) {
                 // This start may never happen in the run, so it must not end the play.
                 unknown = "Its protocol fails to start from this journal: " + failure;
             }

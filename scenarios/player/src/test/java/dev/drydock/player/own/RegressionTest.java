@@ -11,6 +11,7 @@ import dev.drydock.player.story.Regression.Outcome;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.Invariant;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.Start;
@@ -21,8 +22,10 @@ import dev.drydock.raft.RaftState;
 import dev.drydock.scenario.Protocols;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RegressionTest {
@@ -156,6 +159,49 @@ class RegressionTest {
     }
 
     @Test
+    void soIsAFailedAssertionAtAStart() {
+        Protocols asserting = faulty(start -> assertFalse(!start.journal().isEmpty()), input -> false, true);
+        String script = "# regression: AssertionError\n" + ELECTION + "$ expect not broken\n";
+        assertThat(verdict(asserting, script).line()).isEqualTo(7);
+        assertThat(brokenStep(player(asserting, script)).get("title"))
+                .isEqualTo("n2 halts: its protocol has thrown AssertionError at its start");
+        LectureDesk desk = new LectureDesk(asserting, (name, text) -> null);
+        desk.open(script, 1, "");
+        assertThat(desk.picture(Integer.MAX_VALUE)).contains("AssertionError is thrown");
+    }
+
+    @Test
+    void soIsAFailedAssertionOfALaw() {
+        Invariant<RaftState> law = new Invariant<>() {
+            @Override
+            public String name() {
+                return "Stays Unchanged";
+            }
+
+            @Override
+            public Optional<String> started(NodeId node, RaftState state) {
+                return Optional.empty();
+            }
+
+            @Override
+            public Optional<String> stepped(NodeId node, RaftState before, RaftState after) {
+                throw new AssertionError("oops");
+            }
+        };
+        Protocols asserting = only(new Faulty(new RaftProvider(), start -> false, input -> false, false, List.of(law)));
+        String script = "# regression: AssertionError\n" + ELECTION + "$ expect not broken\n";
+        assertThat(verdict(asserting, script).text()).startsWith("Failed. Line 4: AssertionError is thrown");
+    }
+
+    /** Fails as Java's {@code assert} does, and otherwise returns false. */
+    private static boolean assertFalse(boolean condition) {
+        if (condition) {
+            throw new AssertionError("oops");
+        }
+        return false;
+    }
+
+    @Test
     void progressNeedsANewWriteThatIsAcknowledged() {
         String script = "# regression: Progress\n" + ELECTION + "$ isolate n1\n$ crash n3\n$ drop\n$ expect progress\n";
         Protocols deaf = faulty(start -> false, input -> input instanceof Input.Request<?>, false);
@@ -171,12 +217,21 @@ class RegressionTest {
 
     /** Returns a Raft that throws an exception at some starts, and at some inputs either throws one or does nothing. */
     private static Protocols faulty(Predicate<Start> starts, Predicate<Input<?>> inputs, boolean throwing) {
+        return only(new Faulty(new RaftProvider(), starts, inputs, throwing, List.of()));
+    }
+
+    private static Protocols only(Faulty raft) {
         TreeMap<String, ProtocolProvider<?, ?, ?>> byName = new TreeMap<>();
-        byName.put("raft", new Faulty(new RaftProvider(), starts, inputs, throwing));
+        byName.put("raft", raft);
         return new Protocols(byName, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     }
 
-    private record Faulty(RaftProvider raft, Predicate<Start> starts, Predicate<Input<?>> inputs, boolean throwing)
+    private record Faulty(
+            RaftProvider raft,
+            Predicate<Start> starts,
+            Predicate<Input<?>> inputs,
+            boolean throwing,
+            List<Invariant<RaftState>> moreLaws)
             implements ProtocolProvider<RaftState, RaftMessage, RaftOptions> {
         @Override
         public String name() {
@@ -195,7 +250,7 @@ class RegressionTest {
 
         @Override
         public List<Invariant<RaftState>> invariants() {
-            return raft.invariants();
+            return Stream.concat(raft.invariants().stream(), moreLaws.stream()).toList();
         }
 
         @Override

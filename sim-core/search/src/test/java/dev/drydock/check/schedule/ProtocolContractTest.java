@@ -77,6 +77,9 @@ class ProtocolContractTest {
                             }
                         }),
                         new Case("Keeps Its Laws", "stale reads", running(any -> new Copies(Mistake.READS_ANYWHERE))),
+                        new Case("Keeps Its Laws", "an assertion fails", steps((state, input, effects) -> {
+                            throw new AssertionError("oops");
+                        })),
                         new Case("Applies Once", "a repeated request is a new one", running(RenamesRequests::new)),
                         new Case(
                                 "Durable Before Answered",

@@ -41,7 +41,7 @@ final class TimerSurvey {
                 subject.group(subject.sizes().get(0), new WatchedProtocol<>(subject.protocol(), this::watched));
         try {
             new RandomSchedule(group, Odds.STANDARD, 1).heal();
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             // The checks find the same problem and report it.
         }
     }
