@@ -1,0 +1,99 @@
+# shellcheck shell=bash
+# Sourced by .ci/run: the tests in Java that the README's command leaves out.
+# shellcheck disable=SC2154,SC2317 # .ci/run sets the variables, and functions are called by name.
+
+slow_tags='simulation | process | browser | docker'
+slow_title="tests with many trials, processes, browsers or Docker"
+
+# maven_tests SUFFIX OPTION...: the suffix keeps the reports apart.
+# The page is the one that was built before. Tests that stop a program need signals, which a caller may have turned off.
+# The README's command has compiled and checked everything; without the last two options Maven would do much of that again.
+# Other lanes keep the second core busy, so a second JVM for a module would only warm up a second time.
+maven_tests() {
+  env --default-signal MAVEN_OPTS="$short_lived" ./mvnw -B -ntp verify -fae -Pall -Dskip.products=true "${@:2}" \
+    "-Dsurefire.reportNameSuffix=$1" -Dtest.forks=1 -Dmaven.compiler.useIncrementalCompilation=false -Dspotless.check.skip
+}
+
+# tests_of SUFFIX OPTION... <FILES: only these classes, in their modules.
+tests_of() {
+  local files
+  files=$(cat)
+  # shellcheck disable=SC2001
+  maven_tests "$@" -pl "$(sed 's#/src/test/java/.*##' <<<"$files" | sort -u | paste -sd,)" -am -Dsurefire.failIfNoSpecifiedTests=false \
+    "-Dtest=$(sed 's#.*/src/test/java/##' <<<"$files" | paste -sd,)"
+}
+
+# Prints the slow classes of the chosen groups.
+classes_of_groups() {
+  local file
+  slow_classes | while read -r file; do
+    ! is_among "$(group_of "$file")" "${given_groups[*]}" || echo "$file"
+  done
+}
+
+tests_of_groups() {
+  classes_of_groups | tests_of slow "-Dgroups=$slow_tags"
+}
+
+# No tag is left out, but the seeds stay fixed, as they would not with -Plong.
+given_classes() {
+  printf '%s\n' "${given_tests[@]}" | tests_of given -Dexcluded.test.groups=none
+}
+
+# One class of long searches, because all of them would take longer than the rest of CI. The same files always choose the same class.
+long_class() {
+  local classes hash
+  mapfile -t classes < <(long_classes)
+  hash=$(git rev-parse 'HEAD^{tree}')
+  echo "${classes[16#${hash:0:7} % ${#classes[@]}]}"
+}
+
+long_tests() {
+  long_class | tests_of long -Dgroups=long -Dexcluded.test.groups=none "-Dsurefire.jvm.args=@$PWD/.mvn/jvm.config -Xmx1g"
+}
+
+java_tests() {
+  if [ "$whole" = 1 ]; then
+    part "$slow_title" maven_tests slow "-Dgroups=$slow_tags"
+    part "the long searches of $(basename "$(long_class)" .java) in $(long_class | sed 's#/src/.*##')" long_tests
+    return
+  fi
+  [ -z "$(classes_of_groups)" ] || part "$slow_title" tests_of_groups
+  [ ${#given_tests[@]} = 0 ] || part "all tests of the given classes" given_classes
+}
+
+require_tests_ran() {
+  local files=()
+  [ "$whole" = 1 ] || mapfile -t files < <(classes_of_groups)
+  files+=("${given_tests[@]}")
+  [[ $whole == 0 && ${#files[@]} == 0 ]] || part "no test was left out" .ci/tests-ran "${files[@]}"
+}
+
+# Writes the processor time of each group for the summary. The slow tests run in one build, so their time is shared out by how long each
+# class took.
+group_times() {
+  local file class group name
+  {
+    slow_classes | while read -r file; do
+      class=${file#*/src/test/java/}
+      class=${class%.java}
+      sed -n "s/.*<testsuite .* time=\"\([0-9.]*\)\".*/class $(group_of "$file") \1/p" \
+        "${file%%/src/*}/target/surefire-reports/TEST-${class//\//.}-slow.xml" 2>/dev/null || true
+    done
+    for group in "${groups[@]}"; do
+      echo "group $group"
+      for name in ${table[$group.checks]-}; do
+        awk -v group="$group" -v name="[$name]" '$NF == name { print "check", group, $3 }' "$work/times"
+      done
+    done
+    grep -F "$slow_title" "$work/times" | awk '{ print "tests", "all", $3 }' || true
+  } | awk '
+    $1 == "class" { share[$2] += $3; elapsed += $3 }
+    $1 == "check" { seconds[$2] += $3 }
+    $1 == "tests" { tests = $3 }
+    $1 == "group" { order[++n] = $2 }
+    END {
+      print "\n=== Processor time of each group, without builds"
+      for (i = 1; i <= n; i++) printf "%5d s  %s\n", seconds[order[i]] + (elapsed ? tests * share[order[i]] / elapsed : 0), order[i]
+    }' >"$work/group-times"
+}
