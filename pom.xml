@@ -560,7 +560,7 @@
             <groups>
               <group>
                 <title>Public API: write a protocol or a policy</title>
-                <packages>dev.drydock.protocol*</packages>
+                <packages>dev.drydock.protocol:dev.drydock.protocol.balance:dev.drydock.protocol.collection:dev.drydock.protocol.placement</packages>
               </group>
               <group>
                 <title>Public API: test and check</title>

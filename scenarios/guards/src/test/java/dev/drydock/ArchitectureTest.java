@@ -35,12 +35,9 @@ import dev.drydock.record.Verdict;
 import dev.drydock.sim.node.Membership;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Holds the arrows of docs/architecture.md. */
@@ -183,7 +180,7 @@ class ArchitectureTest {
             .mayOnlyAccessLayers(
                     "protocol", "record", "engine", "fault", "operator", "check", "stats", "raft", "paxos", "balance")
             .whereLayer("report")
-            .mayOnlyAccessLayers("record", "stats", "check")
+            .mayOnlyAccessLayers("protocol", "record", "stats", "check")
             .whereLayer("turns")
             .mayNotAccessAnyLayer()
             .whereLayer("regression")
@@ -249,21 +246,36 @@ class ArchitectureTest {
     /** A module that this one does not depend on would escape all rules. */
     @ArchTest
     static void everyModuleIsSeen(JavaClasses classes) throws IOException {
-        Path top = Path.of("../..");
-        List<Path> sources = Pattern.compile("<module>(.*)</module>")
-                .matcher(Files.readString(top.resolve("pom.xml")))
-                .results()
-                .map(module -> top.resolve(module.group(1)).resolve("src/main/java"))
-                .filter(Files::isDirectory)
-                .toList();
-        assertThat(sources).hasSizeGreaterThan(10);
-        for (Path folder : sources) {
-            try (Stream<Path> files = Files.walk(folder.resolve("dev"))) {
-                assertThat(files.map(file -> folder.relativize(file).toString())
-                                .filter(file -> file.endsWith(".java") && !file.endsWith("package-info.java"))
-                                .map(file -> file.replace(".java", "").replace(File.separatorChar, '.')))
-                        .as("classes of " + folder + "; add its module to scenarios/guards/pom.xml")
-                        .allMatch(classes::contain, "is seen");
+        for (String module : ModulesTest.withCode()) {
+            assertThat(ModulesTest.sources(module).stream()
+                            .filter(file -> file.startsWith("dev") && !file.endsWith("package-info.java"))
+                            .map(file -> file.toString().replace(".java", "").replace(File.separatorChar, '.')))
+                    .as("classes of " + module + "; add it to scenarios/guards/pom.xml")
+                    .allMatch(classes::contain, "is seen");
+        }
+    }
+
+    @ArchTest
+    static final ArchRule reportsUseOnlyTheFormatsOfTheContract = noClasses()
+            .that(in(List.of("report")))
+            .should()
+            .dependOnClassesThat(in(List.of("protocol")).and(not(in(List.of("protocol.text")))));
+
+    /** Each of these can be read, changed or removed without the others in its list. */
+    @ArchTest
+    static void modelsOfDifferentSystemsStayApart(JavaClasses classes) {
+        for (List<String> models : List.of(
+                List.of("sim.service.queue", "sim.registry", "sim.service.connection"),
+                List.of("sim.service.queue.kafka", "sim.service.queue.rabbitmq"),
+                List.of("sim.registry.zookeeper", "sim.registry.etcd", "sim.registry.consul"),
+                List.of("orchestrator.compose", "orchestrator.swarm", "orchestrator.kube"))) {
+            for (String model : models) {
+                DescribedPredicate<JavaClass> own = in(List.of(model));
+                noClasses()
+                        .that(own)
+                        .should()
+                        .dependOnClassesThat(in(models).and(not(own)))
+                        .check(classes);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.drydock.live.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.wire.Protocols.Subject;
+import dev.drydock.testing.FixedSeeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,7 +43,7 @@ class FuzzTest {
     @Test
     @Tag("long")
     void neitherIsSurprisedByTenMillionInputs() throws IOException {
-        long seed = System.nanoTime();
+        long seed = FixedSeeds.root();
         System.out.println("seed " + seed);
         decodeAll(seed, LONG_INPUTS * 3 / 4);
         readAll(seed, LONG_INPUTS / 4);

@@ -1,5 +1,6 @@
 package dev.drydock.testing;
 
+import java.util.concurrent.ThreadLocalRandom;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
@@ -16,6 +17,12 @@ public final class FixedSeeds implements AroundPropertyHook {
 
     /** Its value for seeds that jqwik draws. */
     public static final String FRESH = "fresh";
+
+    /** Returns the seed for a test that draws its own values: that of the system property, or a fresh one. */
+    public static long root() {
+        String root = System.getProperty(PROPERTY, "1");
+        return root.equals(FRESH) ? ThreadLocalRandom.current().nextInt() : Long.parseLong(root);
+    }
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,11 +39,7 @@ class CombinationTest {
     @Test
     @Tag("long")
     void featuresWorkTogetherInManyMoreScenarios() throws IOException {
-        String root = System.getProperty(FixedSeeds.PROPERTY, "1");
-        check(
-                (root.equals(FixedSeeds.FRESH) ? ThreadLocalRandom.current().nextInt() : Long.parseLong(root))
-                        << Integer.SIZE,
-                5_000);
+        check(FixedSeeds.root() << Integer.SIZE, 5_000);
     }
 
     private void check(long firstSeed, int count) throws IOException {
