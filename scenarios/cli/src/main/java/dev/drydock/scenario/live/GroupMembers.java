@@ -14,9 +14,9 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
-import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultPlan;
 import dev.drydock.sim.fault.FaultSpec;
+import dev.drydock.sim.fault.FaultTraits;
 import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.node.ClockSpec;
@@ -61,19 +61,16 @@ final class GroupMembers {
             throw new InputException("live runs do not support times of the state machine: remove perApply,"
                     + " perSnapshot, perRestore and snapshotBandwidth from nodes.cpu");
         }
-        if (spec.faults().stream().anyMatch(GroupMembers::isLyingDisk)) {
-            throw new InputException("live runs do not support disks that lie about syncs: remove lyingDisk, or"
-                    + " use a crash with wipe: true");
+        for (FaultSpec fault : spec.faults()) {
+            for (FaultTraits traits : FaultTraits.of(fault)) {
+                traits.liveRefusal().ifPresent(refusal -> {
+                    throw new InputException("live runs do not support " + refusal.problem() + ": " + refusal.remedy());
+                });
+            }
         }
         if (!spec.group().down().isEmpty()) {
-            throw new InputException(
-                    "live runs do not support nodes that are never started: remove" + " nodes.group.down");
+            throw new InputException("live runs do not support nodes that are never started: remove nodes.group.down");
         }
-    }
-
-    private static boolean isLyingDisk(FaultSpec spec) {
-        return (spec instanceof FaultSpec.Once once && once.fault() instanceof Fault.LyingDisk)
-                || (spec instanceof FaultSpec.Repeated each && each.fault() instanceof Fault.LyingDisk);
     }
 
     /** Names of the nodes, in the order of their numbers. */

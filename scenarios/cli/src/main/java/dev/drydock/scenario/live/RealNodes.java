@@ -4,15 +4,21 @@ import dev.drydock.live.conduct.Member;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.protocol.InputException;
+import dev.drydock.report.wording.Words;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
+import dev.drydock.sim.fault.FaultTraits;
+import dev.drydock.sim.fault.FaultTraits.Advice;
+import dev.drydock.sim.fault.FaultTraits.OnRealNodes;
 import dev.drydock.sim.fault.RandomFault;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.network.Topology;
 import dev.drydock.sim.node.ClockSpec;
 import dev.drydock.sim.random.Distribution;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the nodes of a real system can do in a live run.
@@ -28,10 +34,6 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
     /** Up to this mean latency, the real network between the processes can take the place of the scenario's. */
     static final long LOCAL_NANOS = 1_000_000;
 
-    private static final List<RandomFault> OF_NODES = List.of(RandomFault.CRASH, RandomFault.PAUSE, RandomFault.SLOW);
-    private static final List<RandomFault> OF_LINKS =
-            List.of(RandomFault.PARTITION, RandomFault.ONE_WAY, RandomFault.PARTIAL);
-
     /**
      * Checks a group's settings and faults.
      *
@@ -46,10 +48,10 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
         refuseIf(!cluster.clock().equals(ClockSpec.TRUE), "wrong clocks", "remove nodes.clock");
         NetworkSpec network = cluster.network();
         refuseIf(!linked && !isPlain(network), "losses or delays above 1ms", "remove network" + linkRemedy);
-        requireStream(
-                network.loss() + network.duplicate() + network.reorder() > 0
-                        || network.links().stream().anyMatch(link -> link.loss().orElse(0) > 0),
-                "under network");
+        if (network.loss() + network.duplicate() + network.reorder() > 0
+                || network.links().stream().anyMatch(link -> link.loss().orElse(0) > 0)) {
+            refuse(Advice.onlyTcp("under network"));
+        }
         cluster.faults().forEach(this::require);
     }
 
@@ -59,13 +61,6 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
                 && network.links().isEmpty()
                 && network.jitter().isEmpty()
                 && network.loss() + network.duplicate() + network.reorder() == 0;
-    }
-
-    private void requireStream(boolean broken, String where) {
-        refuseIf(
-                broken,
-                "lost, repeated or reordered messages",
-                "they speak TCP, which has none; remove loss, duplicate and reorder " + where);
     }
 
     private void require(FaultSpec spec) {
@@ -78,36 +73,46 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
     }
 
     private void require(RandomFault kind) {
-        boolean ofLinks = OF_LINKS.contains(kind);
+        FaultTraits traits = kind.traits();
         refuseIf(
-                !OF_NODES.contains(kind) && !(linked && ofLinks),
+                !supports(traits) || traits.realRefusal().isPresent(),
                 "random faults of the kind " + kind.text(),
-                linked
-                        ? "use crash, pause, slow, partition, oneWay or topology"
-                        : "use crash, pause or slow" + (ofLinks ? linkRemedy : ""));
+                "use " + supportedKinds() + (traits.realRefusal().isEmpty() ? proxyRemedy(traits) : ""));
+    }
+
+    /** Lists the kinds of random faults that can be injected, such as {@code crash, pause or slow}. */
+    private String supportedKinds() {
+        List<String> kinds = Stream.of(RandomFault.values())
+                .filter(kind ->
+                        supports(kind.traits()) && kind.traits().realRefusal().isEmpty())
+                .sorted(Comparator.comparing(kind -> kind.traits().onRealNodes()))
+                .map(RandomFault::text)
+                .toList();
+        return Words.listed(kinds, "or");
     }
 
     private void require(Fault fault) {
-        refuseIf(fault instanceof Fault.Crash crash && crash.torn(), "torn writes", "remove torn");
-        refuseIf(fault instanceof Fault.Crash crash && crash.wipe(), "empty disks", "remove wipe");
-        boolean ofNodes = fault instanceof Fault.Crash
-                || fault instanceof Fault.Restart
-                || fault instanceof Fault.Pause
-                || fault instanceof Fault.Slow;
-        boolean ofLinks = fault instanceof Fault.Partition
-                || fault instanceof Fault.Isolate
-                || fault instanceof Fault.OneWay
-                || fault instanceof Fault.PartialPartition
-                || fault instanceof Fault.Network;
+        FaultTraits traits = fault.traits();
         refuseIf(
-                !ofNodes && !(linked && ofLinks),
+                !supports(traits),
                 "the fault '" + fault.text() + "'",
                 linked
                         ? "use crash, restart, rollingRestart, pause, slow, partition, isolate, oneWay, topology or network"
-                        : "use crash, restart, rollingRestart, pause or slow" + (ofLinks ? linkRemedy : ""));
-        requireStream(
-                fault instanceof Fault.Network worse && worse.loss() + worse.duplicate() + worse.reorder() > 0,
-                "from the fault network");
+                        : "use crash, restart, rollingRestart, pause or slow" + proxyRemedy(traits));
+        traits.realRefusal().ifPresent(this::refuse);
+    }
+
+    private boolean supports(FaultTraits traits) {
+        return traits.onRealNodes() == OnRealNodes.ALWAYS
+                || (linked && traits.onRealNodes() == OnRealNodes.WITH_PROXIES);
+    }
+
+    private String proxyRemedy(FaultTraits unsupported) {
+        return unsupported.onRealNodes() == OnRealNodes.WITH_PROXIES ? linkRemedy : "";
+    }
+
+    private void refuse(Advice refusal) {
+        refuseIf(true, refusal.problem(), refusal.remedy());
     }
 
     void refuseIf(boolean asked, String what, String remedy) {

@@ -9,7 +9,7 @@ import dev.drydock.record.ShortStory;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Words;
 import dev.drydock.sim.cluster.GroupSpec;
-import dev.drydock.sim.fault.FaultSpec;
+import dev.drydock.sim.fault.FaultTraits;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ final class TrialStory {
     private final GroupSpec group;
     private final int members;
     private final int spares;
-    private final boolean losesWrites;
+    private final boolean fitsRandomScripts;
     private final RecordedTrial trial;
     private final String name;
     private final List<Found> found = new ArrayList<>();
@@ -53,7 +53,9 @@ final class TrialStory {
         this.members = group.members().size();
         this.spares = group.spares().size();
         this.trial = new RecordedTrial(spec, seed);
-        this.losesWrites = spec.cluster().orElseThrow().faults().stream().anyMatch(FaultSpec::losesConfirmedWrites);
+        this.fitsRandomScripts = spec.cluster().orElseThrow().faults().stream()
+                .flatMap(fault -> FaultTraits.of(fault).stream())
+                .allMatch(FaultTraits::fitsRandomScripts);
         this.name = name;
     }
 
@@ -82,8 +84,8 @@ final class TrialStory {
         String reason = laws.isEmpty()
                 ? whyNotRepeated()
                 : "reducing " + name + " left " + steps(found.getFirst().steps());
-        // Clocks must keep the readings of the trial, or a correct lease fails too. Random schedules have honest disks.
-        boolean searches = !isShort() && !trial.recording().readsClocks() && !losesWrites;
+        // Clocks must keep the readings of the trial, or a correct lease fails too.
+        boolean searches = !isShort() && !trial.recording().readsClocks() && fitsRandomScripts;
         if (searches) {
             search(early.isPresent() ? early.get() : own, reason);
         }

@@ -4,6 +4,7 @@ import dev.drydock.engine.node.HeadStart;
 import dev.drydock.paxos.multi.MultiPaxosOptions;
 import dev.drydock.raft.RaftOptions;
 import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.fault.Fault;
 import java.util.List;
 
 /** What the keys of a consensus group and its clients need. */
@@ -121,7 +122,7 @@ final class GroupNeeds implements RemarkRule {
             if (cluster.faults().get(i).losesConfirmedWrites() && isUsedByOthers(view)) {
                 view.refuse(
                         "faults[" + i + "]",
-                        "wipe and lyingDisk need a group that is neither a registry nor an"
+                        Fault.KEYS_THAT_LOSE_WRITES + " need a group that is neither a registry nor an"
                                 + " orchestrator's store; remove the fault, or use corrupt");
             }
         }

@@ -7,6 +7,9 @@ import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
+import dev.drydock.sim.fault.FaultTraits;
+import dev.drydock.sim.fault.FaultTraits.Advice;
+import dev.drydock.sim.fault.FaultTraits.Effect;
 import dev.drydock.sim.fault.NodeSelector;
 import dev.drydock.sim.fault.RandomFault;
 import dev.drydock.sim.machine.MachineFault;
@@ -17,12 +20,9 @@ import dev.drydock.sim.service.spec.ServerFault;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Finds faults that happen as planned, and so count as complete, but cannot change anything. */
 final class IdleFaults implements RemarkRule {
-    private static final String NO_FACTOR = "its factor is 1";
-
     @Override
     public void check(VariantView view) {
         view.trial().cluster().ifPresent(cluster -> {
@@ -47,59 +47,71 @@ final class IdleFaults implements RemarkRule {
 
     private static void ofNodes(
             VariantView view, String key, Fault fault, Optional<Distribution> lasting, ClusterSpec cluster) {
-        switch (fault) {
-            case Fault.Slow slow when !processorTakesTime(cluster) -> instantProcessor(view, key);
-            case Fault.SlowDisk slow when !diskTakesTime(cluster.disk()) -> instantDisk(view, key);
-            case Fault.Slow slow when slow.factor() == 1 -> view.remark(key, NO_FACTOR, "raise factor");
-            case Fault.SlowDisk slow when slow.factor() == 1 -> view.remark(key, NO_FACTOR, "raise factor");
-            case Fault.Crash crash
-            when crash.torn() && !diskTakesTime(cluster.disk()) ->
-                view.remark(
-                        key + ".torn",
-                        "disks take no time, so no write is ever in progress",
-                        "set nodes.disk.sync, or remove the key");
-            case Fault.Clock clock
-            when clock.jumpNanos() == 0 && clock.driftPpm().isEmpty() ->
-                view.remark(key, "clocks neither jump nor drift", "add jump or drift");
-            case Fault.Network network
-            when network.equals(new Fault.Network(0, 0, 0, 1)) ->
-                view.remark(key, "it leaves the network as it is", "set loss, duplicate, reorder or slower");
-            case Fault.Corrupt corrupt
-            when !restarts(cluster) ->
-                view.remark(
-                        key,
-                        "a node only reads its journal when it starts, and no fault restarts a node",
-                        "add a later fault that restarts the node");
-            case Fault.LyingDisk lying
-            when !restarts(cluster) ->
-                view.remark(
-                        key,
-                        "only a crash shows that a disk lied, and no fault stops a node",
-                        "add a crash while the disk lies");
-            default -> {}
+        // A key keeps its first remark.
+        FaultTraits traits = fault.traits();
+        for (FaultTraits.Need need : traits.needs()) {
+            unmet(key, need, fault, cluster).ifPresent(view::remark);
         }
-        if (cutsNoLink(fault, cluster)) {
-            view.remark(key, "it cuts no link between two nodes", "name nodes that it separates from others");
-        }
+        traits.idle().ifPresent(why -> remark(view, key, why));
         if (fault instanceof Fault.OfNodes of
-                && !(fault instanceof Fault.Restart)
                 && of.nodes() instanceof NodeSelector.Named named
                 && neverRun(named, cluster)) {
             view.remark(key, "its nodes are never started", "name other nodes, or remove them from nodes.group.down");
         }
-        if (!(fault instanceof Fault.Crash || fault instanceof Fault.Clock)) {
+        if (!traits.has(Effect.ACTS_AT_ONCE)) {
             lasting(view, key, lasting);
         }
     }
 
+    /** Returns the remark for a need that the scenario does not meet. */
+    private static Optional<Remark> unmet(String key, FaultTraits.Need need, Fault fault, ClusterSpec cluster) {
+        return switch (need) {
+            case TIMED_PROCESSOR -> unless(processorTakesTime(cluster), instantProcessor(key));
+            case TIMED_DISK -> unless(diskTakesTime(cluster.disk()), instantDisk(key));
+            case WRITE_IN_PROGRESS ->
+                unless(
+                        diskTakesTime(cluster.disk()),
+                        Remark.withoutEffect(
+                                key + ".torn",
+                                "disks take no time, so no write is ever in progress",
+                                "set nodes.disk.sync, or remove the key"));
+            case LATER_START ->
+                unless(
+                        restarts(cluster),
+                        Remark.withoutEffect(
+                                key,
+                                "a node only reads its journal when it starts, and no fault restarts a node",
+                                "add a later fault that restarts the node"));
+            case LATER_CRASH ->
+                unless(
+                        restarts(cluster),
+                        Remark.withoutEffect(
+                                key,
+                                "only a crash shows that a disk lied, and no fault stops a node",
+                                "add a crash while the disk lies"));
+            case SECOND_NODE -> unless(cluster.group().count() > 1, cutsNoLink(key));
+            case UNNAMED_NODE -> unless(!namesAll(fault.selectors().getFirst(), cluster), cutsNoLink(key));
+        };
+    }
+
+    private static Optional<Remark> unless(boolean met, Remark remark) {
+        return met ? Optional.empty() : Optional.of(remark);
+    }
+
+    private static void remark(VariantView view, String key, Advice why) {
+        view.remark(key, why.problem(), why.remedy());
+    }
+
+    /** Random faults only get the remarks about speed. */
     private static void ofKinds(VariantView view, String key, List<RandomFault> kinds, ClusterSpec cluster) {
         for (int i = 0; i < kinds.size(); i++) {
             String element = key + ".random[" + i + "]";
             String kind = view.isSet(element) ? element : key + ".random";
-            if (kinds.get(i) == RandomFault.SLOW && !processorTakesTime(cluster)) {
-                instantProcessor(view, kind);
-            } else if (kinds.get(i) == RandomFault.SLOW_DISK && !diskTakesTime(cluster.disk())) {
-                instantDisk(view, kind);
+            List<FaultTraits.Need> needs = kinds.get(i).traits().needs();
+            if (needs.contains(FaultTraits.Need.TIMED_PROCESSOR) && !processorTakesTime(cluster)) {
+                view.remark(instantProcessor(kind));
+            } else if (needs.contains(FaultTraits.Need.TIMED_DISK) && !diskTakesTime(cluster.disk())) {
+                view.remark(instantDisk(kind));
             }
         }
     }
@@ -122,7 +134,7 @@ final class IdleFaults implements RemarkRule {
 
     private static void ofServers(VariantView view, String key, ServerFault fault, ServiceSpec service) {
         switch (fault.trouble()) {
-            case Trouble.Slow slow when slow.factor() == 1 -> view.remark(key, NO_FACTOR, "raise factor");
+            case Trouble.Slow slow when slow.factor() == 1 -> remark(view, key, Advice.NO_SLOWDOWN);
             case Trouble.Slow slow
             when service.work().mean() == 0 ->
                 view.remark(key, "requests take no work", "set the work of " + service.name() + " above 0s");
@@ -140,18 +152,18 @@ final class IdleFaults implements RemarkRule {
     }
 
     /** Live runs slow the real processor, so the remark is about simulations only. */
-    private static void instantProcessor(VariantView view, String key) {
-        view.remark(new Remark(
+    private static Remark instantProcessor(String key) {
+        return new Remark(
                 key,
                 "has no effect in a simulation: processors take no time, however much they are slowed",
-                "set nodes.cpu.perMessage, such as 5us"));
+                "set nodes.cpu.perMessage, such as 5us");
     }
 
-    private static void instantDisk(VariantView view, String key) {
-        view.remark(new Remark(
+    private static Remark instantDisk(String key) {
+        return new Remark(
                 key,
                 "has no effect in a simulation: disks take no time, however much they are slowed",
-                "set nodes.disk.sync, such as 1ms"));
+                "set nodes.disk.sync, such as 1ms");
     }
 
     private static boolean processorTakesTime(ClusterSpec cluster) {
@@ -168,21 +180,15 @@ final class IdleFaults implements RemarkRule {
         return time.isPresent() && time.get().mean() > 0;
     }
 
-    private static boolean cutsNoLink(Fault fault, ClusterSpec cluster) {
-        int count = cluster.group().count();
-        return switch (fault) {
-            case Fault.Partition partition ->
-                count == 1
-                        || switch (partition.groups().getFirst()) {
-                            case NodeSelector.Named named ->
-                                numbers(named, cluster).size() == count;
-                            case NodeSelector.All all -> true;
-                            default -> false;
-                        };
-            case Fault.Isolate isolate -> count == 1;
-            case Fault.PartialPartition partial -> count == 1;
-            default -> false;
-        };
+    private static Remark cutsNoLink(String key) {
+        return Remark.withoutEffect(
+                key, "it cuts no link between two nodes", "name nodes that it separates from others");
+    }
+
+    private static boolean namesAll(NodeSelector selector, ClusterSpec cluster) {
+        return selector instanceof NodeSelector.All
+                || (selector instanceof NodeSelector.Named named
+                        && numbers(named, cluster).size() == cluster.group().count());
     }
 
     private static List<Integer> numbers(NodeSelector.Named named, ClusterSpec cluster) {
@@ -193,26 +199,21 @@ final class IdleFaults implements RemarkRule {
     }
 
     private static boolean neverRun(NodeSelector.Named named, ClusterSpec cluster) {
-        return !any(cluster, Fault.Restart.class::isInstance)
+        return !any(cluster, Effect.STARTS_DOWN_NODES)
                 && numbers(named, cluster).stream()
                         .allMatch(number -> cluster.group().down().contains(new NodeId(number)));
     }
 
     /** True if a node may start after the beginning of the run. */
     private static boolean restarts(ClusterSpec cluster) {
-        return cluster.group().containers().isPresent()
-                || any(
-                        cluster,
-                        fault -> fault instanceof Fault.Crash
-                                || fault instanceof Fault.Restart
-                                || fault instanceof Fault.FullDisk);
+        return cluster.group().containers().isPresent() || any(cluster, Effect.RESTARTS_NODES);
     }
 
-    /** True if a fault satisfies the condition, or might because it is random or a rolling restart. */
-    private static boolean any(ClusterSpec cluster, Predicate<Fault> condition) {
+    /** True if a fault has this effect, or might because it is random or a rolling restart. */
+    private static boolean any(ClusterSpec cluster, Effect effect) {
         return cluster.faults().stream().anyMatch(spec -> switch (spec) {
-            case FaultSpec.Once once -> condition.test(once.fault());
-            case FaultSpec.Repeated repeated -> condition.test(repeated.fault());
+            case FaultSpec.Once once -> once.fault().traits().has(effect);
+            case FaultSpec.Repeated repeated -> repeated.fault().traits().has(effect);
             default -> true;
         });
     }

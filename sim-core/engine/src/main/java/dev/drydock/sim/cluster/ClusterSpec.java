@@ -2,8 +2,8 @@ package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.disk.DiskSpec;
-import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
+import dev.drydock.sim.fault.FaultTraits;
 import dev.drydock.sim.fault.NodeSelector;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.network.LinkSpec;
@@ -196,17 +196,10 @@ public record ClusterSpec(
         }
     }
 
+    /** Random faults count whatever their kinds. */
     private static boolean takesDown(FaultSpec spec) {
-        return switch (spec) {
-            case FaultSpec.Once once -> takesDown(once.fault());
-            case FaultSpec.Repeated repeated -> takesDown(repeated.fault());
-            case FaultSpec.RollingRestart rolling -> true;
-            case FaultSpec.RandomFaults random -> true;
-        };
-    }
-
-    private static boolean takesDown(Fault fault) {
-        return fault instanceof Fault.Crash || fault instanceof Fault.Restart;
+        return spec instanceof FaultSpec.RandomFaults
+                || FaultTraits.of(spec).stream().anyMatch(traits -> traits.has(FaultTraits.Effect.STOPS_NODES));
     }
 
     private static List<NodeSelector> selectors(FaultSpec spec) {

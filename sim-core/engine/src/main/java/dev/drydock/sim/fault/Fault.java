@@ -10,6 +10,10 @@ import dev.drydock.protocol.Range;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.DiskLoss;
+import dev.drydock.sim.fault.FaultTraits.Advice;
+import dev.drydock.sim.fault.FaultTraits.Effect;
+import dev.drydock.sim.fault.FaultTraits.Need;
+import dev.drydock.sim.fault.FaultTraits.OnRealNodes;
 import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +24,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A fault of a group of nodes: its keys in scenario files, its effect, and how that is undone. {@link Damage} lists the ways
- * to damage a single node, {@link RandomFault} the faults that can be drawn at random.
+ * A fault of a group of nodes: its keys in scenario files, its {@link FaultTraits}, its effect, and how that is undone. {@link
+ * Damage} lists the ways to damage a single node, {@link RandomFault} the faults that can be drawn at random.
  */
 public sealed interface Fault {
     /** The largest factor by which anything can be slowed. */
     double SLOWEST = 1e6;
+
+    /** The keys of the faults with {@link Effect#LOSES_CONFIRMED_WRITES}, for messages. */
+    String KEYS_THAT_LOSE_WRITES = "wipe and lyingDisk";
 
     /** A name of one to three words, such as {@code crash}. */
     default String text() {
@@ -61,6 +68,9 @@ public sealed interface Fault {
     default boolean isPermanent() {
         return this instanceof Restart || this instanceof Corrupt;
     }
+
+    /** Returns what the fault needs, and where it is supported. */
+    FaultTraits traits();
 
     /** Starts the fault and returns what undoes it. */
     Runnable begin(ActiveFaults faults, Randomness random);
@@ -113,6 +123,20 @@ public sealed interface Fault {
         }
 
         @Override
+        public FaultTraits traits() {
+            FaultTraits traits = new FaultTraits(OnRealNodes.ALWAYS)
+                    .with(Effect.ACTS_AT_ONCE, Effect.STOPS_NODES, Effect.RESTARTS_NODES);
+            if (torn) {
+                return traits.needing(Need.WRITE_IN_PROGRESS)
+                        .refusedOnRealNodes(new Advice("torn writes", "remove torn"));
+            } else if (wipe) {
+                return traits.with(Effect.LOSES_CONFIRMED_WRITES)
+                        .refusedOnRealNodes(new Advice("empty disks", "remove wipe"));
+            }
+            return traits;
+        }
+
+        @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             NodeMeans group = faults.group();
             List<NodeId> up = faults.matching(nodes, state -> state.isUp() || state == State.STARTING);
@@ -145,6 +169,12 @@ public sealed interface Fault {
             NodeSelector nodes)
             implements OfNodes {
         @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.ALWAYS)
+                    .with(Effect.STOPS_NODES, Effect.RESTARTS_NODES, Effect.STARTS_DOWN_NODES);
+        }
+
+        @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             boolean all = this.nodes instanceof NodeSelector.All;
             List<NodeId> hit = faults.matching(nodes, state -> !all || !state.isUp());
@@ -173,6 +203,11 @@ public sealed interface Fault {
         }
 
         @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.WITH_PROXIES).needing(Need.SECOND_NODE, Need.UNNAMED_NODE);
+        }
+
+        @Override
         public Runnable begin(ActiveFaults faults, Randomness random) {
             List<NodeId> taken = new ArrayList<>();
             List<List<NodeId>> apart = new ArrayList<>();
@@ -193,6 +228,11 @@ public sealed interface Fault {
             NodeSelector nodes)
             implements OfNodes {
         @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.WITH_PROXIES).needing(Need.SECOND_NODE);
+        }
+
+        @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             return faults.cut("isolate " + names(nodes), (from, to) -> nodes.contains(from) || nodes.contains(to));
         }
@@ -209,6 +249,11 @@ public sealed interface Fault {
             @About(value = "The receivers.", example = "others")
             NodeSelector to)
             implements Fault {
+        @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.WITH_PROXIES);
+        }
+
         @Override
         public Runnable begin(ActiveFaults faults, Randomness random) {
             boolean others = from instanceof NodeSelector.Others;
@@ -232,6 +277,11 @@ public sealed interface Fault {
             Partial shape)
             implements Fault {
         @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.WITH_PROXIES).needing(Need.SECOND_NODE);
+        }
+
+        @Override
         public Runnable begin(ActiveFaults faults, Randomness random) {
             NodeMeans group = faults.group();
             List<NodeId> members =
@@ -249,6 +299,11 @@ public sealed interface Fault {
             @About(value = "Freezes nodes; what arrives for them waits.", key = "pause", example = "n2")
             NodeSelector nodes)
             implements OfNodes {
+        @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.ALWAYS);
+        }
+
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             List<NodeId> running = faults.matching(nodes, State.RUNNING::equals);
@@ -270,6 +325,13 @@ public sealed interface Fault {
             implements OfNodes {
         public Slow {
             Bounds.check(Slow.class, nodes, factor);
+        }
+
+        @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.ALWAYS)
+                    .needing(Need.TIMED_PROCESSOR)
+                    .idleIf(factor == 1, Advice.NO_SLOWDOWN);
         }
 
         @Override
@@ -295,6 +357,11 @@ public sealed interface Fault {
         }
 
         @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.NEVER).needing(Need.TIMED_DISK).idleIf(factor == 1, Advice.NO_SLOWDOWN);
+        }
+
+        @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             return faults.slow("slow disk", nodes, Damage.SLOW_DISK, factor);
         }
@@ -307,6 +374,11 @@ public sealed interface Fault {
                     example = "n2")
             NodeSelector nodes)
             implements OfNodes {
+        @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.NEVER).with(Effect.RESTARTS_NODES);
+        }
+
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             Runnable freed = faults.damage(nodes, Damage.FULL_DISK, 1);
@@ -326,6 +398,15 @@ public sealed interface Fault {
             NodeSelector nodes)
             implements OfNodes {
         @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.NEVER)
+                    .needing(Need.LATER_CRASH)
+                    .with(Effect.LOSES_CONFIRMED_WRITES)
+                    .refusedLive(new Advice(
+                            "disks that lie about syncs", "remove lyingDisk, or use a crash with wipe: true"));
+        }
+
+        @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             return faults.began(DiskLoss.LYING + names(nodes), faults.damage(nodes, Damage.LYING_DISK, 1));
         }
@@ -339,6 +420,11 @@ public sealed interface Fault {
                     example = "n2")
             NodeSelector nodes)
             implements OfNodes {
+        @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.NEVER).needing(Need.LATER_START);
+        }
+
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             faults.damage(nodes, Damage.CORRUPT_JOURNAL, 1);
@@ -381,6 +467,15 @@ public sealed interface Fault {
         }
 
         @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.NEVER)
+                    .with(Effect.ACTS_AT_ONCE)
+                    .idleIf(
+                            jumpNanos == 0 && driftPpm.isEmpty(),
+                            new Advice("clocks neither jump nor drift", "add jump or drift"));
+        }
+
+        @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             faults.damage(nodes, Damage.CLOCK_JUMP, (double) jumpNanos);
             String what = "clock " + names(nodes);
@@ -408,6 +503,16 @@ public sealed interface Fault {
             implements Fault {
         public Network {
             Bounds.check(Network.class, loss, duplicate, reorder, slower);
+        }
+
+        @Override
+        public FaultTraits traits() {
+            boolean onlySlows = loss + duplicate + reorder == 0;
+            FaultTraits traits = new FaultTraits(OnRealNodes.WITH_PROXIES)
+                    .idleIf(
+                            onlySlows && slower == 1,
+                            new Advice("it leaves the network as it is", "set loss, duplicate, reorder or slower"));
+            return onlySlows ? traits : traits.refusedOnRealNodes(Advice.onlyTcp("from the fault network"));
         }
 
         @Override

@@ -11,8 +11,7 @@ public sealed interface FaultSpec {
 
     /** True if the fault makes disks lose writes that they confirmed, unnoticed by their nodes. */
     default boolean losesConfirmedWrites() {
-        Fault fault = this instanceof Once once ? once.fault() : this instanceof Repeated each ? each.fault() : null;
-        return fault instanceof Fault.LyingDisk || (fault instanceof Fault.Crash crash && crash.wipe());
+        return FaultTraits.of(this).stream().anyMatch(traits -> traits.has(FaultTraits.Effect.LOSES_CONFIRMED_WRITES));
     }
 
     /**
