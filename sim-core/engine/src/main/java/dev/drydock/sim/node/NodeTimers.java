@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The timers of one node. A timer that fires while the node is busy or paused takes effect later unless it is set
@@ -31,6 +32,9 @@ final class NodeTimers<M extends Message> {
 
     /** The time of a tick that is not in the future. */
     private long tickedAt;
+
+    /** Null if timers take effect when they fire. */
+    private ToLongFunction<TimerName> hold;
 
     private static final class Slot<M extends Message> {
         private final SimTimer timer;
@@ -117,9 +121,18 @@ final class NodeTimers<M extends Message> {
         return true;
     }
 
-    /** Lets a timer that has just fired fire again after a delay, unless it is set again. */
-    void delay(int ordinal, long delayNanos) {
-        slots[ordinal].timer.arm(delayNanos);
+    /** Holds timers back; see {@link SimNode#holdTimers}. */
+    void hold(ToLongFunction<TimerName> nanos) {
+        hold = nanos;
+    }
+
+    /** Returns true if a timer that has just fired is held back; it then fires again later, unless it is set again. */
+    boolean holdBack(int ordinal) {
+        long nanos = hold == null ? 0 : hold.applyAsLong(slots[ordinal].input.timer());
+        if (nanos > 0) {
+            slots[ordinal].timer.arm(nanos);
+        }
+        return nanos > 0;
     }
 
     /** Lets some of the timers that are set fire now. */
@@ -131,13 +144,15 @@ final class NodeTimers<M extends Message> {
         }
     }
 
-    TimerName name(int ordinal) {
-        return slots[ordinal].input.timer();
+    /** Returns the argument for a timer's event that has to wait: its ordinal, with its current setting in the upper half. */
+    long stamped(int ordinal) {
+        return ((slots[ordinal].stamp + 1L) << 32) | ordinal;
     }
 
-    /** Returns a number that identifies the current setting of a timer. */
-    int stamp(int ordinal) {
-        return slots[ordinal].stamp;
+    /** True if an argument is {@link #stamped}, and its timer has been set or cancelled since. */
+    boolean isStale(long argument) {
+        long stamp = argument >>> 32;
+        return stamp != 0 && stamp != slots[(int) argument].stamp + 1L;
     }
 
     /** Returns the protocol's input when a timer fires. */

@@ -66,10 +66,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private final NodeClock clock;
     private final double driftPpm;
     private final NodeTimers<M> timers;
+    private final NodeProcessor processor;
     private final NodeEffects<M> effects;
     private final IntFunction<StateMachine> machines;
-    private final Distribution perMessage;
-    private final Distribution perRequest;
     private final Distribution startTime;
     private final RandomStream random;
     private final Replicas replicas;
@@ -85,22 +84,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     /** Null unless it has halted although no disk had a fault. */
     private String ownHalt;
 
-    /** Whether the state machine is at work, which it is until {@link #blockedUntil}. */
-    private boolean blocked;
-
-    private long blockedUntil;
-
     /** Number of times the node has gone down. Events that were scheduled in an earlier epoch are ignored. */
     private int epoch;
 
     /** Number of inputs that follow the last step at once. */
     private int following;
-
-    private long processorFreeAt;
-    private double slowness = 1;
-
-    /** Null if timers take effect when they fire. */
-    private ToLongFunction<TimerName> timerHold;
 
     /**
      * Creates a node that is down.
@@ -130,11 +118,10 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         this.driftPpm = clocks.driftMinPpm() + (clocks.driftMaxPpm() - clocks.driftMinPpm()) * random.nextDouble();
         this.clock = new NodeClock(random.nextBetween(clocks.offsetMinNanos(), clocks.offsetMaxNanos()), driftPpm);
         this.timers = new NodeTimers<>(simulation, this, TIMER, clock, random);
+        this.processor = new NodeProcessor(simulation, this, UNBLOCK, around.cpu(), random);
         this.events = new NodeEvents<>(id, around, observer, timers);
-        this.effects = new NodeEffects<>(new SimNodeWorld<>(this, around, timers, replicas));
+        this.effects = new NodeEffects<>(new SimNodeWorld<>(this, around, timers, processor, replicas));
         this.machines = around.machines();
-        this.perMessage = around.cpu().perMessage().orElse(null);
-        this.perRequest = around.cpu().perRequest().orElse(null);
         this.startTime = around.cpu().start().orElse(null);
         around.network().attach(index(), this);
     }
@@ -222,7 +209,6 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         starting = false;
         halted = false;
         hasFailedWrite = false;
-        processorFreeAt = simulation.now();
         forget();
         List<JournalRecord> journal = disk.read();
         events.became(Kind.STARTED, "");
@@ -279,7 +265,6 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
             return;
         }
         paused = false;
-        processorFreeAt = Math.max(processorFreeAt, simulation.now());
         events.became(Kind.RESUMED, "");
         handleWaiting();
     }
@@ -294,7 +279,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     /** Slows the processor by this factor. */
     public void slow(double factor) {
-        slowness = factor;
+        processor.slow(factor);
     }
 
     /** Lets some of the timers that are set fire now, which is as safe for a protocol as a clock that runs fast. */
@@ -309,7 +294,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
      * @param hold returns for a timer that fires after how many nanoseconds to ask again; 0 to let it take effect
      */
     public void holdTimers(ToLongFunction<TimerName> hold) {
-        timerHold = hold;
+        timers.hold(hold);
     }
 
     /** Lets timers count ticks of this length: one of n whole ticks fires at the n-th tick of this node. */
@@ -352,10 +337,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     protected void handle(int kind, long argument, Object payload) {
         // What follows a step belongs to it: a late reading of the clock would lengthen a lease.
         if (kind == UNBLOCK) {
-            unblock(argument);
-        } else if (paused || (blocked && kind != FOLLOW)) {
-            boolean timer = kind == TIMER;
-            waiting.add(new Waiting(kind, timer ? withStamp((int) argument) : argument, payload));
+            if (processor.unblock(argument)) {
+                handleWaiting();
+            }
+        } else if (paused || (processor.isBlocked() && kind != FOLLOW)) {
+            waiting.add(new Waiting(kind, kind == TIMER ? timers.stamped((int) argument) : argument, payload));
         } else {
             dispatch(kind, argument, payload);
         }
@@ -394,38 +380,8 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         }
     }
 
-    /** Blocks the node for a drawn time and further nanoseconds, after the work that blocks it already. */
-    void block(Optional<Distribution> time, double moreNanos) {
-        if (time.isEmpty() && moreNanos == 0) {
-            return;
-        }
-        long now = simulation.now();
-        double work = ((time.isPresent() ? time.get().sample(random) : 0) + moreNanos) * slowness;
-        blockedUntil = now + (long) Math.min(blockedFor() + work, (double) Distribution.LONGEST);
-        processorFreeAt =
-                now + (long) Math.min(Math.max(0, processorFreeAt - now) + work, (double) Distribution.LONGEST);
-        if (!blocked) {
-            blocked = true;
-            simulation.schedule(this, blockedUntil - now, UNBLOCK, epoch);
-        }
-    }
-
-    /** Returns the time until the state machine has done its work. */
-    long blockedFor() {
-        return blocked ? blockedUntil - simulation.now() : 0;
-    }
-
-    private void unblock(long life) {
-        if (life == epoch && blockedFor() > 0) {
-            simulation.schedule(this, blockedFor(), UNBLOCK, epoch);
-        } else if (life == epoch) {
-            blocked = false;
-            handleWaiting();
-        }
-    }
-
     private void handleWaiting() {
-        while (!paused && !blocked && !waiting.isEmpty()) {
+        while (!paused && !processor.isBlocked() && !waiting.isEmpty()) {
             Waiting event = waiting.remove();
             dispatch(event.kind(), event.argument(), event.payload());
         }
@@ -456,24 +412,16 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         return events;
     }
 
-    private long withStamp(int ordinal) {
-        return ((timers.stamp(ordinal) + 1L) << 32) | ordinal;
-    }
-
-    /** Handles a timer. If it fired during a pause, the upper half of the argument identifies its setting. */
     private void timeout(long argument) {
         int ordinal = (int) argument;
-        long stamp = argument >>> 32;
-        if (stamp != 0 && stamp != timers.stamp(ordinal) + 1L) {
+        if (timers.isStale(argument)) {
             return;
         }
-        long hold = timerHold == null ? 0 : timerHold.applyAsLong(timers.name(ordinal));
-        if (hold > 0) {
-            timers.delay(ordinal, hold);
+        if (timers.holdBack(ordinal)) {
             events.timersMoved();
             return;
         }
-        long busy = processorFreeAt - simulation.now();
+        long busy = processor.busyFor();
         if (busy > 0 && timers.postpone(ordinal, busy)) {
             return;
         }
@@ -487,16 +435,12 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     /** Puts an arriving message into the processor's queue. */
     private void admit(int from, Object message) {
-        Distribution cost = message instanceof ClientRequest ? perRequest : perMessage;
-        long now = simulation.now();
-        if (cost == null && processorFreeAt <= now) {
+        long delay = processor.admit(message);
+        if (delay == NodeProcessor.AT_ONCE) {
             process(from, message);
-            return;
+        } else {
+            simulation.schedule(this, delay, PROCESS, ((long) epoch << 32) | from, message);
         }
-        long nanos = cost == null ? 0 : cost.sample(random);
-        long slowed = slowness == 1 ? nanos : Math.min((long) (nanos * slowness), Distribution.LONGEST);
-        processorFreeAt = now + Math.min(Math.max(0, processorFreeAt - now) + slowed, Distribution.LONGEST);
-        simulation.schedule(this, processorFreeAt - now, PROCESS, ((long) epoch << 32) | from, message);
     }
 
     @SuppressWarnings("unchecked") // Only nodes of this protocol send to its nodes.
@@ -550,7 +494,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private void goDown(boolean torn) {
         up = false;
         paused = false;
-        blocked = false;
+        processor.reset();
         epoch++;
         following = 0;
         waiting.forEach(this::lose);

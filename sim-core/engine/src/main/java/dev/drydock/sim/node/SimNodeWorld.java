@@ -19,7 +19,7 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.trace.Tracing;
 import java.util.List;
 
-/** Connects a simulated node to its disk, its timers and the network. */
+/** Connects a simulated node to its disk, its processor, its timers and the network. */
 final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     private final SimNode<?, M> node;
     private final int index;
@@ -27,17 +27,18 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     private final Disk disk;
     private final NodeTimers<M> timers;
     private final Tracing tracing;
-    private final CpuSpec cpu;
+    private final NodeProcessor processor;
     private final Replicas replicas;
 
-    SimNodeWorld(SimNode<?, M> node, Surroundings around, NodeTimers<M> timers, Replicas replicas) {
+    SimNodeWorld(
+            SimNode<?, M> node, Surroundings around, NodeTimers<M> timers, NodeProcessor processor, Replicas replicas) {
         this.node = node;
         this.index = node.index();
         this.network = around.network();
         this.disk = node.disk();
         this.timers = timers;
         this.tracing = around.tracing();
-        this.cpu = around.cpu();
+        this.processor = processor;
         this.replicas = replicas;
     }
 
@@ -69,7 +70,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     @Override
     public void reply(RequestId request, Reply reply) {
         ClientReply message = new ClientReply(request, reply);
-        network.send(index, network.site(request.session()), message.bytes(), message, node.blockedFor());
+        network.send(index, network.site(request.session()), message.bytes(), message, processor.blockedFor());
     }
 
     @Override
@@ -99,25 +100,19 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
         }
         node.events().applying(index, request);
         replicas.applies(this.index, index);
-        node.block(cpu.perApply(), 0);
+        processor.apply();
     }
 
     @Override
     public void took(Bytes snapshot) {
         replicas.takes(index, snapshot);
-        node.block(cpu.perSnapshot(), nanosFor(snapshot));
+        processor.take(snapshot);
     }
 
     @Override
     public void restored(Bytes snapshot) {
         replicas.restores(index, snapshot, !node.isBooting());
-        node.block(cpu.perRestore(), nanosFor(snapshot));
-    }
-
-    private double nanosFor(Bytes snapshot) {
-        return cpu.snapshotBytesPerSecond().isPresent()
-                ? snapshot.size() * 1e9 / cpu.snapshotBytesPerSecond().getAsLong()
-                : 0;
+        processor.restore(snapshot);
     }
 
     @Override
