@@ -152,7 +152,7 @@ public final class Conductor {
                     at,
                     limits.processors());
             if (member.part() instanceof SystemPart system && system.isNode()) {
-                processes.supervises(member.name());
+                processes.programs().add(member.name());
             }
         }
         for (Member member : plan.members()) {
@@ -282,7 +282,8 @@ public final class Conductor {
             // First, because overloaded processes may answer only when the load is over.
             load.begin();
             counting.read();
-            processes.inParallel(processes.names(), name -> processes.command(name, "/control/forget", Map.of()));
+            processes.inParallel(
+                    processes.names(), name -> processes.commands().send(name, "/control/forget", Map.of()));
         }
 
         private void awaitAll() throws InterruptedException {
@@ -304,7 +305,7 @@ public final class Conductor {
             progress.accept("waiting until " + store.name() + " has a leader");
             new Settling(processes, nodes, store.name(), System.nanoTime() + READY_PATIENCE + 4 * store.timeoutNanos())
                     .awaitLeader();
-            JsonNode answer = processes.command(nodes.getFirst(), SystemProcess.VERSION, null);
+            JsonNode answer = processes.commands().send(nodes.getFirst(), SystemProcess.VERSION, null);
             version = answer == null ? "" : answer.path("version").asString("");
         }
 
@@ -315,12 +316,10 @@ public final class Conductor {
         }
 
         private void begin(long start) {
+            Map<String, Long> body =
+                    Map.of("at", start, "interval", plan.window().intervalNanos());
             for (Member member : plan.members()) {
-                if (processes.command(
-                                member.name(),
-                                "/control/begin",
-                                Map.of("at", start, "interval", plan.window().intervalNanos()))
-                        == null) {
+                if (processes.commands().send(member.name(), "/control/begin", body) == null) {
                     throw new FleetException(member.name() + " did not accept the start of the run");
                 }
             }

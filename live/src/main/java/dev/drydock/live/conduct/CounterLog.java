@@ -73,9 +73,9 @@ final class CounterLog {
         Life life = new Life(name, processes.lives(name));
         try {
             if (loads.contains(name)) {
-                processes.call(name, "/control/progress", null);
+                processes.commands().call(name, "/control/progress", null);
             } else {
-                take(life, processes.call(name, "/control/measured", null));
+                take(life, processes.commands().call(name, "/control/measured", null));
             }
             return true;
         } catch (ControlException | JacksonException e) {

@@ -57,14 +57,14 @@ final class Generators {
 
     private void sendMembers(String generator) {
         synchronized (sending) {
-            processes.command(generator, "/control/members", latest);
+            processes.commands().send(generator, "/control/members", latest);
         }
     }
 
     /** Returns true if no generator has an operation in progress or will start one. */
     boolean areIdle() {
         return members.stream().allMatch(member -> {
-            JsonNode progress = processes.command(member.name(), "/control/progress", null);
+            JsonNode progress = processes.commands().send(member.name(), "/control/progress", null);
             return progress != null && progress.path("over").asBoolean();
         });
     }
@@ -73,7 +73,7 @@ final class Generators {
     long end() {
         long last = 0;
         for (Member member : members) {
-            JsonNode answer = processes.command(member.name(), "/control/end", Map.of());
+            JsonNode answer = processes.commands().send(member.name(), "/control/end", Map.of());
             last = Math.max(
                     last, answer == null ? System.nanoTime() : answer.path("at").asLong());
         }

@@ -18,6 +18,7 @@ final class LiveNodes implements NodeMeans {
     private final Group group;
     private final List<String> clients;
     private final Processes processes;
+    private final ProcessCommands commands;
     private final Runnable readCounters;
     private final Membership membership;
 
@@ -31,6 +32,7 @@ final class LiveNodes implements NodeMeans {
         this.group = group;
         this.clients = clients;
         this.processes = processes;
+        this.commands = processes.commands();
         this.readCounters = readCounters;
         this.membership = new Membership(group.members(), group.leastMembers());
     }
@@ -87,7 +89,7 @@ final class LiveNodes implements NodeMeans {
         processes.inParallel(names(nodes), node -> {
             if (torn) {
                 processes.unpause(node);
-                processes.inject(node, "/control/tear", Map.of());
+                commands.inject(node, "/control/tear", Map.of());
             }
             processes.kill(node, torn ? "with a torn write" : "");
         });
@@ -99,9 +101,9 @@ final class LiveNodes implements NodeMeans {
         processes.inParallel(names(nodes), node -> {
             processes.unpause(node);
             if (processes.state(node) == State.STARTING) {
-                processes.missed(node + " was still starting, so its disk was not wiped");
+                commands.missed(node + " was still starting, so its disk was not wiped");
             }
-            processes.inject(node, "/control/wipe", Map.of());
+            commands.inject(node, "/control/wipe", Map.of());
             processes.kill(node, "");
         });
     }
@@ -146,9 +148,9 @@ final class LiveNodes implements NodeMeans {
         if (damage == Damage.SLOW_PROCESSOR) {
             processes.slow(node, amount);
         } else if (damage.lasts()) {
-            processes.set(node, path, body);
+            commands.set(node, path, body);
         } else {
-            processes.inject(node, path, body);
+            commands.inject(node, path, body);
         }
     }
 
@@ -156,7 +158,7 @@ final class LiveNodes implements NodeMeans {
     public void cut(SortedMap<NodeId, SortedSet<NodeId>> unreachable) {
         processes.inParallel(
                 unreachable.entrySet(),
-                each -> processes.set(
+                each -> commands.set(
                         each.getKey().toString(),
                         "/control/cut",
                         Map.of(
@@ -168,6 +170,6 @@ final class LiveNodes implements NodeMeans {
     public void impair(Fault.Network worse) {
         processes.inParallel(
                 Stream.concat(names(nodes()).stream(), clients.stream()).toList(),
-                name -> processes.set(name, "/control/impair", worse));
+                name -> commands.set(name, "/control/impair", worse));
     }
 }

@@ -68,7 +68,8 @@ final class LiveServers implements ServerMeans {
         int[] listed = listed();
         if (!Arrays.equals(listed, before)) {
             processes.inParallel(
-                    balancers, balancer -> processes.set(balancer, "/control/servers", Map.of("listed", listed)));
+                    balancers,
+                    balancer -> processes.commands().set(balancer, "/control/servers", Map.of("listed", listed)));
         }
         processes.inParallel(changed.entrySet(), each -> change(servers.get(each.getKey()), each.getValue()));
     }
@@ -93,7 +94,7 @@ final class LiveServers implements ServerMeans {
         closed.remove(server);
         processes.startStopped(member.host().stream().toList());
         // Before a pause the server stops the clocks of its requests, because the machine's clock keeps running.
-        processes.set(server, "/control/server", condition);
+        processes.commands().set(server, "/control/server", condition);
         processes.startStopped(List.of(server));
         if (condition.paused()) {
             processes.pause(server);
@@ -124,7 +125,7 @@ final class LiveServers implements ServerMeans {
             frozen.add(server);
             processes.pause(server);
         } else {
-            processes.set(server, "/control/server", condition);
+            processes.commands().set(server, "/control/server", condition);
             processes.unpause(server);
             if (closed.add(server)) {
                 log.log(What.DOWN, server, "");

@@ -41,7 +41,7 @@ final class ProcessHealth {
     void checkAnswers(String name) {
         try {
             if (processes.isRunning(name)) {
-                processes.call(name, ControlPort.ALIVE, null);
+                processes.commands().call(name, ControlPort.ALIVE, null);
             }
         } catch (ControlException e) {
             if (!Thread.currentThread().isInterrupted()) {

@@ -54,7 +54,7 @@ final class ProcessWatch implements AutoCloseable {
                 processes.beside(() -> {
                     if (!counting.read(name)) {
                         checkAlive(name);
-                        processes.keepVacant(name);
+                        processes.programs().keepAlive(name);
                     }
                     asked.remove(name);
                 });

@@ -1,12 +1,10 @@
 package dev.drydock.live.conduct;
 
-import dev.drydock.live.conduct.Control.ControlException;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.process.LiveEvent;
-import dev.drydock.live.system.SystemProcess;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.sim.fault.NodeMeans;
 import java.util.ArrayList;
@@ -16,10 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import tools.jackson.databind.JsonNode;
 
 /** The processes of a run and their states: running, starting or paused, and which node leads. */
 final class Processes {
@@ -29,8 +24,9 @@ final class Processes {
     private final List<LiveRecord.Sampled> starts = new ArrayList<>();
     private final Set<String> slowed = ConcurrentHashMap.newKeySet();
     private final ProcessOutput output;
-    private final Control control;
     private final RunLog runLog;
+    private final ProcessCommands commands;
+    private final SupervisedPrograms programs;
     private final ProcessHealth health;
     private final Consumer<RuntimeException> failures;
     private volatile Runnable roleListener = () -> {};
@@ -40,10 +36,6 @@ final class Processes {
         private final FleetProcess container;
         private final Address control;
         private final double processors;
-        /** Settings by path, sent again after a restart or a pause. */
-        private final Map<String, Object> settings = new TreeMap<>();
-        /** Held while settings are sent, so that the process receives the latest last. */
-        private final Lock sending = new ReentrantLock();
 
         private int lives;
         private long startedAt;
@@ -55,11 +47,6 @@ final class Processes {
         private boolean halted;
         private boolean paused;
 
-        /** True if it runs the program of a real system, which is killed and started without its container. */
-        private boolean supervises;
-
-        /** True while that program is down and the container is not. */
-        private boolean vacant;
         /** The last role that it reported since its start, with the term; null if none. */
         private LiveEvent role;
 
@@ -79,7 +66,8 @@ final class Processes {
         this.health = new ProcessHealth(this, failures);
         this.runLog = runLog;
         this.output = output;
-        this.control = control;
+        this.commands = new ProcessCommands(this, control, runLog);
+        this.programs = new SupervisedPrograms(commands);
     }
 
     synchronized void add(FleetProcess container, Address at, double processors) {
@@ -88,9 +76,14 @@ final class Processes {
                 line -> output.add(container.name(), line).ifPresent(event -> handle(container.name(), event)));
     }
 
-    /** Declares that a process is a {@link SystemProcess}, whose crashes spare its container. */
-    synchronized void supervises(String name) {
-        process(name).supervises = true;
+    /** Returns the means to send commands, faults and settings. */
+    ProcessCommands commands() {
+        return commands;
+    }
+
+    /** Returns the programs of real systems, whose crashes spare their containers. */
+    SupervisedPrograms programs() {
+        return programs;
     }
 
     /** Sets a listener that is called whenever a node takes a role. It must not block. */
@@ -124,7 +117,7 @@ final class Processes {
             }
         }
         if (event.what() == LiveEvent.What.READY) {
-            beside(() -> resendSettings(name));
+            beside(() -> commands.resendSettings(name));
         } else if (event.what() == LiveEvent.What.ROLE) {
             roleListener.run();
         }
@@ -137,10 +130,9 @@ final class Processes {
     /** Starts a process. It is ready some time later. */
     void start(String name) {
         ManagedProcess process = process(name);
-        boolean vacant;
+        boolean programOnly;
         synchronized (this) {
-            vacant = process.vacant;
-            process.vacant = false;
+            programOnly = programs.markUp(name);
             process.lives++;
             process.startedAt = System.nanoTime();
             process.up = true;
@@ -150,8 +142,8 @@ final class Processes {
             process.role = null;
         }
         try {
-            if (vacant) {
-                supervise(name, SystemProcess.START);
+            if (programOnly) {
+                programs.start(name);
             } else {
                 process.container.start();
             }
@@ -204,13 +196,12 @@ final class Processes {
         boolean programOnly;
         synchronized (this) {
             up = process.up;
-            programOnly = process.supervises && isRunning(name);
-            process.vacant |= programOnly;
+            programOnly = isRunning(name) && programs.markDown(name);
             process.up = false;
             process.paused = false;
         }
         if (programOnly) {
-            runLog.log(supervise(name, SystemProcess.KILL).path("at").asLong(), What.DOWN, name, why);
+            runLog.log(programs.kill(name), What.DOWN, name, why);
         } else if (up) {
             try (DeathDetector line = DeathDetector.to(process.control)) {
                 process.container.kill();
@@ -220,28 +211,6 @@ final class Processes {
             if (status < UnplannedEnd.FIRST_OF_SIGNALS) {
                 health.endedByItself(name, status);
             }
-        }
-    }
-
-    private JsonNode supervise(String name, String path) {
-        try {
-            return call(name, path, Map.of());
-        } catch (ControlException e) {
-            throw new FleetException(name + " did not accept " + path + ": " + e.getMessage(), e);
-        }
-    }
-
-    /** Resets the watchdog of a container whose program is down. */
-    void keepVacant(String name) {
-        synchronized (this) {
-            if (!process(name).vacant) {
-                return;
-            }
-        }
-        try {
-            call(name, "/control/heartbeat", null);
-        } catch (ControlException e) {
-            // If the container has ended, the next start of its program fails the run.
         }
     }
 
@@ -290,7 +259,7 @@ final class Processes {
         synchronized (this) {
             process.paused = false;
         }
-        resendSettings(name);
+        commands.resendSettings(name);
     }
 
     /** Limits a process to a fraction of its processors: a factor of 2 is half of them, 1 all. */
@@ -355,64 +324,6 @@ final class Processes {
     }
 
     /**
-     * Sends a command, or a query if the body is null. Returns null if the process is not running or does not answer.
-     */
-    JsonNode command(String name, String path, Object body) {
-        if (!isRunning(name)) {
-            return null;
-        }
-        try {
-            return call(name, path, body);
-        } catch (ControlException e) {
-            if (Thread.currentThread().isInterrupted()) {
-                // The run was stopped meanwhile.
-                return null;
-            }
-            runLog.addNote(name + " did not accept " + path + ": " + e.getMessage() + ".");
-            return null;
-        }
-    }
-
-    /** Sends a command that is part of a fault. If a running process does not accept it, the trial is incomplete. */
-    void inject(String name, String path, Object body) {
-        int life = lives(name);
-        if (isRunning(name)
-                && command(name, path, body) == null
-                && isRunning(name)
-                && lives(name) == life
-                && !Thread.currentThread().isInterrupted()) {
-            runLog.addMissing(name + " did not accept a fault (" + path + ")");
-        }
-    }
-
-    /** Records a fault that could not be injected. */
-    void missed(String what) {
-        runLog.addMissing(what);
-    }
-
-    /** Sends a setting to a process, and again after every restart or pause. */
-    void set(String name, String path, Object body) {
-        send(name, settings -> {
-            settings.put(path, body);
-            inject(name, path, body);
-        });
-    }
-
-    private void resendSettings(String name) {
-        send(name, settings -> settings.forEach((path, body) -> inject(name, path, body)));
-    }
-
-    private void send(String name, Consumer<Map<String, Object>> action) {
-        ManagedProcess process = process(name);
-        process.sending.lock();
-        try {
-            action.accept(process.settings);
-        } finally {
-            process.sending.unlock();
-        }
-    }
-
-    /**
      * Applies an action to several processes in parallel, so that a fault affects all of its nodes at the same time.
      */
     <T> void inParallel(Collection<T> processes, Consumer<T> action) {
@@ -438,10 +349,6 @@ final class Processes {
                             thrown instanceof RuntimeException known ? known : new IllegalStateException(thrown));
                 })
                 .start(task);
-    }
-
-    JsonNode call(String name, String path, Object body) throws ControlException {
-        return control.call(process(name).control, path, body);
     }
 
     FleetProcess container(String name) {

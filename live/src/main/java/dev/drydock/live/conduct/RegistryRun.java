@@ -36,7 +36,7 @@ final class RegistryRun {
         settling.awaitLeader();
         List<String> servers =
                 registry.listed().stream().map(names(Member.Kind.SERVER)::get).toList();
-        processes.inParallel(servers, server -> processes.inject(server, "/control/register", Map.of()));
+        processes.inParallel(servers, server -> processes.commands().inject(server, "/control/register", Map.of()));
         settling.await(
                 () -> areListed() && settling.hasLeader(),
                 () -> "the balancers did not get all servers from " + system
@@ -47,14 +47,14 @@ final class RegistryRun {
     private boolean areListed() {
         JsonNode wanted = Plans.json().valueToTree(registry.listed());
         return names(Member.Kind.BALANCER).stream()
-                .allMatch(balancer -> wanted.equals(processes.command(balancer, "/control/listed", null)));
+                .allMatch(balancer -> wanted.equals(processes.commands().send(balancer, "/control/listed", null)));
     }
 
     /** Fetches the requests that have not succeeded from each balancer. If some are missing, the trial is incomplete. */
     List<Unserved> unserved(RunLog runLog) {
         List<Unserved> all = new ArrayList<>();
         for (String balancer : names(Member.Kind.BALANCER)) {
-            JsonNode answer = processes.command(balancer, "/control/unserved", null);
+            JsonNode answer = processes.commands().send(balancer, "/control/unserved", null);
             Unserved unserved = answer == null
                     ? new Unserved(List.of(), false)
                     : Plans.json().treeToValue(answer, Unserved.class);

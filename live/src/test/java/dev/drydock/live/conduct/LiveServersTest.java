@@ -94,7 +94,7 @@ class LiveServersTest {
     void aFaultThatAServerRefusesIsMissingFromTheTrial() {
         setTroubles(new Trouble.Slow(4));
         assertThat(ports.logbook.missing()).isEmpty();
-        ports.processes.set("api-s2", "/control/unknown", List.of());
+        ports.processes.commands().set("api-s2", "/control/unknown", List.of());
         assertThat(ports.logbook.missing()).containsExactly("api-s2 did not accept a fault (/control/unknown)");
     }
 

@@ -42,7 +42,7 @@ class RestartTest {
     void whatHappensMeanwhileIsToldWhenItIsReady() throws Exception {
         processes.startStopped(NODE);
         assertThat(processes.state("n1")).isEqualTo(State.STARTING);
-        processes.set("n1", "/control/cut", "from all");
+        processes.commands().set("n1", "/control/cut", "from all");
         assertThat(ports.lastBody("n1", "/control/cut")).isNull();
 
         process.ready(System.nanoTime());
