@@ -30,9 +30,8 @@ final class LiveServers implements ServerMeans {
     /** Conditions of the servers that faults have changed. */
     private final SortedMap<Integer, Condition> conditions = new TreeMap<>();
 
-    // Crashed servers whose processes still exist.
+    /** Crashed servers whose processes are paused instead of killed. */
     private final Set<String> frozen = ConcurrentHashMap.newKeySet();
-    private final Set<String> closed = ConcurrentHashMap.newKeySet();
 
     /**
      * Finds the servers of a service among the members of a run.
@@ -64,6 +63,7 @@ final class LiveServers implements ServerMeans {
     public void change(SortedMap<Integer, Condition> changed) {
         readCounters.run();
         int[] before = listed();
+        Map<Integer, Condition> previous = Map.copyOf(conditions);
         conditions.putAll(changed);
         int[] listed = listed();
         if (!Arrays.equals(listed, before)) {
@@ -71,7 +71,12 @@ final class LiveServers implements ServerMeans {
                     balancers,
                     balancer -> processes.commands().set(balancer, "/control/servers", Map.of("listed", listed)));
         }
-        processes.inParallel(changed.entrySet(), each -> change(servers.get(each.getKey()), each.getValue()));
+        processes.inParallel(
+                changed.entrySet(),
+                each -> change(
+                        servers.get(each.getKey()),
+                        previous.getOrDefault(each.getKey(), Condition.WELL),
+                        each.getValue()));
     }
 
     /** Returns the numbers of the servers that balancers may choose. */
@@ -82,16 +87,15 @@ final class LiveServers implements ServerMeans {
                 .toArray();
     }
 
-    private void change(Member member, Condition condition) {
+    private void change(Member member, Condition previous, Condition condition) {
         String server = member.name();
         if (condition.down()) {
-            crash(member, condition);
+            crash(member, previous, condition);
             return;
         }
         if (frozen.remove(server)) {
             processes.kill(server, "");
         }
-        closed.remove(server);
         processes.startStopped(member.host().stream().toList());
         // Before a pause the server stops the clocks of its requests, because the machine's clock keeps running.
         processes.commands().set(server, "/control/server", condition);
@@ -108,7 +112,7 @@ final class LiveServers implements ServerMeans {
      * which depends on the fleet; for the other, the server closes its port or is frozen. A server with a registry is always
      * killed, because that is what the registry must see.
      */
-    private void crash(Member member, Condition condition) {
+    private void crash(Member member, Condition previous, Condition condition) {
         String server = member.name();
         List<String> agent = member.host().stream().toList();
         boolean isKilled = ((ServerPart) member.part()).registry().isPresent()
@@ -127,7 +131,7 @@ final class LiveServers implements ServerMeans {
         } else {
             processes.commands().set(server, "/control/server", condition);
             processes.unpause(server);
-            if (closed.add(server)) {
+            if (!previous.down()) {
                 log.log(What.DOWN, server, "");
             }
         }

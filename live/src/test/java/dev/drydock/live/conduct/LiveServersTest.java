@@ -6,6 +6,7 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
@@ -136,6 +137,19 @@ class LiveServersTest {
         setTroubles();
         assertThat(ports.lastBody("api-s1", "/control/server").get("down").asBoolean())
                 .isFalse();
+    }
+
+    @Test
+    void aServerThatClosesItsPortGoesDownOnceForEachCrash() {
+        isContainer = true;
+        setTroubles(new Trouble.Crash(false));
+        setTroubles(new Trouble.Crash(false), new Trouble.Slow(2));
+        setTroubles();
+        setTroubles(new Trouble.Crash(false));
+
+        assertThat(ports.logbook.actions())
+                .extracting(ControllerAction::what)
+                .containsExactly(ControllerAction.What.DOWN, ControllerAction.What.DOWN);
     }
 
     @Test
