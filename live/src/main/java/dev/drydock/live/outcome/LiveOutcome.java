@@ -34,6 +34,7 @@ public final class LiveOutcome {
     private final GroupCosts costs;
     private final Replay replay;
     private final List<ServiceOutcome> services = new ArrayList<>();
+    private final TrialOutcome trial;
 
     private LiveOutcome(TrialData data) {
         this.data = data;
@@ -46,6 +47,7 @@ public final class LiveOutcome {
             services.add(new ServiceOutcome(
                     data.services().get(i), counts, data.actions(), window, DisplayNames.prefix(data, i)));
         }
+        this.trial = outcome();
     }
 
     /**
@@ -54,17 +56,18 @@ public final class LiveOutcome {
      *
      * @throws IllegalArgumentException when the material is inconsistent
      */
-    public static TrialOutcome of(TrialData data) {
-        return new LiveOutcome(data).outcome();
+    public static LiveOutcome of(TrialData data) {
+        return new LiveOutcome(data);
+    }
+
+    /** Returns the record, the history and the latencies. */
+    public TrialOutcome trial() {
+        return trial;
     }
 
     /** Returns a sentence for each service that lacks measures because of a fault. */
-    public static List<String> notes(TrialData data) {
-        return data.services().stream()
-                .filter(served -> ServiceOutcome.wasPaused(served, data.actions()))
-                .map(served -> "A server of " + served.service()
-                        + " was frozen, so utilisation, imbalance and wasted work are not measured.")
-                .toList();
+    public List<String> notes() {
+        return services.stream().flatMap(service -> service.note().stream()).toList();
     }
 
     private TrialOutcome outcome() {

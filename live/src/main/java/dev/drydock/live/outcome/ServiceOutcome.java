@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
@@ -55,11 +56,19 @@ final class ServiceOutcome {
     }
 
     /** The counters of a paused server stand still, and it notices closed connections only afterwards. */
-    static boolean wasPaused(Served served, List<ControllerAction> actions) {
+    private static boolean wasPaused(Served served, List<ControllerAction> actions) {
         return actions.stream()
                 .filter(action -> action.what() == ControllerAction.What.PAUSED)
                 .anyMatch(action -> served.servers().stream()
                         .anyMatch(server -> server.process().equals(action.subject())));
+    }
+
+    /** Returns a sentence if measures are missing because of a fault. */
+    Optional<String> note() {
+        return hasServerTimes
+                ? Optional.empty()
+                : Optional.of("A server of " + served.service()
+                        + " was frozen, so utilisation, imbalance and wasted work are not measured.");
     }
 
     private List<Step> steps() {

@@ -43,8 +43,8 @@ class LiveOutcomeTest {
     @Test
     void placesOfClientsAndOfTheLeaderAreMeasuredAsInASimulation() {
         TrialData data = killedLeader(List.of(), List.of(ok(390), ok(701)));
-        TrialOutcome first = LiveOutcome.of(laidOut(data, 1));
-        TrialOutcome never = LiveOutcome.of(laidOut(data, 3));
+        TrialOutcome first = LiveOutcome.of(laidOut(data, 1)).trial();
+        TrialOutcome never = LiveOutcome.of(laidOut(data, 3)).trial();
 
         assertThat(first.record().measures())
                 .containsEntry(Measures.LEADER_ELSEWHERE, 400 / 700.0)
@@ -77,7 +77,8 @@ class LiveOutcomeTest {
 
     @Test
     void aKilledLeaderLeavesTheGroupLeaderlessUntilAnotherIsElected() {
-        TrialOutcome outcome = LiveOutcome.of(killedLeader(List.of(), List.of(ok(50), ok(390), ok(700), ok(950))));
+        TrialOutcome outcome = LiveOutcome.of(killedLeader(List.of(), List.of(ok(50), ok(390), ok(700), ok(950))))
+                .trial();
         assertThat(outcome.record().measures())
                 .containsEntry(Measures.LEADERLESS_TOTAL, 200.0)
                 .containsEntry(Measures.LEADERLESS_MEAN, 200.0)
@@ -104,7 +105,10 @@ class LiveOutcomeTest {
     void aGroupIsOverloadedOnlyIfItsBacklogKeepsGrowing() {
         assertThat(measuresWithLatency(start -> 5)).containsEntry(Measures.OVERLOADED, 0.0);
         assertThat(measuresWithLatency(start -> 5 + start)).containsEntry(Measures.OVERLOADED, 1.0);
-        assertThat(LiveOutcome.of(killedLeader(List.of(), List.of())).record().measures())
+        assertThat(LiveOutcome.of(killedLeader(List.of(), List.of()))
+                        .trial()
+                        .record()
+                        .measures())
                 .doesNotContainKey(Measures.OVERLOADED);
     }
 
@@ -115,12 +119,16 @@ class LiveOutcomeTest {
             Action write = new Action.Write("k", "v" + start);
             operations.add(new Attempted(new Operation(start, write, start, start, end, Outcome.OK), end, 1));
         }
-        return LiveOutcome.of(killedLeader(List.of(), operations)).record().measures();
+        return LiveOutcome.of(killedLeader(List.of(), operations))
+                .trial()
+                .record()
+                .measures();
     }
 
     @Test
     void withoutAnOperationAfterTheLastFaultProgressIsNotChecked() {
         assertThat(LiveOutcome.of(killedLeader(List.of(), List.of(ok(390))))
+                        .trial()
                         .record()
                         .verdicts()
                         .getFirst()
@@ -132,14 +140,16 @@ class LiveOutcomeTest {
     void whatWasPlannedAndDidNotComeAboutIsMissing() {
         String missing = "add n4 at 0.5 s did not come about: nobody led";
         TrialData data = killed(List.of(), Optional.of(List.of(ok(390))), List.of(missing), List.of());
-        assertThat(LiveOutcome.of(data).record().verdicts().getLast().detail()).isEqualTo(missing);
+        assertThat(LiveOutcome.of(data).trial().record().verdicts().getLast().detail())
+                .isEqualTo(missing);
     }
 
     @Test
     void aCutThatIsNotOverLeavesProgressUndecided() {
         ControllerAction cut =
                 new ControllerAction(BEGAN + 900, ControllerAction.What.CUT, "-", "partition n1 | n2 n3");
-        TrialOutcome outcome = LiveOutcome.of(killedLeader(List.of(cut), List.of(ok(390))));
+        TrialOutcome outcome =
+                LiveOutcome.of(killedLeader(List.of(cut), List.of(ok(390)))).trial();
         assertThat(outcome.record().verdicts().getFirst().status()).isEqualTo(Verdict.Status.UNDECIDED);
         assertThat(outcome.record().faults()).contains(new FaultBand("partition n1 | n2 n3", 900, 1_000));
     }
@@ -152,8 +162,9 @@ class LiveOutcomeTest {
                 counted("n1", 1_000, Map.of("messages.Vote", 7L, "bytes.Vote", 70L, "syncs", 2L)),
                 counted("n2", 100, Map.of("messages.Vote", 0L, "bytes.Vote", 0L, "syncs", 0L)),
                 counted("n2", 1_100, Map.of("messages.Vote", 100L, "bytes.Vote", 1_000L, "syncs", 10L)));
-        TrialOutcome outcome =
-                LiveOutcome.of(killed(List.of(), Optional.of(List.of(ok(390), ok(900))), List.of(), counted));
+        TrialOutcome outcome = LiveOutcome.of(
+                        killed(List.of(), Optional.of(List.of(ok(390), ok(900))), List.of(), counted))
+                .trial();
         // n1: 30 more before its restart and 7 after it; n2: nine tenths of 100.
         assertThat(outcome.record().measures())
                 .containsEntry(Measures.MESSAGES, 127.0)
@@ -198,7 +209,7 @@ class LiveOutcomeTest {
                 List.of(api),
                 List.of(),
                 counted);
-        TrialOutcome outcome = LiveOutcome.of(data);
+        TrialOutcome outcome = LiveOutcome.of(data).trial();
         Map<String, Double> measures = outcome.record().measures();
         assertThat(measures)
                 .containsEntry(Measures.SOJOURN + ".max", 30.0)
@@ -230,11 +241,11 @@ class LiveOutcomeTest {
                 List.of(api),
                 List.of(),
                 counted);
-        assertThat(LiveOutcome.of(paused).record().measures())
+        assertThat(LiveOutcome.of(paused).trial().record().measures())
                 .containsKey(Measures.ERRORS)
                 .doesNotContainKeys(Measures.UTILISATION, Measures.IMBALANCE, Measures.WASTED_WORK);
-        assertThat(LiveOutcome.notes(paused)).singleElement().asString().contains("of api was frozen");
-        assertThat(LiveOutcome.notes(data)).isEmpty();
+        assertThat(LiveOutcome.of(paused).notes()).singleElement().asString().contains("of api was frozen");
+        assertThat(LiveOutcome.of(data).notes()).isEmpty();
     }
 
     @Test

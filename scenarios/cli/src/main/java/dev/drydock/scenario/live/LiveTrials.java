@@ -143,9 +143,10 @@ public final class LiveTrials implements TrialRunner {
             if (options.trace()) {
                 seen.trace(material);
             }
-            TrialOutcome outcome = withFinalReads(LiveOutcome.of(material), plan.finalReads(collected));
+            LiveOutcome measured = LiveOutcome.of(material);
+            TrialOutcome outcome = withFinalReads(measured.trial(), plan.finalReads(collected));
             seen.noted(plan.systemNotes(collected));
-            seen.noted(LiveOutcome.notes(material));
+            seen.noted(measured.notes());
             LiveRecord measurements = plan.measurements(collected);
             BusyMachine machine = new BusyMachine(
                     measurements,
