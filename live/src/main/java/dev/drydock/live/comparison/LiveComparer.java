@@ -37,6 +37,10 @@ public final class LiveComparer {
     private final Input input;
     private final Tolerances tolerances;
     private final List<Suggestion> suggestions;
+
+    /** For variants without a real store; empty unless the run measured a real system. */
+    private final List<Suggestion> proxySuggestions;
+
     private final List<String> incomplete = new ArrayList<>();
 
     /**
@@ -63,6 +67,7 @@ public final class LiveComparer {
         this.input = input;
         this.tolerances = tolerances;
         this.suggestions = new Diagnosis(input.live(), input.assumed(), BusyNote.of(input.measured())).suggestions();
+        this.proxySuggestions = ofRealProxy(input.measured());
     }
 
     /**
@@ -105,7 +110,7 @@ public final class LiveComparer {
         String label = VariantMatching.label(input.measured(), measured);
         incomplete.addAll(IncompleteMeasures.notes(label, simulated, measured, tolerances));
         List<Suggestion> reasons = new ArrayList<>(suggestions);
-        reasons.addAll(store.map(RealStore::suggestions).orElseGet(this::ofRealProxy));
+        reasons.addAll(store.map(RealStore::suggestions).orElse(proxySuggestions));
         WarmUp.of(simulated, measured, input.measured().warmupNanos()).ifPresent(reasons::add);
         return new OfVariant(
                 label,
@@ -117,8 +122,8 @@ public final class LiveComparer {
                 SplitTrials.of(measured, tolerances, CONFIDENCE));
     }
 
-    private List<Suggestion> ofRealProxy() {
-        return SystemNote.systemOf(input.measured()).stream()
+    private static List<Suggestion> ofRealProxy(RunRecord run) {
+        return SystemNote.systemOf(run).stream()
                 .map(proxy -> "The model is not " + proxy + " itself; the notes of the run list the known differences.")
                 .flatMap(
                         sentence -> Stream.of(true, false).map(slower -> new Suggestion(Cause.PROXY, slower, sentence)))
@@ -153,11 +158,13 @@ public final class LiveComparer {
         }
         Optional<String> chosen =
                 Optional.ofNullable(input.measured().comparing()).map(Comparing::measure);
-        List<String> measures = chosen.map(List::of).orElse(RANKING);
+        if (chosen.isPresent()) {
+            return ranking(chosen.get()).stream().toList();
+        }
         // In most scenarios no variant loses requests, which is not worth a sentence.
-        Optional<Ranking> byLosses = ranking(Measures.LOST)
-                .filter(ranking -> chosen.isEmpty() && !ranking.pairs().isEmpty());
-        return Stream.concat(byLosses.stream(), measures.stream().flatMap(measure -> ranking(measure).stream()))
+        Optional<Ranking> byLosses =
+                ranking(Measures.LOST).filter(ranking -> !ranking.pairs().isEmpty());
+        return Stream.concat(byLosses.stream(), RANKING.stream().flatMap(measure -> ranking(measure).stream()))
                 .toList();
     }
 
