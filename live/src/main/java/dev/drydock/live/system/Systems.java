@@ -5,7 +5,7 @@ import dev.drydock.live.plan.EtcdPlan;
 import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPlan;
 import dev.drydock.live.plan.ZooKeeperPlan;
-import java.util.ServiceLoader;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,12 +25,8 @@ public final class Systems {
 
     /** Returns the built-in stores and those that a class loader finds, by their names. */
     public static SortedMap<String, StoreSystem> stores(ClassLoader loader) {
-        SortedMap<String, StoreSystem> all = new TreeMap<>();
-        for (StoreSystem system : new StoreSystem[] {new EtcdStore(), new ZooKeeperStore()}) {
-            all.put(system.id(), system);
-        }
-        ServiceLoader.load(StoreSystem.class, loader).forEach(system -> all.putIfAbsent(system.id(), system));
-        return all;
+        return new TreeMap<>(SystemLookup.byName(
+                StoreSystem.class, StoreSystem::id, List.of(new EtcdStore(), new ZooKeeperStore()), loader));
     }
 
     /** Returns the store of this name, in a process of a run, which has the plug-ins on its class path. */
