@@ -2,7 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.live.fleet.Installation;
-import dev.drydock.live.plan.SystemPlan;
+import dev.drydock.live.plan.RegistryPlan;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.sim.fault.FaultPlan;
@@ -80,7 +80,7 @@ public record RunPlan(
      *
      * @param listed numbers of the servers that are listed when the run begins, ascending from 0
      */
-    public record Registry(SystemPlan system, List<Integer> listed) {
+    public record Registry(RegistryPlan system, List<Integer> listed) {
         public Registry {
             listed = List.copyOf(listed);
         }

@@ -4,7 +4,6 @@ import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ConsulPlan;
 import dev.drydock.live.plan.EtcdPlan;
 import dev.drydock.live.plan.RegistryLink;
-import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.ZooKeeperPlan;
 import dev.drydock.live.system.ZooKeeperSession;
 import java.io.IOException;
@@ -35,7 +34,6 @@ public final class ListFollower implements AutoCloseable {
             case ZooKeeperPlan plan ->
                 new ChildrenWatch(new ZooKeeperSession(plan, link.addresses(), loop::wake), service);
             case EtcdPlan plan -> new PrefixWatch(new EtcdMembers(plan, link.addresses(), random), service);
-            case StorePlan store -> throw new IllegalArgumentException(store.name() + " is not a registry here");
             case ConsulPlan plan ->
                 plan.reading().dns()
                         ? new DnsLookups(link.addresses().getFirst(), plan, service, random)

@@ -5,7 +5,6 @@ import dev.drydock.live.plan.ConsulPlan;
 import dev.drydock.live.plan.EtcdPlan;
 import dev.drydock.live.plan.RegistryLink;
 import dev.drydock.live.plan.ServerPart;
-import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.ZooKeeperPlan;
 import dev.drydock.live.system.ZooKeeperSession;
 import java.io.IOException;
@@ -42,7 +41,6 @@ public final class Registrant implements AutoCloseable {
                 new EphemeralNode(
                         new ZooKeeperSession(plan, link.addresses(), registrant.loop::wake), plan, server, random);
             case EtcdPlan plan -> new LeasedKey(new EtcdMembers(plan, link.addresses(), random), plan, server, random);
-            case StorePlan store -> throw new IllegalArgumentException(store.name() + " is not a registry here");
             case ConsulPlan plan -> new AgentService(link.addresses().getFirst(), plan.check(), server, random);
         };
         registrant.loop.start(() -> registrant.step(entry));

@@ -11,7 +11,7 @@ package dev.drydock.live.plan;
  * @param holdNanos its {@code performance.rpc_hold_timeout}
  */
 public record ConsulPlan(Check check, Reading reading, Dns dns, Gossip gossip, int raftMultiplier, long holdNanos)
-        implements SystemPlan {
+        implements RegistryPlan {
     /** The kinds of checks. */
     public enum CheckKind {
         HTTP,

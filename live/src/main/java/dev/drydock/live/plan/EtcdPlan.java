@@ -7,4 +7,4 @@ package dev.drydock.live.plan;
  * @param requireLeader true if a balancer leaves a member that has no leader
  */
 public record EtcdPlan(long ttlSeconds, int electionMillis, int heartbeatMillis, boolean preVote, boolean requireLeader)
-        implements SystemPlan {}
+        implements RegistryPlan {}

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param addresses of the registry's nodes for clients; with Consul, that of the local agent
  */
-public record RegistryLink(SystemPlan system, List<Address> addresses) {
+public record RegistryLink(RegistryPlan system, List<Address> addresses) {
     public RegistryLink {
         addresses = List.copyOf(addresses);
         if (addresses.isEmpty()) {

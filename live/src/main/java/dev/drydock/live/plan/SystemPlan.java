@@ -11,4 +11,4 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
     @JsonSubTypes.Type(value = ConsulPlan.class, name = "consul"),
     @JsonSubTypes.Type(value = StorePlan.class, name = "store")
 })
-public sealed interface SystemPlan permits ZooKeeperPlan, EtcdPlan, ConsulPlan, StorePlan {}
+public sealed interface SystemPlan permits RegistryPlan, StorePlan {}

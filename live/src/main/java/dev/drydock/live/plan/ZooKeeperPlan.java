@@ -8,4 +8,4 @@ package dev.drydock.live.plan;
  */
 public record ZooKeeperPlan(
         int sessionMillis, int tickMillis, int minSessionMillis, int maxSessionMillis, int syncLimit, int initLimit)
-        implements SystemPlan {}
+        implements RegistryPlan {}

@@ -4,8 +4,8 @@ import dev.drydock.live.conduct.Member;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.ConsulPlan;
 import dev.drydock.live.plan.RegistryLink;
+import dev.drydock.live.plan.RegistryPlan;
 import dev.drydock.live.plan.SystemPart;
-import dev.drydock.live.plan.SystemPlan;
 import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
 import dev.drydock.sim.cluster.ClusterSpec;
@@ -17,11 +17,11 @@ final class RegistryMembers {
     private static final String AGENT = "-agent";
 
     private final ClusterSpec cluster;
-    private final SystemPlan system;
+    private final RegistryPlan system;
     private final Member.Limits limits;
 
     /** @throws InputException if the real system cannot do what the scenario asks of its nodes */
-    RegistryMembers(ClusterSpec cluster, SystemPlan system, Member.Limits limits) {
+    RegistryMembers(ClusterSpec cluster, RegistryPlan system, Member.Limits limits) {
         this.cluster = cluster;
         this.system = system;
         this.limits = limits;
@@ -30,7 +30,7 @@ final class RegistryMembers {
         real.require(cluster);
     }
 
-    SystemPlan system() {
+    RegistryPlan system() {
         return system;
     }
 

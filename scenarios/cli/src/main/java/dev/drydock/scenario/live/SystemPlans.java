@@ -2,7 +2,7 @@ package dev.drydock.scenario.live;
 
 import dev.drydock.live.plan.ConsulPlan;
 import dev.drydock.live.plan.EtcdPlan;
-import dev.drydock.live.plan.SystemPlan;
+import dev.drydock.live.plan.RegistryPlan;
 import dev.drydock.live.plan.ZooKeeperPlan;
 import dev.drydock.protocol.InputException;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -23,7 +23,7 @@ final class SystemPlans {
      *
      * @throws InputException if no real system can have them
      */
-    static SystemPlan of(DiscoverySpec discovery, int balancers) {
+    static RegistryPlan of(DiscoverySpec discovery, int balancers) {
         return switch (discovery) {
             case ZooKeeperSpec zooKeeper -> zooKeeper(zooKeeper);
             case EtcdSpec etcd
