@@ -11,8 +11,6 @@ import java.util.function.Consumer;
 
 /** Reads the passing servers from Consul, through the local agent. Each query returns when the list has changed. */
 final class BlockingQueries implements Listing {
-    private static final long LONGEST_WAIT_NANOS = 600_000_000_000L;
-
     private final Address agent;
     private final ConsulPlan.Reading reading;
     private final String path;
@@ -21,8 +19,8 @@ final class BlockingQueries implements Listing {
     BlockingQueries(Address agent, ConsulPlan.Reading reading, String service) {
         this.agent = agent;
         this.reading = reading;
-        this.path = "/v1/health/service/" + service + "?passing&wait="
-                + Math.min(reading.waitNanos(), LONGEST_WAIT_NANOS) + "ns" + (reading.stale() ? "&stale" : "");
+        this.path = "/v1/health/service/" + service + "?passing&wait=" + reading.waitNanos() + "ns"
+                + (reading.stale() ? "&stale" : "");
     }
 
     @Override

@@ -42,7 +42,7 @@ public record ConsulPlan(Check check, Reading reading, Dns dns, Gossip gossip, i
      * How balancers read.
      *
      * @param dns true for DNS, false for blocking queries
-     * @param waitNanos of a blocking query
+     * @param waitNanos of a blocking query; at most what Consul grants
      * @param stale true if any Consul server may answer a blocking query
      * @param retryNanos after a blocking query that failed
      * @param refreshNanos between two DNS queries

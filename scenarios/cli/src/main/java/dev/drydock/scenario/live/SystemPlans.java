@@ -48,8 +48,8 @@ final class SystemPlans {
         return new ZooKeeperPlan(
                 millis("sessionTimeout", spec.sessionTimeoutNanos()),
                 millis("tickTime", spec.tickNanos()),
-                millis("minSessionTimeout", spec.minSessionTimeoutNanos().orElse(2 * spec.tickNanos())),
-                millis("maxSessionTimeout", spec.maxSessionTimeoutNanos().orElse(20 * spec.tickNanos())),
+                millis("minSessionTimeout", spec.leastSessionNanos()),
+                millis("maxSessionTimeout", spec.mostSessionNanos()),
                 spec.syncLimit(),
                 spec.initLimit());
     }
@@ -62,7 +62,8 @@ final class SystemPlans {
         }
         return new ConsulPlan(
                 check(spec.check()),
-                new ConsulPlan.Reading(dns, spec.waitNanos(), spec.stale(), spec.retryNanos(), spec.refreshNanos()),
+                new ConsulPlan.Reading(
+                        dns, spec.grantedWaitNanos(), spec.stale(), spec.retryNanos(), spec.refreshNanos()),
                 new ConsulPlan.Dns(
                         spec.dns().ttlNanos(), spec.dns().stale(), spec.dns().maxStaleNanos()),
                 new ConsulPlan.Gossip(

@@ -52,8 +52,8 @@ public record ZooKeeperSpec(
                 maxSessionTimeoutNanos,
                 syncLimit,
                 initLimit);
-        long least = minSessionTimeoutNanos.orElse(2 * tickNanos);
-        long most = maxSessionTimeoutNanos.orElse(20 * tickNanos);
+        long least = leastNanos(minSessionTimeoutNanos, tickNanos);
+        long most = mostNanos(maxSessionTimeoutNanos, tickNanos);
         if (least > most) {
             throw new IllegalArgumentException(
                     "minSessionTimeout must be at most maxSessionTimeout, but they are " + least / 1_000_000 + "ms and "
@@ -63,10 +63,25 @@ public record ZooKeeperSpec(
 
     /** Returns the session timeout that clients get. */
     public long negotiatedNanos() {
-        return Math.clamp(
-                sessionTimeoutNanos,
-                minSessionTimeoutNanos.orElse(2 * tickNanos),
-                maxSessionTimeoutNanos.orElse(20 * tickNanos));
+        return Math.clamp(sessionTimeoutNanos, leastSessionNanos(), mostSessionNanos());
+    }
+
+    /** Returns {@code minSessionTimeout}, or its default. */
+    public long leastSessionNanos() {
+        return leastNanos(minSessionTimeoutNanos, tickNanos);
+    }
+
+    /** Returns {@code maxSessionTimeout}, or its default. */
+    public long mostSessionNanos() {
+        return mostNanos(maxSessionTimeoutNanos, tickNanos);
+    }
+
+    private static long leastNanos(OptionalLong given, long tickNanos) {
+        return given.orElse(2 * tickNanos);
+    }
+
+    private static long mostNanos(OptionalLong given, long tickNanos) {
+        return given.orElse(20 * tickNanos);
     }
 
     @Override
