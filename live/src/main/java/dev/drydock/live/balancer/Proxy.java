@@ -153,8 +153,7 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     protected int pick(ProxyRequest request) {
         int server = super.pick(request);
         if (part.registry().isPresent()) {
-            request.picks = Stream.concat(request.picks.stream(), Stream.of(new Unserved.Pick(loop.now(), server)))
-                    .toList();
+            request.picked(new Unserved.Pick(loop.now(), server));
         }
         return server;
     }
@@ -163,7 +162,7 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     Unserved unserved() {
         Stream<List<Unserved.Pick>> open = pending.stream()
                 .filter(Objects::nonNull)
-                .map(request -> request.picks)
+                .map(request -> List.copyOf(request.picks))
                 .filter(picks -> !picks.isEmpty());
         return new Unserved(Stream.concat(failed.stream(), open).toList(), failed.size() <= Unserved.MOST);
     }

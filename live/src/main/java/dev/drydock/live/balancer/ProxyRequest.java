@@ -4,6 +4,7 @@ import dev.drydock.engine.balance.PendingRequest;
 import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.Headers;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A client's request in progress. */
@@ -37,6 +38,14 @@ final class ProxyRequest extends PendingRequest {
         this.exchange = exchange;
         about(key, priority);
         this.attemptWork = attemptWork;
+    }
+
+    /** Records a choice. The list is only created here, because most runs have no registry. */
+    void picked(Unserved.Pick pick) {
+        if (picks.isEmpty()) {
+            picks = new ArrayList<>(1);
+        }
+        picks.add(pick);
     }
 
     @Override
