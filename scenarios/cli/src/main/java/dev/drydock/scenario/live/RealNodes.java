@@ -29,7 +29,10 @@ import java.util.stream.Stream;
  */
 record RealNodes(String system, boolean linked, String linkRemedy) {
     /** For the Java machine that runs a program; the rest of the container's memory is the program's. */
-    private static final long SUPERVISOR_HEAP_BYTES = 48L << 20;
+    private static final long SUPERVISOR_HEAP_BYTES = 32L << 20;
+
+    /** For one that also holds the delayed bytes of its node's links. */
+    private static final long LINKED_SUPERVISOR_HEAP_BYTES = 48L << 20;
 
     /** Up to this mean latency, the real network between the processes can take the place of the scenario's. */
     static final long LOCAL_NANOS = 1_000_000;
@@ -124,12 +127,13 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
 
     /** Returns the process that runs a program of the system within these limits. */
     static Member member(String name, SystemPart part, ProcessAddress at, Member.Limits limits) {
+        long heapBytes = part.links().isPresent() ? LINKED_SUPERVISOR_HEAP_BYTES : SUPERVISOR_HEAP_BYTES;
         return new Member(
                 name,
                 part.isNode() ? Member.Kind.NODE : Member.Kind.AGENT,
                 part,
                 at,
-                new Member.Limits(limits.processors(), limits.memoryBytes(), SUPERVISOR_HEAP_BYTES));
+                new Member.Limits(limits.processors(), limits.memoryBytes(), heapBytes));
     }
 
     static SystemPart.Ports ports(ProcessAddress at) {
