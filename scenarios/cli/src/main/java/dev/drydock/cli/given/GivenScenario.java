@@ -3,6 +3,7 @@ package dev.drydock.cli.given;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.load.PresetFit;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
@@ -64,6 +65,11 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
     List<Setting> after(List<Setting> typed) {
         return Stream.concat(settings().stream().map(Setting::parse), typed.stream())
                 .toList();
+    }
+
+    /** Returns true if, with these settings, every variant has a group of Raft nodes and none names a preset. */
+    public boolean takesPreset(List<Setting> settings) {
+        return PresetFit.takesPreset(text, after(settings));
     }
 
     /**

@@ -14,18 +14,15 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.protocol.InputException;
-import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.live.SystemChoice;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.ScenarioRun;
-import dev.drydock.scenario.text.Mistakes;
-import dev.drydock.scenario.text.Setting;
-import dev.drydock.scenario.text.YamlValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -105,10 +102,10 @@ public final class LiveCommand implements Callable<Integer> {
         Protocols protocols = scenario.protocols();
         GivenScenario given = GivenScenario.named(file);
         List<String> more = new ArrayList<>(seed == null ? List.of() : List.of("seed=" + seed));
-        options.system(protocols)
-                .flatMap(SystemChoice::store)
+        Optional<SystemChoice> system = options.system(protocols);
+        system.flatMap(SystemChoice::store)
                 .flatMap(StoreSystem::preset)
-                .filter(preset -> takesPreset(given, scenario.parsed(more), protocols))
+                .filter(preset -> given.takesPreset(scenario.parsed(more)))
                 .ifPresent(preset -> more.add("nodes.like=" + preset));
         GivenOptions typed = new GivenOptions(spec);
         ScenarioRun modelled = given.toRun(scenario.parsed(more), protocols).repeatedBy(typed.repeatingCommand(given));
@@ -124,6 +121,7 @@ public final class LiveCommand implements Callable<Integer> {
         return new LiveRun(
                         given.file().toString(),
                         options,
+                        system,
                         results.withReport(),
                         results.junit(),
                         new RunResults(spec, results.json(), results.quiet()),
@@ -131,34 +129,6 @@ public final class LiveCommand implements Callable<Integer> {
                         RunPlace.of(identity(given, sides, protocols, typed), out),
                         new LiveStop(interruption))
                 .run();
-    }
-
-    private static boolean takesPreset(GivenScenario given, List<Setting> settings, Protocols protocols) {
-        try {
-            return takesPreset(given.toRun(settings, protocols).loaded());
-        } catch (Mistakes wrong) {
-            // A heartbeat may be valid only beside the preset's timeouts. Real errors are found again.
-            return given.text()
-                    .document(settings)
-                    .root()
-                    .under("nodes")
-                    .filter(nodes -> nodes.under("like").isEmpty())
-                    .flatMap(nodes -> nodes.under("group"))
-                    .flatMap(group -> group.under("protocol"))
-                    .flatMap(YamlValue::text)
-                    .filter("raft"::equals)
-                    .isPresent();
-        }
-    }
-
-    /** Returns true if every variant has a group of Raft nodes without a preset. Other groups are refused later. */
-    private static boolean takesPreset(Loaded loaded) {
-        return loaded.variants().stream()
-                .map(variant -> variant.scenario().nodes())
-                .allMatch(nodes -> nodes.filter(each -> each.like().isEmpty())
-                        .flatMap(Nodes::group)
-                        .filter(group -> group.protocol().equals("raft"))
-                        .isPresent());
     }
 
     private RunIdentity identity(GivenScenario given, LiveRun.Sides sides, Protocols protocols, GivenOptions typed) {

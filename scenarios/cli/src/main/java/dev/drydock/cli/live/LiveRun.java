@@ -26,6 +26,7 @@ import dev.drydock.report.live.LiveText;
 import dev.drydock.scenario.live.HostMeasurements;
 import dev.drydock.scenario.live.LiveMonitor;
 import dev.drydock.scenario.live.LiveTrials;
+import dev.drydock.scenario.live.SystemChoice;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.RunInputs;
@@ -40,11 +41,13 @@ import java.util.Optional;
  * Runs a scenario live, simulates it, compares both, and saves and prints the results.
  *
  * @param file of the scenario
+ * @param system the real system that the options name
  * @param withReport whether to write the HTML report
  */
 record LiveRun(
         String file,
         LiveRunOptions options,
+        Optional<SystemChoice> system,
         boolean withReport,
         JunitOption junit,
         RunResults results,
@@ -70,8 +73,7 @@ record LiveRun(
         }
         MonitorOutput.checkFree(place.home());
         LiveMonitor monitor = new LiveMonitor(new MonitorFiles(place.home()), sides.live(), file, results::note);
-        LiveTrials live = new LiveTrials(
-                this::open, options.live(loaded.scenario(), sides.live().protocols()), monitor, results::note);
+        LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario(), system), monitor, results::note);
         loaded.variants()
                 .forEach(variant ->
                         live.require(variant.scenario().trial(sides.live().protocols())));

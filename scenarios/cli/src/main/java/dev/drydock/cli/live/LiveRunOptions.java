@@ -125,14 +125,14 @@ final class LiveRunOptions {
     }
 
     /** Settings for the live trials of a scenario. */
-    LiveOptions live(Scenario scenario, Protocols protocols) {
+    LiveOptions live(Scenario scenario, Optional<SystemChoice> choice) {
         return new LiveOptions(
                 plain ? Security.Mode.PLAIN : Security.Mode.MAC,
                 trace,
                 proof,
                 spin ? ServerPart.Manner.SPIN : ServerPart.Manner.SLEEP,
                 fleets.limits(scenario),
-                system(protocols));
+                choice);
     }
 
     /** Number of simulated trials per variant. */
