@@ -23,14 +23,14 @@ export DRYDOCK_OPTS=-XX:TieredStopAtLevel=1
 # A first start takes seconds to archive its classes, so the scripts share one archive. Its name is that of the build and the JDK.
 archives=$top/target/class-archives
 mkdir -p "$archives"
-cp "$archives/classes-$(cat "$package/lib/built")"-*.jsa "$package/lib" 2>/dev/null || {
-  drydock --version >/dev/null
-  rm -f "$archives"/*.jsa
-  for each in "$package"/lib/*.jsa; do
-    cp "$each" "$archives/$$"
-    mv "$archives/$$" "$archives/${each##*/}"
-  done
-}
+of_this_build=classes-$(cat "$package/lib/built")-
+find "$archives" -name '*.jsa' ! -name "$of_this_build*" -delete
+cp "$archives/$of_this_build"*.jsa "$package/lib" 2>/dev/null || true
+# It makes the archive for this JDK, unless that was among them.
+drydock --version >/dev/null
+for each in "$package"/lib/*.jsa; do
+  [ -e "$archives/${each##*/}" ] || { cp "$each" "$archives/$$" && mv "$archives/$$" "$archives/${each##*/}"; }
+done
 
 mkdir "$work/my lab"
 cd "$work/my lab"
