@@ -54,7 +54,7 @@ final class LeaderReasons {
                 + (gaps.isEmpty()
                         ? ""
                         : CountText.noun(gaps.size(), "slot") + " " + some(gaps)
-                                + " with " + (gaps.size() == 1 ? "a no-op" : "no-ops")
+                                + " with " + CountText.form(gaps.size(), "a no-op", "no-ops")
                                 + ": nobody reported a value there"
                                 + PAPER + "3)");
     }

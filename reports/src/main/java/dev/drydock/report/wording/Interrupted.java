@@ -1,5 +1,6 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public final class Interrupted {
         StringBuilder sentence = new StringBuilder();
         sentence.append(all ? "All " : "").append(variants.length).append(all ? "" : " of " + labels.size());
         sentence.append(" variants")
-                .append(variants.length == 1 ? " has" : " have")
+                .append(' ').append(CountText.form(variants.length, "has", "have"))
                 .append(what)
                 .append(each);
         if (!all) {

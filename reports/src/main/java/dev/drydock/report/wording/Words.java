@@ -1,6 +1,5 @@
 package dev.drydock.report.wording;
 
-import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import java.util.List;
@@ -15,11 +14,6 @@ public final class Words {
         return last == 0
                 ? items.getFirst()
                 : String.join(", ", items.subList(0, last)) + " " + word + " " + items.get(last);
-    }
-
-    /** Returns a number with its noun, such as {@code 1 trial} or {@code 2,000 trials}. */
-    public static String counted(long count, String noun) {
-        return CountText.grouped(count, noun);
     }
 
     /** Returns what a range is, in brackets after a blank: {@code (95 % interval 1.8 to 2.3 s)}; nothing without one. */

@@ -160,7 +160,7 @@ final class ImportText {
         StringBuilder text = new StringBuilder("\nnot used:\n");
         lines.forEach((sentence, at) -> text.append("  ")
                 .append(sentence)
-                .append(at.size() == 1 ? ": line " : ": lines ")
+                .append(": ").append(CountText.noun(at.size(), "line")).append(' ')
                 .append(String.join(", ", at))
                 .append('\n'));
         return text.toString();

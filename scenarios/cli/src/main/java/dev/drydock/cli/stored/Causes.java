@@ -1,6 +1,7 @@
 package dev.drydock.cli.stored;
 
 import dev.drydock.cli.given.GivenRun;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.Build;
 import dev.drydock.record.files.InputIndex;
@@ -66,6 +67,6 @@ record Causes(List<String> all, boolean otherVersion) {
     String sentence() {
         return all.isEmpty()
                 ? "Drydock and the files are the same, so the record was edited, or a plug-in is not deterministic."
-                : (all.size() == 1 ? "Likely cause: " : "Likely causes: ") + String.join("; ", all) + ".";
+                : CountText.noun(all.size(), "Likely cause") + ": " + String.join("; ", all) + ".";
     }
 }

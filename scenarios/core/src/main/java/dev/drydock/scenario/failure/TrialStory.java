@@ -4,10 +4,10 @@ import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Reduction;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.ShortStory;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Words;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.fault.FaultTraits;
 import dev.drydock.trial.TrialSpec;
@@ -93,7 +93,7 @@ final class TrialStory {
                 .filter(best -> best.steps() <= LONGEST)
                 .map(TrialStory::story)
                 .orElseGet(() -> ShortStory.none(reason
-                        + (searches ? "; " + Words.counted(SCHEDULES, "random schedule") + " gave none either" : "")));
+                        + (searches ? "; " + CountText.grouped(SCHEDULES, "random schedule") + " gave none either" : "")));
     }
 
     private List<String> lawsBrokenIn(StoryGroups<?, ?, ?> groups) {
@@ -144,13 +144,13 @@ final class TrialStory {
     }
 
     private static String steps(int count) {
-        return Words.counted(count, "step");
+        return CountText.grouped(count, "step");
     }
 
     private static ShortStory story(Found best) {
         Failure failure = best.reduction().failure();
         StoryGroups<?, ?, ?> groups = best.groups();
-        String size = steps(best.steps()) + " with " + Words.counted(failure.members() + failure.spares(), "node");
+        String size = steps(best.steps()) + " with " + CountText.grouped(failure.members() + failure.spares(), "node");
         boolean forgets = failure.events().stream()
                 .anyMatch(event -> event instanceof Event.Wipe || event instanceof Event.LyingDisk);
         return new ShortStory(

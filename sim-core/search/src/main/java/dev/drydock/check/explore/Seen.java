@@ -1,5 +1,6 @@
 package dev.drydock.check.explore;
 
+import dev.drydock.protocol.hash.SplitMix;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -15,10 +16,7 @@ final class Seen {
 
     /** Spreads a number over all bits: the last step of SplitMix64. */
     static long mix(long number) {
-        long z = number + 0x9e3779b97f4a7c15L;
-        z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
-        return z ^ (z >>> 31);
+        return SplitMix.mix(number + SplitMix.GOLDEN_GAMMA);
     }
 
     boolean contains(long print) {
