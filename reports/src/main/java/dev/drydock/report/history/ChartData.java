@@ -1,7 +1,7 @@
 package dev.drydock.report.history;
 
 import dev.drydock.check.OperationText;
-import dev.drydock.check.cause.ShortText;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Action;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.FaultBand;

@@ -27,7 +27,7 @@ import static j2html.TagCreator.thead;
 import static j2html.TagCreator.tr;
 
 import dev.drydock.check.OperationText;
-import dev.drydock.check.cause.ShortText;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Call;
 import dev.drydock.record.ClientOperation;

@@ -2,7 +2,7 @@ package dev.drydock.report.history;
 
 import dev.drydock.check.OperationText;
 import dev.drydock.check.cause.Places;
-import dev.drydock.check.cause.ShortText;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.Conflict;
 import dev.drydock.report.text.TextStyle;

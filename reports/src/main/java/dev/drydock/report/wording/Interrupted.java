@@ -60,7 +60,8 @@ public final class Interrupted {
         StringBuilder sentence = new StringBuilder();
         sentence.append(all ? "All " : "").append(variants.length).append(all ? "" : " of " + labels.size());
         sentence.append(" variants")
-                .append(' ').append(CountText.form(variants.length, "has", "have"))
+                .append(' ')
+                .append(CountText.form(variants.length, "has", "have"))
                 .append(what)
                 .append(each);
         if (!all) {

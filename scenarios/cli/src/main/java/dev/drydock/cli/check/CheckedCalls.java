@@ -2,12 +2,12 @@ package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.OperationText;
-import dev.drydock.check.cause.ShortText;
 import dev.drydock.check.model.CallChecker;
 import dev.drydock.check.model.CallException;
 import dev.drydock.check.model.Spec;
 import dev.drydock.check.model.Violation;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Call;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.edn.EdnHistory;

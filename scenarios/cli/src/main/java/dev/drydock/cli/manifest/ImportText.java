@@ -160,7 +160,9 @@ final class ImportText {
         StringBuilder text = new StringBuilder("\nnot used:\n");
         lines.forEach((sentence, at) -> text.append("  ")
                 .append(sentence)
-                .append(": ").append(CountText.noun(at.size(), "line")).append(' ')
+                .append(": ")
+                .append(CountText.noun(at.size(), "line"))
+                .append(' ')
                 .append(String.join(", ", at))
                 .append('\n'));
         return text.toString();

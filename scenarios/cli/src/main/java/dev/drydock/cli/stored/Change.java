@@ -1,8 +1,8 @@
 package dev.drydock.cli.stored;
 
-import dev.drydock.check.cause.ShortText;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.RunPlugins;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Json;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.InputIndex;

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.protocol.text.ShortText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -96,7 +97,7 @@ sealed interface Tree {
 
     private static String shortened(String text) {
         String line = text.strip().replace('\n', ' ');
-        return line.length() <= 40 ? line : line.substring(0, 37) + "...";
+        return ShortText.start(line, 40);
     }
 
     /** The texts of a list, without other elements; a single text counts as a list of one. */

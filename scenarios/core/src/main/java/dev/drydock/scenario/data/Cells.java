@@ -1,5 +1,6 @@
 package dev.drydock.scenario.data;
 
+import dev.drydock.protocol.text.ShortText;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Set;
@@ -57,8 +58,7 @@ final class Cells {
 
     /** Shortens a text to this length, on one line. */
     static String plain(String cell, int longest) {
-        String start = cell.length() <= longest ? cell : cell.substring(0, longest - 3) + "...";
-        return CONTROL.matcher(start).replaceAll(" ");
+        return CONTROL.matcher(ShortText.start(cell, longest)).replaceAll(" ");
     }
 
     /** Reduces a name to its letters and digits: {@code Context Tokens} becomes {@code ContextTokens}. */

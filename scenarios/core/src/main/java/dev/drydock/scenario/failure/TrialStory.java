@@ -93,7 +93,9 @@ final class TrialStory {
                 .filter(best -> best.steps() <= LONGEST)
                 .map(TrialStory::story)
                 .orElseGet(() -> ShortStory.none(reason
-                        + (searches ? "; " + CountText.grouped(SCHEDULES, "random schedule") + " gave none either" : "")));
+                        + (searches
+                                ? "; " + CountText.grouped(SCHEDULES, "random schedule") + " gave none either"
+                                : "")));
     }
 
     private List<String> lawsBrokenIn(StoryGroups<?, ?, ?> groups) {

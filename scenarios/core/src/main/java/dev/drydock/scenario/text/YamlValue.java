@@ -1,5 +1,6 @@
 package dev.drydock.scenario.text;
 
+import dev.drydock.protocol.text.ShortText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -164,7 +165,7 @@ public final class YamlValue {
 
     private static String shortened(String text) {
         String line = text.strip().replace('\n', ' ');
-        return line.length() <= 40 ? line : line.substring(0, 37) + "...";
+        return ShortText.start(line, 40);
     }
 
     /**

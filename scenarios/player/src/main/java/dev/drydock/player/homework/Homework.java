@@ -9,6 +9,7 @@ import dev.drydock.player.story.Passage;
 import dev.drydock.player.story.Playable;
 import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.ArrayList;
@@ -79,7 +80,8 @@ public final class Homework {
 
     private List<Grade> unreadable(int line, String reason) {
         return goals.stream()
-                .map(number -> new Grade(number, Outcome.UNREADABLE, 0, line, cut(reason, LONGEST_REASON), List.of()))
+                .map(number -> new Grade(
+                        number, Outcome.UNREADABLE, 0, line, ShortText.cut(reason, LONGEST_REASON), List.of()))
                 .toList();
     }
 
@@ -140,7 +142,7 @@ public final class Homework {
                 play.perform(passage.command());
             } catch (InputException wrong) {
                 String reason = "line " + passage.line() + ": " + brief(passage.command()) + ": "
-                        + cut(wrong.getMessage(), LONGEST_REASON);
+                        + ShortText.cut(wrong.getMessage(), LONGEST_REASON);
                 return new Grade(
                         number, Outcome.REFUSED, play.commands(), passage.line(), reason, answer.differences());
             }
@@ -154,7 +156,7 @@ public final class Homework {
 
     private static String missing(Attempt attempt) {
         int done = attempt.reachedAt().size();
-        return cut(attempt.missing(), LONGEST_REASON)
+        return ShortText.cut(attempt.missing(), LONGEST_REASON)
                 + (done == 0 ? "" : " (" + done + " of " + attempt.stages().size() + " conditions met)");
     }
 
@@ -174,13 +176,6 @@ public final class Homework {
 
     /** Shortens a student's words for a message. */
     static String brief(String words) {
-        return cut(words, LONGEST_QUOTE);
-    }
-
-    private static String cut(String words, int longest) {
-        if (words.length() <= longest) {
-            return words;
-        }
-        return words.substring(0, Character.isLowSurrogate(words.charAt(longest)) ? longest - 1 : longest) + "...";
+        return ShortText.cut(words, LONGEST_QUOTE);
     }
 }

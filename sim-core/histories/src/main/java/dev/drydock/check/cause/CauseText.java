@@ -1,6 +1,7 @@
 package dev.drydock.check.cause;
 
 import dev.drydock.check.OperationValues;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;

@@ -5,6 +5,7 @@ import dev.drydock.check.HistoryChecks;
 import dev.drydock.check.Linearizability;
 import dev.drydock.check.LinearizabilityChecker;
 import dev.drydock.check.Model;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Action;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.History;

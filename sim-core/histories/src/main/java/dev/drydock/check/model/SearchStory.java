@@ -1,6 +1,6 @@
 package dev.drydock.check.model;
 
-import dev.drydock.check.cause.ShortText;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Call;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.drydock.check.model;
 
-import dev.drydock.check.cause.ShortText;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Call;
 import dev.drydock.record.Outcome;
 import java.util.List;

@@ -191,9 +191,7 @@ final class ActionDecoder {
         }
         if (value instanceof EdnValue.Unreadable wrong) {
             String word = wrong.edn();
-            throw new HistoryFormatException(
-                    wrong.place(),
-                    (word.length() > 40 ? word.substring(0, 40) + "..." : word) + " is not a valid EDN value");
+            throw new HistoryFormatException(wrong.place(), ReadingNotes.brief(word) + " is not a valid EDN value");
         }
         return texts.shared(value.text());
     }

@@ -1,6 +1,7 @@
 package dev.drydock.record.edn;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ShortText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -45,7 +46,7 @@ final class ReadingNotes {
 
     /** Shortens a text from the file. */
     static String brief(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "...";
+        return ShortText.cut(text, LONGEST);
     }
 
     List<String> all() {

@@ -8,6 +8,7 @@ import dev.drydock.check.Linearizability;
 import dev.drydock.check.LinearizabilityChecker;
 import dev.drydock.check.Model;
 import dev.drydock.check.OperationValues;
+import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Action;
 import dev.drydock.record.History;
 import dev.drydock.record.Operation;
