@@ -246,8 +246,8 @@ class ArchitectureTest {
     /** A module that this one does not depend on would escape all rules. */
     @ArchTest
     static void everyModuleIsSeen(JavaClasses classes) throws IOException {
-        for (String module : ModulesTest.withCode()) {
-            assertThat(ModulesTest.sources(module).stream()
+        for (String module : Modules.withCode()) {
+            assertThat(Modules.sources(module).stream()
                             .filter(file -> file.startsWith("dev") && !file.endsWith("package-info.java"))
                             .map(file -> file.toString().replace(".java", "").replace(File.separatorChar, '.')))
                     .as("classes of " + module + "; add it to scenarios/guards/pom.xml")

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** A new broker changes few files and is taken for no other, because shared code never asks which broker it has. */
 class BrokerBoundariesTest {
-    private static final Path PROJECT = Path.of("../..");
-
     /** The first lists all brokers; the others those that have remarks or a theory. */
     private static final List<String> LISTS = List.of("Brokers.java", "QueueNeeds.java", "BrokerTheory.java");
 
@@ -70,18 +68,11 @@ class BrokerBoundariesTest {
 
     /** Leaves out the benchmarks, which choose brokers by name as a scenario file does. */
     private static List<Path> mainSources() throws IOException {
-        List<Path> folders = Pattern.compile("<module>(.*)</module>")
-                .matcher(Files.readString(PROJECT.resolve("pom.xml")))
-                .results()
-                .map(module -> module.group(1))
-                .filter(module -> !module.startsWith("benchmarks"))
-                .map(module -> PROJECT.resolve(module).resolve("src/main/java"))
-                .filter(Files::isDirectory)
-                .toList();
         List<Path> sources = new ArrayList<>();
-        for (Path folder : folders) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+        for (String module : Modules.withCode()) {
+            if (!module.startsWith("benchmarks")) {
+                Modules.sources(module)
+                        .forEach(file -> sources.add(Modules.root(module).resolve(file)));
             }
         }
         return sources;
