@@ -52,10 +52,13 @@ long_tests() {
   long_class | tests_of long -Dgroups=long -Dexcluded.test.groups=none "-Dsurefire.jvm.args=@$PWD/.mvn/jvm.config -Xmx1g"
 }
 
+one_long_class() {
+  [ "$whole" = 0 ] || part "the long searches of $(long_class | sed 's#/src/.*/# #; s#\.java$##')" long_tests
+}
+
 java_tests() {
   if [ "$whole" = 1 ]; then
     part "$slow_title" maven_tests slow "-Dgroups=$slow_tags"
-    part "the long searches of $(basename "$(long_class)" .java) in $(long_class | sed 's#/src/.*##')" long_tests
     return
   fi
   [ -z "$(classes_of_groups)" ] || part "$slow_title" tests_of_groups

@@ -207,7 +207,7 @@ class ArchitectureTest {
                     "scenario", "manifest tools", "live scenario", "player", "cli", "lab", "junit", "bench")
             .whereLayer("scenario")
             .mayOnlyBeAccessedByLayers(
-                    "manifest tools", "live scenario", "player", "cli", "lab", "junit", "bench", "spark")
+                    "manifest tools", "live scenario", "player", "cli", "lab", "junit", "bench", "spark", "packages")
             .whereLayer("manifest tools")
             .mayOnlyBeAccessedByLayers("player", "cli", "lab")
             .whereLayer("live scenario")
