@@ -6,6 +6,7 @@ import dev.drydock.record.files.LatestRun;
 import dev.drydock.record.files.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
@@ -58,8 +59,14 @@ record HistoryFolder(List<Path> files, List<String> notes) {
             if (runs.isEmpty()) {
                 throw noHistory(folder);
             }
-            String note = "The folder " + folder + " has " + runs.size() + " runs; this is the latest.";
-            return ofRun(runs.getLast(), runs.size() > 1 ? List.of(note) : List.of());
+            List<String> notes = new ArrayList<>();
+            if (Files.exists(folder.resolve(LatestRun.NAME), LinkOption.NOFOLLOW_LINKS)) {
+                notes.add(folder.resolve(LatestRun.NAME) + " leads to no run, so a later one may have been removed.");
+            }
+            if (runs.size() > 1) {
+                notes.add("The folder " + folder + " has " + runs.size() + " runs; this is the latest.");
+            }
+            return ofRun(runs.getLast(), notes);
         } catch (IOException e) {
             throw HistoryFile.unreadable(folder.toString(), e);
         }

@@ -11,13 +11,15 @@ import dev.drydock.scenario.run.DrydockVersion;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What may have made a repetition differ from its original.
  *
  * @param otherVersion true if another version of Drydock made the original, and no plug-in is known to have changed
+ * @param knowsBuild true if the original names its build
  */
-record Causes(List<String> all, boolean otherVersion) {
+record Causes(List<String> all, boolean otherVersion, boolean knowsBuild) {
 
     static Causes of(GivenRun original, RunRecord again, List<Entry> inputs) {
         List<String> all = new ArrayList<>();
@@ -28,6 +30,7 @@ record Causes(List<String> all, boolean otherVersion) {
                 changed |= !original.inputs().index().plugins().isEmpty();
             }
         }
+        Optional<Build> made = original.build();
         String version = original.record().version();
         // Builds that write no table of trials had the same number as later ones.
         boolean otherVersion = !version.equals(again.version())
@@ -39,8 +42,7 @@ record Causes(List<String> all, boolean otherVersion) {
                             : "Drydock " + version + " made the original, and this is " + again.version());
         } else {
             Build running = DrydockVersion.build();
-            original.build()
-                    .filter(build -> !build.code().equals(running.code()))
+            made.filter(build -> !build.code().equals(running.code()))
                     .ifPresent(build ->
                             all.add("the build " + build.name() + " made the original, and this is " + running.name()));
         }
@@ -48,7 +50,7 @@ record Causes(List<String> all, boolean otherVersion) {
                 && inputs.stream().anyMatch(file -> file.kind() != InputIndex.Kind.PLUGIN)) {
             all.add("its folder has no copies of the scenario's files, which may have been edited");
         }
-        return new Causes(all, otherVersion && !changed);
+        return new Causes(all, otherVersion && !changed, made.isPresent());
     }
 
     private static String words(Change change) {
@@ -65,8 +67,12 @@ record Causes(List<String> all, boolean otherVersion) {
     }
 
     String sentence() {
-        return all.isEmpty()
+        if (!all.isEmpty()) {
+            return CountText.noun(all.size(), "Likely cause") + ": " + String.join("; ", all) + ".";
+        }
+        return knowsBuild
                 ? "Drydock and the files are the same, so the record was edited, or a plug-in is not deterministic."
-                : CountText.noun(all.size(), "Likely cause") + ": " + String.join("; ", all) + ".";
+                : "Version and files are the same, so this is another build of Drydock, the record was edited, or a"
+                        + " plug-in is not deterministic.";
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.cli.given.RunPlugins;
 import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Json;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.Build;
 import dev.drydock.record.files.InputIndex;
 import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.scenario.text.Mistakes;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -39,7 +39,7 @@ record Change(
     /** Returns all differences: those of version, world and build, of files, and of keys. */
     static List<Change> between(GivenRun a, GivenRun b) {
         List<Change> changes = new ArrayList<>(between(facts(a), facts(b)));
-        ofBuilds(a, b).ifPresent(changes::add);
+        changes.addAll(ofBuilds(a, b));
         changes.addAll(between(files(a), files(b)));
         Map<String, String> ofA = keys(a.record());
         Map<String, String> ofB = keys(b.record());
@@ -53,14 +53,20 @@ record Change(
     }
 
     /** Returns the builds if they differ within one version. */
-    private static Optional<Change> ofBuilds(GivenRun a, GivenRun b) {
+    private static List<Change> ofBuilds(GivenRun a, GivenRun b) {
         if (!a.record().version().equals(b.record().version())) {
-            return Optional.empty();
+            return List.of();
         }
         return a.build()
                 .flatMap(first -> b.build()
                         .filter(second -> !second.code().equals(first.code()))
-                        .map(second -> new Change("build of Drydock", first.name(), second.name())));
+                        .map(second -> between(facts(first), facts(second))))
+                .orElse(List.of());
+    }
+
+    private static Map<String, String> facts(Build build) {
+        return new TreeMap<>(
+                Map.of("build", build.code(), "commit", build.commit().isEmpty() ? "unknown" : build.commit()));
     }
 
     private static boolean isWritten(String key, RunRecord run) {

@@ -60,6 +60,15 @@ class HistoryFolderTest {
     }
 
     @Test
+    void aLinkToARemovedRunIsMentioned() throws IOException {
+        Path older = run("older", "run.json", "history.edn");
+        Path link = link(folder.resolve("removed"));
+
+        assertThat(chosen()).isEqualTo(older);
+        assertThat(HistoryFolder.of(folder).notes()).singleElement().asString().startsWith(link + " leads to no run");
+    }
+
+    @Test
     void aFileInPlaceOfTheLinkIsFollowed() throws IOException {
         Path latest = run("cache-1", "run.json", "history.edn");
         run("store-1", "run.json", "history.edn");

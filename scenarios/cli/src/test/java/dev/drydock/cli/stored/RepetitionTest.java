@@ -164,12 +164,17 @@ class RepetitionTest {
                         .replaceFirst("\"build\": \\{[^}]*}", "\"build\": {\"code\": \"0123\", \"commit\": \"abcd\"}"));
 
         assertThat(flat(repeat(run).out())).startsWith("The same").doesNotContain("0123 of");
-        assertThat(flat(drydock("compare", run, folder.resolve("again")).out()))
-                .contains("build of Drydock", "0123 of commit abcd");
+        assertThat(flat(drydock("compare", run, folder.resolve("again")).out())).contains("build 0123", "commit abcd");
 
         Done other = repeat(run, "--plugin", lab.plugin(Lopsided.class));
         assertThat(flat(other.out())).contains("the build 0123 of commit abcd made the original, and this is");
         assertThat(other.status()).isEqualTo(1);
+    }
+
+    @Test
+    void theBuildIsRuledOutOnlyIfTheRunNamesIt() {
+        assertThat(new Causes(List.of(), false, true).sentence()).doesNotContain("another build");
+        assertThat(new Causes(List.of(), false, false).sentence()).contains("another build");
     }
 
     @Test
