@@ -24,6 +24,16 @@ read_groups() {
 }
 read_groups
 
+# Prints a text in lines of at most 80 columns.
+say() {
+  echo "$1" | fold -s -w 80 | sed 's/ $//'
+}
+
+# Prints the comment at the top of the running script.
+print_help() {
+  sed -n '2,/^[^#]/{/^# shellcheck/d; s/^# \?//p}' ".ci/${0##*/}"
+}
+
 # is_among WORD WORDS
 is_among() {
   [[ " $2 " == *" $1 "* ]]

@@ -10,6 +10,8 @@ declare -A changed_lines=()
 chosen=()
 changed_tests=()
 left_out=()
+# The chosen group that the change does not call for, if time was left.
+oldest=
 
 is_ancestor() {
   git merge-base --is-ancestor "$1" HEAD 2>/dev/null
@@ -27,7 +29,8 @@ owners() {
   case $1 in
     */src/*) ;;
     pom.xml | */pom.xml | scenarios/packages/*.xml | mvnw | .mvn/* | .ci/*)
-      [[ $1 == *.md ]] || { owning=("${groups[@]}"); return; }
+      # Its own owners come twice, and so are chosen first.
+      [[ $1 == *.md ]] || owning=("${groups[@]}")
       ;;
   esac
   for group in "${groups[@]}"; do
@@ -98,6 +101,7 @@ add_oldest() {
   while read -r _ group; do
     if ! is_among "$group" "${chosen[*]}" && fits "$group"; then
       chosen+=("$group")
+      oldest=$group
       return
     fi
   done < <(for group in "${groups[@]:1}"; do

@@ -125,14 +125,17 @@ foreign=$(git commit-tree -m other 'HEAD^{tree}')
 quick "${everything[@]}" "$foreign"
 record_pass "$foreign" all
 quick "${everything[@]}"
-quick 2 '' 'or 82c562c' HEAD HEAD
+quick 2 '' '--help' HEAD HEAD
 
 echo "so does a change of the build"
-for file in pom.xml a/pom.xml .mvn/jvm.config .ci/other; do
+for file in pom.xml .mvn/jvm.config .ci/other; do
   forget
   commit "$file"
   quick "${everything[@]}" HEAD~1
 done
+forget
+commit b/pom.xml
+quick 3 'always b rest' 'Not checked: a, c, d' HEAD~1
 
 echo "owners come first, by their changed lines; later runs check the rest, and only then is the commit the next base"
 forget
@@ -163,6 +166,8 @@ quick 0 'always rest b' Passed
 echo "time that is left goes to the oldest pass"
 quick 0 'always c' Passed
 quick 0 'always d' Passed
+grep -q '^Nothing has changed' "$work/out" || fail "it must say that nothing has changed"
+grep -q 'does not call for d' "$work/out" || fail "it must say why it runs d"
 
 echo "a changed class runs whatever its tag"
 class=a/src/test/java/LongTest.java
