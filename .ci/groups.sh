@@ -13,7 +13,7 @@ read_groups() {
       '[budget]' | '[builds]') section=${key//[][]/} ;;
       '['*) section=${key//[][]/} && groups+=("$section") ;;
       owns-like) table[$section.owns]+="${table[$values.owns]}" ;;
-      seconds | page | packages) table[$section.$key]=$values ;;
+      seconds | verify | page | packages) table[$section.$key]=$values ;;
       owns | checks | tests | needs | unowned) table[$section.$key]+=" $values" ;;
       *)
         echo ".ci/groups: a line must begin with one of the keys that the file lists at its top, not with '$key'" >&2

@@ -90,13 +90,19 @@ group_times() {
       done
     done
     grep -F "$slow_title" "$work/times" | awk '{ print "tests", "all", $3 }' || true
-  } | awk '
+    awk '$NF == "[verify]" { print "verify", "all", $3 }' "$work/times"
+  } | awk -v usual="${table[budget.verify]}" '
     $1 == "class" { share[$2] += $3; elapsed += $3 }
     $1 == "check" { seconds[$2] += $3 }
     $1 == "tests" { tests = $3 }
+    $1 == "verify" { verify = $3 }
     $1 == "group" { order[++n] = $2 }
     END {
-      print "\n=== Processor time of each group, without builds"
-      for (i = 1; i <= n; i++) printf "%5d s  %s\n", seconds[order[i]] + (elapsed ? tests * share[order[i]] / elapsed : 0), order[i]
+      if (!verify || !elapsed) exit
+      print "\n=== Processor time of each group without builds: here, and for .ci/groups"
+      for (i = 1; i <= n; i++) {
+        here = seconds[order[i]] + tests * share[order[i]] / elapsed
+        printf "%5d s  %5d s  %s\n", here, here * usual / verify, order[i]
+      }
     }' >"$work/group-times"
 }
