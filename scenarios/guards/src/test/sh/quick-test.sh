@@ -193,4 +193,17 @@ before=$(<"$(passes_file)")
 quick 1 'always a' ''
 [ "$(<"$(passes_file)")" = "$before" ] || fail "a failure must not be recorded as a pass"
 
+echo "a check that is stopped removes its clone"
+# shellcheck disable=SC2016 # The stand-in expands it.
+printf '#!/bin/sh\necho "$0" >"%s/started"\nexec sleep 60\n' "$work" >.ci/run
+commit
+.ci/quick HEAD >"$work/out" 2>&1 &
+until [ -s "$work/started" ]; do
+  kill -0 $! || fail "it must start .ci/run"
+  sleep 0.1
+done
+kill $!
+! wait $! || fail "it must not pass"
+[ ! -e "$(<"$work/started")" ] || fail "its clone must be gone"
+
 echo "quick: all is well"
