@@ -11,7 +11,7 @@ import static j2html.TagCreator.section;
 
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
 import j2html.tags.DomContent;
 import java.util.List;
 
@@ -24,7 +24,7 @@ final class AboutSection {
                 h2("About this run"),
                 each(paragraphs(run.about()), paragraph -> p(paragraph).withClass("about")),
                 dl(
-                                fact(live ? "Duration" : "Simulated time", Variants.durations(run)),
+                                fact(live ? "Duration" : "Simulated time", VariantWords.durations(run)),
                                 fact("Warm-up", Quantities.plainTime(run.warmupNanos())),
                                 fact("Trials", trials(run)),
                                 fact("Seed", Long.toString(run.seed())))
@@ -48,7 +48,7 @@ final class AboutSection {
 
     private static String trials(RunRecord run) {
         int variants = run.variants().size();
-        String each = Variants.trialsEach(run).replaceFirst(" trials?$", "")
+        String each = VariantWords.trialsEach(run).replaceFirst(" trials?$", "")
                 + (run.interrupted() ? " of " + Quantities.count(run.trialsPlanned()) : "");
         return variants == 1 ? each : each + " for each of " + variants + " variants";
     }

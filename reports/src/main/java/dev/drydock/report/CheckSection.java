@@ -25,6 +25,7 @@ import dev.drydock.report.failure.FailureSection;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.RunVerdict;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.DetailsTag;
 import j2html.tags.specialized.LiTag;
@@ -45,7 +46,7 @@ final class CheckSection {
         List<String> labels = VariantNames.labels(run);
         List<Integer> listed = IntStream.range(0, labels.size())
                 .filter(i -> labels.size() <= Detailed.MOST
-                        || !RunOutcome.isAllWell(run.variants().get(i)))
+                        || !RunVerdict.isAllWell(run.variants().get(i)))
                 .boxed()
                 .toList();
         int well = labels.size() - listed.size();
@@ -69,7 +70,7 @@ final class CheckSection {
                         variant.expectations().stream().map(Expectation::status),
                         variant.verdicts().stream().map(Verdict::status))
                 .toList();
-        Verdict.Status worst = RunOutcome.worst(statuses);
+        Verdict.Status worst = RunVerdict.worst(statuses);
         DetailsTag all = details(summary(sign(worst), text(" " + label)), lists);
         return worst == Verdict.Status.HELD ? all : all.attr("open");
     }
@@ -96,7 +97,7 @@ final class CheckSection {
 
     private static LiTag verdict(Verdict verdict, DomContent detail) {
         return li(
-                RunOutcome.applies(verdict) ? sign(verdict.status()) : notApplicable(),
+                RunVerdict.applies(verdict) ? sign(verdict.status()) : notApplicable(),
                 span(verdict.name()).withClass("check-name"),
                 detail);
     }

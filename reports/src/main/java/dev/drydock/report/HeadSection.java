@@ -19,6 +19,7 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.RunVerdict;
 import j2html.tags.DomContent;
 import java.util.Optional;
 
@@ -68,6 +69,6 @@ final class HeadSection {
     }
 
     private static String state(RunRecord run) {
-        return RunOutcome.isOpen(run) ? "open" : RunOutcome.styleClass(RunOutcome.status(run));
+        return RunVerdict.isOpen(run) ? "open" : RunOutcome.styleClass(RunVerdict.status(run));
     }
 }

@@ -29,7 +29,8 @@ import dev.drydock.report.sweep.SweepSection;
 import dev.drydock.report.sweep.SweptAxis;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
+import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -187,7 +188,7 @@ public final class HtmlReport {
     /** States below a saved figure what was run. */
     private static String caption(RunRecord run) {
         long trials = Variants.trialsDone(run);
-        return CountText.grouped(trials, "trial") + " of " + Variants.durations(run) + ", seed " + run.seed()
+        return CountText.grouped(trials, "trial") + " of " + VariantWords.durations(run) + ", seed " + run.seed()
                 + ", Drydock " + run.version();
     }
 

@@ -15,8 +15,8 @@ import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Places;
-import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.Variants;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -178,7 +178,7 @@ public record JsonReport(
                 busy.isPresent(),
                 Failure.of(record).stream().map(each -> Failed.of(record, each)).toList(),
                 ShortStory.of(record).map(story -> StoryJson.of(story, PlayerCommand.ofStory(record, folder))),
-                RunOutcome.isAsExpected(record),
+                RunVerdict.isAsExpected(record),
                 record.variants().stream().allMatch(each -> each.expectations().isEmpty()),
                 Optional.ofNullable(folder).map(Path::toString),
                 Optional.ofNullable(record.comparing()).map(any -> ComparisonJson.of(record)),

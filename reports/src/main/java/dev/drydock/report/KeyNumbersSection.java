@@ -23,7 +23,8 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TdTag;
 import java.util.LinkedHashMap;
@@ -47,7 +48,7 @@ final class KeyNumbersSection {
     }
 
     private static DomContent tiles(RunRecord run, VariantRecord variant) {
-        List<MeasureSummary> chosen = Variants.answers(run).stream()
+        List<MeasureSummary> chosen = ShownMeasures.answers(run).stream()
                 .map(measure -> Variants.summary(variant, measure.name()))
                 .flatMap(Optional::stream)
                 .limit(MAX_TILES)

@@ -16,7 +16,7 @@ import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SearchWords;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 

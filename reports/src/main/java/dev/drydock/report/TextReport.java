@@ -25,7 +25,9 @@ import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
+import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -116,7 +118,7 @@ public final class TextReport {
         Interrupted.gaps(whole).forEach(gap -> line(TextStyle.wrap(style.shown(gap), style.width() - 2, "  ")));
         String word = RunOutcome.word(whole);
         String outcome = TextStyle.wrap(word + " " + style.shown(RunOutcome.sentence(whole)), style.width(), "");
-        line(style.of(RunOutcome.status(whole), word) + outcome.substring(word.length()));
+        line(style.of(RunVerdict.status(whole), word) + outcome.substring(word.length()));
         return text.toString();
     }
 
@@ -128,9 +130,9 @@ public final class TextReport {
                 ? (run.interrupted() ? "interrupted after " : "") + Quantities.count(done) + " of "
                         + Quantities.count(planned) + " trials"
                 : (variants == 1 ? "" : Quantities.count((long) variants) + " variants, each ")
-                        + Variants.trialsEach(run);
+                        + VariantWords.trialsEach(run);
         String warmup = run.warmupNanos() == 0 ? "" : ", warm-up " + Quantities.plainTime(run.warmupNanos());
-        return trials + " of " + Variants.durations(run) + warmup + ", seed " + run.seed();
+        return trials + " of " + VariantWords.durations(run) + warmup + ", seed " + run.seed();
     }
 
     private void measures(VariantRecord variant) {
@@ -236,9 +238,9 @@ public final class TextReport {
         int maxListed = run.comparing() == null && run.search() == null ? MAX_LISTED : 1;
         int passed = 0;
         for (int i = 0; i < labels.size(); i++) {
-            if (!RunOutcome.counts(run, i)
+            if (!RunVerdict.counts(run, i)
                     || (labels.size() > maxListed
-                            && RunOutcome.isAllWell(run.variants().get(i)))) {
+                            && RunVerdict.isAllWell(run.variants().get(i)))) {
                 passed++;
             } else {
                 verdicts(i, labels.size() == 1 ? "" : labels.get(i));

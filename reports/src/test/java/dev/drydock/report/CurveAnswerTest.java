@@ -9,7 +9,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -13,8 +13,9 @@ import dev.drydock.report.matrix.LivenessAnswer;
 import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -153,7 +154,7 @@ public final class Answer {
 
     private static List<Measure> measures(RunRecord run) {
         if (!run.answer().isEmpty()) {
-            return Variants.named(run);
+            return ShownMeasures.named(run);
         }
         return SweepMeasures.answers(run).stream()
                 .limit(run.variants().size() == 1 ? MOST_FINDINGS : 1)

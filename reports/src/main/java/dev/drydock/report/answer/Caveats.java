@@ -11,12 +11,14 @@ import dev.drydock.record.Verdict;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.ClientTimeout;
-import dev.drydock.report.wording.LeftOut;
-import dev.drydock.report.wording.Overload;
-import dev.drydock.report.wording.PooledPercentile;
+import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Overload;
+import dev.drydock.verdict.PooledPercentile;
+import dev.drydock.verdict.Variants;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -79,13 +81,16 @@ final class Caveats {
         return losing.stream()
                 .flatMap(variant -> losses.apply(variant).stream())
                 .max(Comparator.comparingDouble(LeftOut::share))
-                .filter(most -> !most.isStatedIn(answer))
+                .filter(most -> !LeftOutWords.isStatedIn(most, answer))
                 .map(most -> {
                     List<VariantRecord> alike = losing.stream()
-                            .filter(variant ->
-                                    losses.apply(variant).orElseThrow().clause().equals(most.clause()))
+                            .filter(variant -> LeftOutWords.clause(
+                                            losses.apply(variant).orElseThrow())
+                                    .equals(LeftOutWords.clause(most)))
                             .toList();
-                    return (alike.size() < losing.size() ? "at worst, " : "") + with(run, alike) + most.clause();
+                    return (alike.size() < losing.size() ? "at worst, " : "")
+                            + with(run, alike)
+                            + LeftOutWords.clause(most);
                 });
     }
 
@@ -249,7 +254,7 @@ final class Caveats {
         }
         return cause
                 + measure.name()
-                + (trials == 1 ? "" : ", which is " + pooled.words())
+                + (trials == 1 ? "" : ", which is " + Means.pooled(pooled))
                 + (disturbed ? "" : ": run longer trials, not more");
     }
 

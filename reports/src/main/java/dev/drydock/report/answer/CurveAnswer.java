@@ -6,11 +6,12 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.SweptAxis;
-import dev.drydock.report.wording.Overload;
+import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.Overload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -89,7 +90,7 @@ final class CurveAnswer {
         clauses.addAll(new SweepAnswer(run, measure).gaps(true));
         boolean single = run.variants().stream().allMatch(variant -> variant.trialsDone() == 1);
         return Optional.of(
-                (!first ? "" : single ? "in single trials, " : "on average over " + Variants.trialsEach(run) + ", ")
+                (!first ? "" : single ? "in single trials, " : "on average over " + VariantWords.trialsEach(run) + ", ")
                         + String.join("; ", clauses));
     }
 
@@ -157,7 +158,9 @@ final class CurveAnswer {
         int values = summary.mean().samples();
         return value + " at " + place(point)
                 + (values < trials ? " (in the " + values + " of " + trials + " trials that had a value)" : "")
-                + point.leftOut().map(out -> " (where " + out.clause() + ")").orElse("");
+                + point.leftOut()
+                        .map(out -> " (where " + LeftOutWords.clause(out) + ")")
+                        .orElse("");
     }
 
     private String place(Curve.Point point) {

@@ -10,7 +10,7 @@ import dev.drydock.record.course.Completeness;
 import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -10,13 +10,14 @@ import dev.drydock.record.SearchRecord.Series;
 import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Failure;
-import dev.drydock.report.wording.LeftOut;
-import dev.drydock.report.wording.Overload;
+import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Overload;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -144,7 +145,7 @@ final class SearchAnswer {
         }
         return words.measures().stream()
                 .flatMap(measure -> LeftOut.of(measure, words.variant(broken)).stream())
-                .filter(out -> out.clause().equals(broken.reason()))
+                .filter(out -> LeftOutWords.clause(out).equals(broken.reason()))
                 .findFirst()
                 .map(out -> "lost requests" + evidence);
     }
@@ -188,7 +189,8 @@ final class SearchAnswer {
                 .filter(variant -> lost(variant).isPresent())
                 .max(Comparator.comparingDouble(
                         variant -> lost(variant).orElseThrow().share()))
-                .map(variant -> where(variant) + lost(variant).orElseThrow().clause());
+                .map(variant ->
+                        where(variant) + LeftOutWords.clause(lost(variant).orElseThrow()));
         Optional<String> overload = met.stream()
                 .filter(Overload::of)
                 .findFirst()

@@ -6,8 +6,9 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.wording.LeftOut;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +37,8 @@ final class SingleAnswer {
                 .toList();
         List<String> sentences = new ArrayList<>();
         boolean asked = measures.stream().anyMatch(SingleAnswer::isOfLosses);
-        lost.ifPresent(out -> sentences.add(asked ? Findings.clause(variant, out.summary(), true) : out.clause()));
+        lost.ifPresent(
+                out -> sentences.add(asked ? Findings.clause(variant, out.summary(), true) : LeftOutWords.clause(out)));
         List<String> clauses = new ArrayList<>();
         for (MeasureSummary summary : shown) {
             boolean others = lost.isPresent()

@@ -6,12 +6,14 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.wording.LeftOut;
-import dev.drydock.report.wording.Overload;
+import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Overload;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,8 +61,8 @@ final class SweepAnswer {
                     + leftOut(only));
         } else if (!results.isEmpty()) {
             boolean several = run.variants().stream().anyMatch(variant -> variant.trialsDone() > 1);
-            clauses.add(
-                    (first && several ? "on average over " + Variants.trialsEach(run) + ", " : "") + values(results));
+            clauses.add((first && several ? "on average over " + VariantWords.trialsEach(run) + ", " : "")
+                    + values(results));
             clauses.addAll(KeyEffects.clauses(run, measure, VariantNames.keys(run)));
         }
         clauses.addAll(gaps(false));
@@ -187,11 +189,11 @@ final class SweepAnswer {
                 .map(most -> {
                     List<VariantRecord> alike = result.variants().stream()
                             .filter(variant -> LeftOut.of(measure, variant)
-                                    .filter(out -> out.clause().equals(most.clause()))
+                                    .filter(out -> LeftOutWords.clause(out).equals(LeftOutWords.clause(most)))
                                     .isPresent())
                             .toList();
                     boolean all = alike.size() == result.variants().size();
-                    return " (" + (all ? "where " : "with " + words.of(alike) + ", ") + most.clause() + ")";
+                    return " (" + (all ? "where " : "with " + words.of(alike) + ", ") + LeftOutWords.clause(most) + ")";
                 })
                 .orElse("");
     }

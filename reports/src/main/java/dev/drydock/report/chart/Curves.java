@@ -3,7 +3,7 @@ package dev.drydock.report.chart;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

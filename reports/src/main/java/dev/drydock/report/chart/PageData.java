@@ -14,8 +14,8 @@ import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Moment;
 import dev.drydock.report.wording.Places;
-import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -158,7 +158,7 @@ public record PageData(
         List<TrialRecord> shown = new ArrayList<>();
         int left = rows;
         for (TrialRecord trial : trials.stream()
-                .sorted(Comparator.comparing(RunOutcome::isBroken).reversed())
+                .sorted(Comparator.comparing(RunVerdict::isBroken).reversed())
                 .toList()) {
             left -= trial.series().size() + trial.timeline().size();
             if (left >= 0 || shown.isEmpty()) {

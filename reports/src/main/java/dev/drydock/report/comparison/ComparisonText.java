@@ -8,7 +8,7 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
 import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
 import java.util.ArrayList;
@@ -156,7 +156,7 @@ public final class ComparisonText {
                 : String.format("%3d ", row.rank())
                         + (row.isOpen() ? "? " : row.againstBest().isPresent() && row.isBesideBest() ? "≈ " : "  ");
         int room = Math.max(SHORTEST_NAME, style.width() - otherColumns);
-        String shown = style.shown((star ? "  1 ★ " : place) + Variants.shortened(row.name(), room));
+        String shown = style.shown((star ? "  1 ★ " : place) + VariantWords.shortened(row.name(), room));
         return row.isReference() ? new Cell(shown, style::faint) : star ? new Cell(shown, style::good) : Cell.of(shown);
     }
 

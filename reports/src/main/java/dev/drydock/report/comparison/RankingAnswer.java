@@ -9,11 +9,12 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.wording.Failure;
-import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
 import dev.drydock.report.wording.Words;
 import dev.drydock.stats.Comparison;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -135,7 +136,7 @@ public final class RankingAnswer {
                 + (unended ? "" : Words.interval(best.mean(), measure.unit()))
                 + LeftOut.of(measure, variant)
                         .map(out -> nameLosses || !measure.is(Traits.Kind.LATENCY)
-                                ? ", but " + out.clause()
+                                ? ", but " + LeftOutWords.clause(out)
                                 : " for the requests that succeed")
                         .orElse("")
                 + ".";

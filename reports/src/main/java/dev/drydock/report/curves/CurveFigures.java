@@ -10,7 +10,8 @@ import dev.drydock.report.chart.PageData;
 import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
+import dev.drydock.verdict.Variants;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ public final class CurveFigures {
                 Color colour = ChartStyle.PALETTE.get(at % ChartStyle.PALETTE.size());
                 String contender = contest.names().get(at);
                 curve(chart, contender, points, colour, stroke(at / ChartStyle.PALETTE.size()))
-                        .setLabel(Variants.shortened(contender, MAX_NAME_LENGTH));
+                        .setLabel(VariantWords.shortened(contender, MAX_NAME_LENGTH));
                 lowest = Math.min(lowest, first(points));
                 highest = Math.max(highest, points.getLast().nanos());
                 curves++;

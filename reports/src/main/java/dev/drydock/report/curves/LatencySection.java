@@ -15,10 +15,11 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.report.chart.PageData;
 import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.page.PageFrame;
-import dev.drydock.report.wording.LeftOut;
+import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,7 +70,7 @@ public final class LatencySection {
         return run.variants().stream()
                 .flatMap(variant -> LeftOut.lost(variant).stream())
                 .max(Comparator.comparingDouble(LeftOut::share))
-                .map(most -> " Only successes count: " + most.clause()
+                .map(most -> " Only successes count: " + LeftOutWords.clause(most)
                         + (run.variants().size() == 1 ? "." : " in the variant that lost the most."))
                 .orElse("");
     }

@@ -9,7 +9,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.DivTag;
 import j2html.tags.specialized.SpanTag;

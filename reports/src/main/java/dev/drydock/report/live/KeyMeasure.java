@@ -6,7 +6,7 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.ShownMeasures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ record KeyMeasure(Measure measure, List<Compared> variants) {
     /** Returns the measures that the scenario names in its expectations, those of discovery, then the usual ones. */
     static List<KeyMeasure> of(RunRecord live, LiveComparison comparison) {
         return Stream.concat(
-                        Stream.concat(Variants.expected(live).stream(), ofDiscovery(comparison)),
+                        Stream.concat(ShownMeasures.expected(live).stream(), ofDiscovery(comparison)),
                         USUAL.stream().flatMap(name -> Measures.named(name).stream()))
                 .distinct()
                 .flatMap(measure -> of(measure, comparison).stream())

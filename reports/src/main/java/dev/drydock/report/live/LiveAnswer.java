@@ -8,7 +8,7 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SystemNote;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.ShownMeasures;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,8 @@ public final class LiveAnswer {
                 SystemNote.systemOf(live).map(system -> " with " + system).orElse(" live");
         return Stream.concat(
                         keys.stream(),
-                        Variants.answers(live).stream().flatMap(measure -> KeyMeasure.of(measure, comparison).stream()))
+                        ShownMeasures.answers(live).stream()
+                                .flatMap(measure -> KeyMeasure.of(measure, comparison).stream()))
                 .filter(LiveAnswer::hasIntervals)
                 .findFirst()
                 .map(first -> "The " + sentence(first, where)

@@ -6,8 +6,8 @@ import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +82,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         if (comparison.variants().size() > 1 && comparison.rankings().isEmpty()) {
             return Verdict.Status.UNDECIDED;
         }
-        return RunOutcome.worst(comparison.rankings().stream()
+        return RunVerdict.worst(comparison.rankings().stream()
                 .filter(each -> !each.pairs().isEmpty() || !ordersAny(comparison))
                 .map(Ranking::status)
                 .toList());

@@ -6,7 +6,7 @@ import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.List;
 
 /**

@@ -1,11 +1,9 @@
 package dev.drydock.report.matrix;
 
 import dev.drydock.protocol.text.CountText;
-import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TrialRecord;
@@ -13,7 +11,8 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.chart.Lanes;
 import dev.drydock.report.wording.ClientTimeout;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Recovery;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,16 +20,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Decides whether a group recovers from a permanent fault. It does if, in the last third of the time after the fault,
- * clients reach at least half of their former rate and at most two leaders are elected. The recovery time is the
- * longest outage. If a group does not recover, the course of the trial shows why.
- *
- * <p>A single success after the fault proves nothing: a group in a livelock has some, too.
+ * Describes the {@link Recovery} of a group from a permanent fault. The recovery time is the longest outage. If a group
+ * does not recover, the course of the trial shows why.
  */
 final class Liveness {
-    private static final double ENOUGH = 0.5;
-    private static final int FEW_LEADERS = 2;
-
     private final RunRecord run;
     private final long end;
 
@@ -65,33 +58,6 @@ final class Liveness {
     private Liveness(RunRecord run, long end) {
         this.end = end;
         this.run = run;
-    }
-
-    /**
-     * Returns true if the run has a group with clients and no services, and in every trial exactly one fault, which
-     * follows successes that were measured and lasts until the end.
-     */
-    static boolean appliesTo(RunRecord run) {
-        return run.variants().stream()
-                .allMatch(variant -> !variant.trials().isEmpty()
-                        && variant.trials().stream()
-                                .allMatch(trial ->
-                                        hasOneLastingFault(trial, run.warmupNanos(), run.durationOf(variant))));
-    }
-
-    private static boolean hasOneLastingFault(TrialRecord trial, long warmup, long end) {
-        List<FaultBand> faults = faults(trial);
-        return trial.measures().containsKey(Measures.UNAVAILABILITY)
-                && !trial.measures().containsKey(Measures.ARRIVALS)
-                && faults.size() == 1
-                && faults.get(0).untilNanos() >= end
-                && rate(trial, warmup, faults.get(0).fromNanos()) > 0;
-    }
-
-    private static List<FaultBand> faults(TrialRecord trial) {
-        return trial.faults().stream()
-                .filter(band -> !band.what().startsWith("operator: "))
-                .toList();
     }
 
     /** Combines the trials of a variant that have a recorded course. */
@@ -155,7 +121,7 @@ final class Liveness {
         double share = most.stream().mapToDouble(TrialResult::share).average().orElse(0);
         int count = elections[elections.length / 2];
         String done = String.format(Locale.ROOT, "%.0f %% of the operations succeed", 100 * share);
-        String verb = share >= ENOUGH ? "limps, because " : "livelocks, because ";
+        String verb = Recovery.isEnough(share) ? "limps, because " : "livelocks, because ";
         return verb
                 + switch (most.get(0).why()) {
                     case NO_LEADER_LASTS -> "in " + count + " elections no leader lasts; " + done;
@@ -172,27 +138,26 @@ final class Liveness {
     }
 
     private TrialResult result(TrialRecord trial) {
-        long fault = faults(trial).get(0).fromNanos();
-        long tail = end - (end - fault) / 3;
-        double before = rate(trial, run.warmupNanos(), fault);
-        double after = rate(trial, tail, end);
-        long leaders = count(trial, tail, Kind.LEADER);
-        double share = before == 0 ? 0 : Math.min(1, after / before);
-        boolean recovers = share >= ENOUGH && leaders <= FEW_LEADERS;
+        Recovery recovery = Recovery.of(trial, run.warmupNanos(), end);
         double nanos =
                 trial.measures().getOrDefault(Measures.OUTAGE, trial.measures().get(Measures.UNAVAILABILITY));
         return new TrialResult(
-                recovers, nanos, recovers ? Why.UNCLEAR : why(trial, fault, tail), elections(trial, fault), share);
+                recovery.recovers(),
+                nanos,
+                recovery.recovers() ? Why.UNCLEAR : why(trial, recovery),
+                elections(trial, recovery.faultNanos()),
+                recovery.share());
     }
 
-    private static Why why(TrialRecord trial, long fault, long tail) {
+    private static Why why(TrialRecord trial, Recovery recovery) {
+        long fault = recovery.faultNanos();
         int elections = elections(trial, fault);
         long leading = Lanes.of(trial).stream().filter(Liveness::leadsAtTheEnd).count();
         if (elections == 0) {
-            boolean asked = count(trial, fault, Kind.PRE_CANDIDATE) > 0;
+            boolean asked = Recovery.count(trial, fault, Kind.PRE_CANDIDATE) > 0;
             return leading == 0 ? Why.UNCLEAR : asked ? Why.CANDIDATES_REJECTED : Why.NO_CANDIDATE;
         }
-        if (count(trial, tail, Kind.LEADER) > FEW_LEADERS) {
+        if (!recovery.leadersLast()) {
             return Why.NO_LEADER_LASTS;
         }
         if (leading == 0) {
@@ -213,24 +178,5 @@ final class Liveness {
                 .mapToLong(TimelineEvent::term)
                 .distinct()
                 .count();
-    }
-
-    private static long count(TrialRecord trial, long since, Kind kind) {
-        return trial.timeline().stream()
-                .filter(event -> event.kind() == kind && event.timeNanos() >= since)
-                .count();
-    }
-
-    /** Successful operations per second, over the intervals that lie completely within a time range. */
-    private static double rate(TrialRecord trial, long from, long until) {
-        List<SeriesPoint> series = trial.series();
-        long interval = series.size() < 2
-                ? trial.simulatedNanos()
-                : series.get(1).fromNanos() - series.get(0).fromNanos();
-        List<SeriesPoint> within = series.stream()
-                .filter(point -> point.fromNanos() >= from && point.fromNanos() + interval <= until)
-                .toList();
-        long ok = within.stream().mapToLong(SeriesPoint::ok).sum();
-        return within.isEmpty() ? 0 : ok * 1e9 / (within.size() * interval);
     }
 }

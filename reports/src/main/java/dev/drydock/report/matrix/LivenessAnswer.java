@@ -4,6 +4,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.SettingWords;
+import dev.drydock.verdict.Recovery;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +15,7 @@ public final class LivenessAnswer {
     /** Counts the variants that recover; empty if the run does not ask for that. */
     public static Optional<String> of(RunRecord run) {
         boolean asked = run.answer().isEmpty() || run.answer().equals(List.of(Checks.PROGRESS));
-        if (!asked || Matrix.of(run).isEmpty() || !Liveness.appliesTo(run)) {
+        if (!asked || Matrix.of(run).isEmpty() || !Recovery.appliesTo(run)) {
             return Optional.empty();
         }
         int all = run.variants().size();

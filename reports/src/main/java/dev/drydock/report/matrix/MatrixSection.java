@@ -21,7 +21,8 @@ import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Recovery;
+import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TdTag;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class MatrixSection {
         if (matrix.isEmpty()) {
             return PageFrame.nothing();
         }
-        return Liveness.appliesTo(run) ? liveness(run, matrix.get()) : measures(run, matrix.get());
+        return Recovery.appliesTo(run) ? liveness(run, matrix.get()) : measures(run, matrix.get());
     }
 
     private static DomContent liveness(RunRecord run, Matrix matrix) {

@@ -8,7 +8,8 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Recovery;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class MatrixText {
 
     /** Returns the tables, which end with an empty line. */
     public String render() {
-        if (Liveness.appliesTo(run)) {
+        if (Recovery.appliesTo(run)) {
             return liveness();
         }
         StringBuilder text = new StringBuilder();

@@ -9,7 +9,7 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,8 @@ import dev.drydock.record.SectionProvider;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class ClientPlacesSection implements SectionProvider {
     private static List<Block> sideBySide(RunRecord run, List<String> places) {
         String shown = Stream.concat(
                         Stream.ofNullable(run.comparing()).map(Comparing::measure),
-                        Stream.concat(Variants.named(run).stream(), Variants.expected(run).stream())
+                        Stream.concat(ShownMeasures.named(run).stream(), ShownMeasures.expected(run).stream())
                                 .map(Measure::name))
                 .map(PlaceMeasures::plainName)
                 .filter(name -> PlaceMeasures.plainNames().contains(name) && !name.startsWith("lost."))

@@ -10,7 +10,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.drydock.report.svg;
 
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
 
 /** An SVG document that is being written: shapes and texts above, legend and captions below them. */
 final class Svg {
@@ -85,13 +85,13 @@ final class Svg {
         text(
                 x,
                 y,
-                Variants.shortened(text, (int) (room / (CHARACTER * size))),
+                VariantWords.shortened(text, (int) (room / (CHARACTER * size))),
                 "font-size='" + size + "'" + (upright ? " transform='rotate(-90 " + point(x, y) + ")'" : ""));
     }
 
     /** Adds an entry to the legend, with room before it for a sample, and returns the x of that room. */
     double entry(String label, double sampleWidth, int size) {
-        String shown = Variants.shortened(label, (int) ((WIDTH - 2 * MARGIN - sampleWidth) / (CHARACTER * size)));
+        String shown = VariantWords.shortened(label, (int) ((WIDTH - 2 * MARGIN - sampleWidth) / (CHARACTER * size)));
         double width = sampleWidth + width(shown, size);
         if (legendEnd + width > WIDTH - MARGIN) {
             legendEnd = MARGIN;

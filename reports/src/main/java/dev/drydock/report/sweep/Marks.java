@@ -10,10 +10,13 @@ import dev.drydock.record.Verdict;
 import dev.drydock.report.svg.Mark;
 import dev.drydock.report.svg.Value;
 import dev.drydock.report.wording.Interrupted;
-import dev.drydock.report.wording.LeftOut;
-import dev.drydock.report.wording.Overload;
+import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Overload;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +24,8 @@ import java.util.Optional;
 /** Finds what a figure must say about the means of a run. */
 final class Marks {
     private static final Mark LOWER_BOUND = new Mark("≥", "lower bound");
-    private static final Mark OVERLOADED = new Mark(Overload.SIGN.strip(), "no steady state");
-    private static final Mark LOSSES = new Mark(LeftOut.SIGN.strip(), "leaves out lost requests");
+    private static final Mark OVERLOADED = new Mark(Means.RISING.strip(), "no steady state");
+    private static final Mark LOSSES = new Mark(LeftOutWords.SIGN.strip(), "leaves out lost requests");
     private static final Mark PARTIAL = new Mark("*", "no value in some trials");
     private static final Mark SINGLE = new Mark("1", "one trial, no interval");
     private static final Mark BROKEN = new Mark("†", "a check failed");
@@ -70,7 +73,7 @@ final class Marks {
     /** Says what the values of a figure are, and whether the run is incomplete. */
     String caption(boolean withIntervals) {
         String interrupted = run.interrupted() ? "Interrupted " + Interrupted.when(run) + ". " : "";
-        String trials = Variants.trialsEach(Variants.begun(run)) + " of " + Variants.durations(run);
+        String trials = VariantWords.trialsEach(Variants.begun(run)) + " of " + VariantWords.durations(run);
         String what = onlySingleTrials
                 ? "Each value is from " + trials + ", so there are no intervals"
                 : "Means of " + trials

@@ -16,7 +16,8 @@ import dev.drydock.report.svg.Value;
 import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -97,7 +98,7 @@ public final class SweepFigures {
     }
 
     private static String plain(String name) {
-        return Variants.shortened(name, 80).replaceAll("[^A-Za-z0-9._-]+", "_");
+        return VariantWords.shortened(name, 80).replaceAll("[^A-Za-z0-9._-]+", "_");
     }
 
     private void addCurves(SweptAxis axis) {

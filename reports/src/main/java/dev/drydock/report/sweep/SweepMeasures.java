@@ -4,7 +4,8 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.Variants;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,23 +22,23 @@ public final class SweepMeasures {
 
     /** Returns the measures that answer the scenario's question, the best first. */
     public static List<Measure> answers(RunRecord run) {
-        List<Measure> usual = Variants.answers(run);
+        List<Measure> usual = ShownMeasures.answers(run);
         return SweptAxis.main(run).isEmpty() ? usual : faultsLast(run, usual);
     }
 
     /** Returns the measures of a table with a row or a column for each variant. */
     public static List<Measure> headlines(RunRecord run) {
-        return adapted(run, Variants.headlines(run));
+        return adapted(run, ShownMeasures.headlines(run));
     }
 
     /** Returns the measures that get a matrix each. */
     public static List<Measure> inMatrices(RunRecord run) {
-        return adapted(run, Variants.matrixMeasures(run));
+        return adapted(run, ShownMeasures.matrixMeasures(run));
     }
 
     /** Returns the measures whose figures are files: those that are compared or named, and then the first few. */
     static List<Measure> inFiles(RunRecord run) {
-        return Stream.of(compared(run), Variants.named(run).stream(), first(run))
+        return Stream.of(compared(run), ShownMeasures.named(run).stream(), first(run))
                 .flatMap(each -> each)
                 .distinct()
                 .toList();
@@ -59,7 +60,7 @@ public final class SweepMeasures {
 
     /** Returns the best answer, the mean latency and the throughput. */
     private static Stream<Measure> first(RunRecord run) {
-        List<Measure> answers = faultsLast(run, Variants.answers(run));
+        List<Measure> answers = faultsLast(run, ShownMeasures.answers(run));
         Stream<Measure> mean = answers.stream()
                 .filter(measure -> measure.is(Traits.Kind.LATENCY))
                 .limit(1)
@@ -78,7 +79,7 @@ public final class SweepMeasures {
         boolean faults = run.variants().stream()
                 .flatMap(variant -> variant.trials().stream())
                 .anyMatch(trial -> !trial.faults().isEmpty());
-        List<Measure> expected = Variants.expected(run);
+        List<Measure> expected = ShownMeasures.expected(run);
         return measures.stream()
                 .sorted(Comparator.comparing(measure -> !faults
                         && OF_FAULTS.contains(measure.name())

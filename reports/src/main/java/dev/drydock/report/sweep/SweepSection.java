@@ -18,7 +18,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.drydock.report.text;
 
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.VariantWords;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -60,8 +60,9 @@ public final class TextTable {
         List<Cell> cells = new ArrayList<>(row);
         for (String line : TextStyle.wrap(name.text(), nameWidth - 2, "  ").split("\n", -1)) {
             // An ellipsis takes three characters in ASCII.
-            String fitting =
-                    length(line) > nameWidth ? Variants.shortened(line, nameWidth - (style.unicode() ? 0 : 2)) : line;
+            String fitting = length(line) > nameWidth
+                    ? VariantWords.shortened(line, nameWidth - (style.unicode() ? 0 : 2))
+                    : line;
             cells.set(0, new Cell(style.shown(fitting), name.paint()));
             add(cells);
             Collections.fill(cells, Cell.of(""));

@@ -4,6 +4,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.verdict.Variants;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;

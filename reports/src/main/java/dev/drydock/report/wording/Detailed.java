@@ -1,6 +1,7 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.record.RunRecord;
+import dev.drydock.verdict.RunVerdict;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ public final class Detailed {
         }
         Stream<Integer> broken = IntStream.range(0, all)
                 .boxed()
-                .filter(i -> run.variants().get(i).trials().stream().anyMatch(RunOutcome::isBroken))
+                .filter(i -> run.variants().get(i).trials().stream().anyMatch(RunVerdict::isBroken))
                 .limit(MOST / 4);
         Stream<Integer> spread = IntStream.range(0, MOST / 4).mapToObj(i -> i * (all - 1) / (MOST / 4 - 1));
         return Stream.concat(broken, spread).distinct().sorted().toList();

@@ -3,6 +3,7 @@ package dev.drydock.report.wording;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;

@@ -7,6 +7,10 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Overload;
+import dev.drydock.verdict.PooledPercentile;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +24,18 @@ public final class Means {
     /** Prefix for a lower bound. */
     private static final String AT_LEAST = "≥ ";
 
+    /** Follows a latency that is still rising. */
+    public static final String RISING = " ↑";
+
+    /** Explains {@link #RISING}. */
+    public static final String RISING_REASON = "the backlog kept growing, so this measures the length of the run.";
+
     private Means() {}
+
+    /** Returns words such as {@code 215 ms over all trials together}. */
+    public static String pooled(PooledPercentile pooled) {
+        return Quantities.time(pooled.nanos()) + " over all trials together";
+    }
 
     /** Formats a mean, such as {@code 61.2 ms}, {@code ≥ 4.91 s} or {@code 61.2 ms (3 of 60)}. */
     public static String value(VariantRecord variant, MeasureSummary summary) {
@@ -44,8 +59,8 @@ public final class Means {
         int values = summary.samples().size();
         return (summary.hasLowerBounds() ? AT_LEAST : "")
                 + mean
-                + (Overload.affects(summary.measure(), variant) ? Overload.SIGN : "")
-                + (LeftOut.of(summary.measure(), variant).isPresent() ? LeftOut.SIGN : "")
+                + (Overload.affects(summary.measure(), variant) ? RISING : "")
+                + (LeftOut.of(summary.measure(), variant).isPresent() ? LeftOutWords.SIGN : "")
                 + (values < variant.trialsDone() ? " (" + of(values, variant.trialsDone()) + ")" : "");
     }
 
@@ -102,13 +117,13 @@ public final class Means {
                 shown.stream().map(MeasureSummary::measure).distinct().toList();
         if (run.variants().stream()
                 .anyMatch(variant -> measures.stream().anyMatch(measure -> Overload.affects(measure, variant)))) {
-            notes.add(Overload.SIGN.strip() + " " + RunOutcome.capital(Overload.REASON));
+            notes.add(RISING.strip() + " " + RunOutcome.capital(RISING_REASON));
         }
         if (run.variants().stream()
                 .anyMatch(variant -> measures.stream()
                         .anyMatch(measure -> LeftOut.of(measure, variant).isPresent()
                                 && Variants.summary(variant, measure.name()).isPresent()))) {
-            notes.add(LeftOut.SIGN.strip() + " This leaves out enough lost requests to be affected.");
+            notes.add(LeftOutWords.SIGN.strip() + " This leaves out enough lost requests to be affected.");
         }
         boolean missing = run.variants().stream()
                 .anyMatch(variant -> variant.summary().stream()
@@ -152,10 +167,11 @@ public final class Means {
             reasons.add(of(values, trials) + " trials have a value; the others had nothing to measure.");
         }
         if (Overload.affects(summary.measure(), variant)) {
-            reasons.add(Overload.REASON);
+            reasons.add(RISING_REASON);
         }
         LeftOut.of(summary.measure(), variant)
-                .ifPresent(out -> reasons.add(out.clause() + " and are not counted (" + LeftOut.SIGN.strip() + ")."));
+                .ifPresent(out -> reasons.add(
+                        LeftOutWords.clause(out) + " and are not counted (" + LeftOutWords.SIGN.strip() + ")."));
         return reasons;
     }
 

@@ -8,6 +8,7 @@ import dev.drydock.record.SearchRecord.Series;
 import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -10,6 +10,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.verdict.Recovery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -117,8 +118,8 @@ class LivenessTest {
 
     @Test
     void onlyAFaultThatStaysAsksTheQuestion() {
-        assertThat(Liveness.appliesTo(run(trial(time -> true, 16)))).isTrue();
-        assertThat(Liveness.appliesTo(run(healed()))).isFalse();
+        assertThat(Recovery.appliesTo(run(trial(time -> true, 16)))).isTrue();
+        assertThat(Recovery.appliesTo(run(healed()))).isFalse();
     }
 
     private static boolean before(long time) {

@@ -15,6 +15,7 @@ import dev.drydock.report.TextReport;
 import dev.drydock.report.chart.Curves;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.stats.Summaries;
+import dev.drydock.verdict.Variants;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

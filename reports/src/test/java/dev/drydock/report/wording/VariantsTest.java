@@ -11,6 +11,7 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.SampleRuns;
 import dev.drydock.stats.Summaries;
+import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

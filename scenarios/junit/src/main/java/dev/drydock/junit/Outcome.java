@@ -7,6 +7,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ record Outcome(RunRecord run, int number) {
         run.warnings()
                 .forEach(warning -> text.append("Warning: ").append(warning).append('\n'));
         Optional<TrialRecord> broken =
-                variant().trials().stream().filter(RunOutcome::isBroken).findFirst();
+                variant().trials().stream().filter(RunVerdict::isBroken).findFirst();
         if (broken.isPresent()) {
             // The command that repeats it is in the lines above.
             text.append("To debug that trial: @Scenario(…, trial = ")

@@ -14,6 +14,7 @@ import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
+import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,7 +98,7 @@ public final class RunTests {
                         case UNDECIDED ->
                             TestCase.skipped(
                                     name,
-                                    (RunOutcome.applies(verdict) ? "undecided: " : "not applicable: ")
+                                    (RunVerdict.applies(verdict) ? "undecided: " : "not applicable: ")
                                             + verdict.detail());
                     });
         }

@@ -11,8 +11,9 @@ import dev.drydock.report.block.BlockPage;
 import dev.drydock.report.block.BlockText;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.scenario.run.DrydockVersion;
+import dev.drydock.verdict.Variants;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ public final class PairedRuns {
         this.keyMeasures = !measures.isEmpty()
                 ? measures
                 : Stream.of(a.record(), b.record())
-                        .flatMap(run -> Variants.headlines(Variants.begun(run)).stream())
+                        .flatMap(run -> ShownMeasures.headlines(Variants.begun(run)).stream())
                         .map(Measure::name)
                         .toList();
     }

@@ -9,7 +9,7 @@ import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.drydock.cli.terminal;
 
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.RunVerdict;
 import java.util.Map;
 
 /** Exit statuses. */
@@ -36,6 +36,6 @@ public final class Exit {
 
     /** Returns 0 if all expectations of a run held, otherwise 1. */
     public static int of(RunRecord run) {
-        return RunOutcome.isAsExpected(run) ? OK : FAILED;
+        return RunVerdict.isAsExpected(run) ? OK : FAILED;
     }
 }

@@ -6,7 +6,7 @@ import dev.drydock.report.HtmlReport;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

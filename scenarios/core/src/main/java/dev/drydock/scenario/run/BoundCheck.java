@@ -10,11 +10,13 @@ import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
-import dev.drydock.report.wording.LeftOut;
-import dev.drydock.report.wording.PooledPercentile;
+import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Expect.Comparison;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.PooledPercentile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +74,7 @@ record BoundCheck(
     }
 
     private static Verdict named(Verdict verdict, Optional<LeftOut> leftOut) {
-        return leftOut.map(share -> verdict.reworded(detail -> detail + "; " + share.clause()))
+        return leftOut.map(share -> verdict.reworded(detail -> detail + "; " + LeftOutWords.clause(share)))
                 .orElse(verdict);
     }
 
@@ -99,7 +101,7 @@ record BoundCheck(
                         ? out.share() > MOST_LEFT_OUT && !isLossBounded(expects, measure)
                         : exceeds(measured.mean().value() + out.share(), bound))
                 .map(out -> Verdict.notChecked(
-                        bound.text(), seen(measured.mean(), measure.unit()) + ", but " + out.clause()));
+                        bound.text(), seen(measured.mean(), measure.unit()) + ", but " + LeftOutWords.clause(out)));
     }
 
     /** Returns true if the scenario says how many requests it accepts to lose. */
@@ -139,7 +141,8 @@ record BoundCheck(
         boolean held = comparison.holds(mean.value(), bound.bound());
         String doubt = PooledPercentile.of(found, latencies)
                 .filter(pooled -> comparison.holds(pooled.nanos(), bound.bound()) != held)
-                .map(pooled -> ", but " + pooled.words() + ", which would " + (held ? "break" : "meet") + " the bound")
+                .map(pooled ->
+                        ", but " + Means.pooled(pooled) + ", which would " + (held ? "break" : "meet") + " the bound")
                 .orElse(straddles ? "; the interval reaches across the bound, run more trials to be sure" : "");
         return decided(bound, mean.value(), seen(mean, bound.measure().unit()) + doubt);
     }

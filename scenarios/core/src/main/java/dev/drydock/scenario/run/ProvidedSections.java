@@ -5,7 +5,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Variants;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

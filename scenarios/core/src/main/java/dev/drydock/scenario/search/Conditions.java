@@ -8,15 +8,17 @@ import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict.Status;
-import dev.drydock.report.wording.LeftOut;
-import dev.drydock.report.wording.Overload;
-import dev.drydock.report.wording.PooledPercentile;
+import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.SearchWords;
-import dev.drydock.report.wording.Variants;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Expect.Comparison;
 import dev.drydock.scenario.run.PointRuns;
 import dev.drydock.stats.Summaries;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Overload;
+import dev.drydock.verdict.PooledPercentile;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -140,7 +142,7 @@ record Conditions(List<Expect> all, double risk) {
             Side side = !bound.comparison().holds(factor * mean.low(), bound.bound()) && mean.samples() > 1
                     ? Side.BREAKS
                     : bound.comparison().holds(factor * mean.high(), bound.bound()) ? ofMean.side() : Side.UNDECIDED;
-            String reason = side == ofMean.side() ? ofMean.reason() : named + pooled.words();
+            String reason = side == ofMean.side() ? ofMean.reason() : named + Means.pooled(pooled);
             look = new Look(side, reason, factor * (ofMean.excess() + 1) - 1, factor * ofMean.noise());
         }
         return look.side() == Side.MEETS && pooled.varies() && pooled.beyond() < FEW_BEYOND
@@ -156,7 +158,7 @@ record Conditions(List<Expect> all, double risk) {
         if (ofTail || judged.status() == Status.UNDECIDED) {
             double most = ofTail ? 1 - latency.traits().quantile() : MOST;
             LeftOut.all(latency, name -> Variants.summary(point, name))
-                    .ifPresent(out -> looks.add(atMost(most, out.summary(), out.clause())));
+                    .ifPresent(out -> looks.add(atMost(most, out.summary(), LeftOutWords.clause(out))));
         }
         return looks;
     }

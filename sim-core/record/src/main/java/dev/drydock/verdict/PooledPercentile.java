@@ -1,4 +1,4 @@
-package dev.drydock.report.wording;
+package dev.drydock.verdict;
 
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
@@ -87,10 +87,5 @@ public record PooledPercentile(MeasureSummary summary, double nanos, long reques
     public boolean matters() {
         Estimate mean = summary.mean();
         return hasTooFew() || (ratio() > MATERIAL && (nanos > mean.high() || nanos < mean.low()));
-    }
-
-    /** Returns words such as {@code 215 ms over all trials together}. */
-    public String words() {
-        return Quantities.time(nanos) + " over all trials together";
     }
 }

@@ -1,15 +1,12 @@
-package dev.drydock.report.wording;
+package dev.drydock.verdict;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,9 +16,6 @@ import java.util.stream.Stream;
  * @param summary of the measure that says best what became of them
  */
 public record LeftOut(MeasureSummary summary) {
-    /** Follows a value that leaves out enough to be affected, in tables. */
-    public static final String SIGN = " !";
-
     /** A share is named if it is above this fraction of the requests that are slower than the quantile. */
     private static final double NOTABLE = 0.1;
 
@@ -74,29 +68,5 @@ public record LeftOut(MeasureSummary summary) {
     /** Returns the mean share over the trials. */
     public double share() {
         return summary.mean().value();
-    }
-
-    /** Returns words such as {@code 12.5 % of the requests failed}. */
-    public String clause() {
-        Measure measure = summary.measure();
-        return Words.owned(measure, measure.traits().clause().replace("%s", percentage()));
-    }
-
-    /** Returns true if a text has this share of the same service's requests, or of the group's operations. */
-    public boolean isStatedIn(String text) {
-        Measure measure = summary.measure();
-        String what = measure.name().equals(Measures.LOST_OPERATIONS) ? "operations" : "requests";
-        Matcher stated = Pattern.compile("(?:[Ii]n ([^ ]+), |^|[ (])" + Pattern.quote(percentage()) + " of the " + what)
-                .matcher(text);
-        while (stated.find()) {
-            if (measure.owner().equals(Objects.requireNonNullElse(stated.group(1), ""))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private String percentage() {
-        return Quantities.format(share(), Measure.Unit.SHARE);
     }
 }

@@ -1,4 +1,4 @@
-package dev.drydock.report.wording;
+package dev.drydock.verdict;
 
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;

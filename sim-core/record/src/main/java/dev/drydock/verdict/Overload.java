@@ -1,4 +1,4 @@
-package dev.drydock.report.wording;
+package dev.drydock.verdict;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -9,12 +9,6 @@ import java.util.Optional;
 
 /** Services and groups whose backlog kept growing. They have no steady state: their latencies measure the length of the run. */
 public final class Overload {
-    /** Follows a latency that is still rising, in tables. */
-    public static final String SIGN = " ↑";
-
-    /** Explains it. */
-    public static final String REASON = "the backlog kept growing, so this measures the length of the run.";
-
     private Overload() {}
 
     /** Returns true if a measure is a latency of a service or group that had no steady state in most trials. */

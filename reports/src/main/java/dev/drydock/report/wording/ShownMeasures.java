@@ -1,0 +1,217 @@
+package dev.drydock.report.wording;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.Traits;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.record.course.QueueMeasures;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Variants;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Chooses the measures that a report puts first: those that the scenario asks about, and those that say something. */
+public final class ShownMeasures {
+    private static final int MAX_MATRICES = 4;
+
+    private static final String TAIL = Measures.SOJOURN + ".p99";
+
+    private static final List<String> OF_QUEUES = List.of(
+            TAIL,
+            QueueMeasures.LENGTH_MAX,
+            QueueMeasures.LAG_MAX,
+            QueueMeasures.BUSY,
+            QueueMeasures.REFUSED,
+            QueueMeasures.REDELIVERED,
+            QueueMeasures.DUPLICATES,
+            QueueMeasures.DEAD_LETTERS);
+
+    /** Such as {@code p99(write) < 400ms}, which is about the measure {@code write.p99}. */
+    private static final Pattern FIGURE_OF = Pattern.compile("^(\\w+)\\(([^()]+)\\)");
+
+    private ShownMeasures() {}
+
+    /**
+     * Measures that the scenario names, then the key figures in order of rank without those that say nothing, then the
+     * shares of requests that any of them leaves out.
+     */
+    public static List<Measure> headlines(RunRecord run) {
+        List<Measure> measures = Variants.measures(run);
+        Stream<Measure> usual = ranked(measures, Traits::rank).filter(measure -> isInformative(run, measure));
+        return withLeftOut(
+                run,
+                Stream.of(named(run).stream(), expected(run, measures), usual, ofLaterQueues(run, OF_QUEUES))
+                        .flatMap(each -> each)
+                        .toList());
+    }
+
+    /** Returns these measures of the queues that do not come first, unless they are always 0. */
+    private static Stream<Measure> ofLaterQueues(RunRecord run, List<String> plainNames) {
+        return Variants.measures(run).stream()
+                .filter(measure -> !measure.owner().isEmpty() && plainNames.contains(measure.plainName()))
+                .filter(measure -> isOfQueue(run, measure) && everPositive(run, measure));
+    }
+
+    /** A service that publishes answers before the work is done, so the times of its queue say more than its own. */
+    private static Stream<Measure> ofBusiestQueue(RunRecord run) {
+        List<Measure> measures = Variants.measures(run);
+        if (beginsWithQueue(run)) {
+            return Stream.empty();
+        }
+        return ofLaterQueues(run, List.of(TAIL))
+                .max(Comparator.comparingDouble(
+                        tail -> Variants.summary(run.variants().getFirst(), tail.sibling(Measures.ARRIVALS))
+                                .map(arrivals -> arrivals.mean().value())
+                                .orElse(0.0)))
+                .stream()
+                .flatMap(tail -> Stream.concat(
+                        Stream.of(tail),
+                        measures.stream()
+                                .filter(measure -> measure.name().equals(tail.sibling(Measures.SOJOURN + ".mean")))));
+    }
+
+    /** Returns true if the traffic goes straight to a broker. */
+    public static boolean beginsWithQueue(RunRecord run) {
+        return run.variants().stream()
+                .anyMatch(variant ->
+                        Variants.summary(variant, QueueMeasures.LENGTH_MAX).isPresent());
+    }
+
+    private static boolean isOfQueue(RunRecord run, Measure measure) {
+        return run.variants().stream()
+                .anyMatch(variant -> Variants.summary(variant, measure.sibling(QueueMeasures.LENGTH_MAX))
+                        .isPresent());
+    }
+
+    private static boolean isInformative(RunRecord run, Measure measure) {
+        return switch (measure.name()) {
+            case Measures.LASTING_LEADER -> firstLeadersFell(run);
+            case Measures.LEADERLESS_MEAN -> run.variants().stream().allMatch(ShownMeasures::leaderlessTimesAgree);
+            case Measures.UNAVAILABILITY ->
+                run.variants().stream()
+                        .allMatch(variant ->
+                                Variants.summary(variant, Measures.OUTAGE).isEmpty());
+            case Measures.OPERATIONS_UNKNOWN, Measures.OVERLOADED -> everPositive(run, measure);
+            default -> !measure.is(Traits.Kind.LOSS) || everPositive(run, measure);
+        };
+    }
+
+    /** The mean covers the warm-up too, and only trials that lost a leader; beside the longest it must not look wrong. */
+    private static boolean leaderlessTimesAgree(VariantRecord variant) {
+        return Variants.summary(variant, Measures.LEADERLESS_MEAN)
+                .flatMap(mean -> Variants.summary(variant, Measures.LEADERLESS_LONGEST)
+                        .map(longest ->
+                                mean.samples().size() == longest.samples().size()
+                                        && mean.mean().value() <= longest.mean().value()))
+                .orElse(true);
+    }
+
+    private static List<Measure> withLeftOut(RunRecord run, List<Measure> shown) {
+        Stream<Measure> leftOut = shown.stream()
+                .flatMap(measure -> run.variants().stream()
+                        .flatMap(
+                                variant -> Variants.summary(variant, measure.name())
+                                        .flatMap(some -> LeftOut.of(measure, variant))
+                                        .stream()))
+                .map(out -> out.summary().measure());
+        return Stream.concat(shown.stream(), leftOut).distinct().toList();
+    }
+
+    /** Measures that the scenario names in {@code answer} and that some trial has. */
+    public static List<Measure> named(RunRecord run) {
+        List<Measure> measures = Variants.measures(run);
+        return run.answer().stream()
+                .flatMap(name ->
+                        measures.stream().filter(measure -> measure.name().equals(name)))
+                .toList();
+    }
+
+    /**
+     * Measures that answer the question of the scenario: those that it names come first. If nothing disturbed a group, its
+     * latencies say more than its outages.
+     */
+    public static List<Measure> answers(RunRecord run) {
+        List<Measure> measures = Variants.measures(run);
+        boolean calm = run.variants().stream().allMatch(ShownMeasures::isCalm);
+        Stream<Measure> usual = ranked(measures, Traits::answerRank)
+                .filter(measure -> isInformative(run, measure))
+                .filter(measure -> !calm || !measure.name().equals(Measures.OUTAGE))
+                .filter(measure -> !measure.name().equals(Measures.LEADERLESS_LONGEST)
+                        || lostALeader(run)
+                        || (run.variants().size() == 1 && !everPositive(run, measure)));
+        return Stream.of(named(run).stream(), expected(run, measures), ofBusiestQueue(run), usual)
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns false if the only time without a leader is that before the first. */
+    private static boolean lostALeader(RunRecord run) {
+        return run.variants().stream()
+                .anyMatch(variant ->
+                        Variants.summary(variant, Measures.LEADERLESS_MEAN).isPresent());
+    }
+
+    private static boolean isCalm(VariantRecord variant) {
+        return variant.trials().stream().allMatch(trial -> trial.faults().isEmpty())
+                && Variants.summary(variant, Measures.LEADERLESS_MEAN).isEmpty()
+                && Variants.summary(variant, Measures.OPERATIONS_OK).isPresent()
+                && LeftOut.lost(variant).isEmpty();
+    }
+
+    /** The measures that have such a rank and no owner, lowest rank first. */
+    private static Stream<Measure> ranked(List<Measure> measures, ToIntFunction<Traits> rank) {
+        return measures.stream()
+                .filter(measure -> measure.owner().isEmpty() && rank.applyAsInt(measure.traits()) > 0)
+                .sorted(Comparator.comparingInt(measure -> rank.applyAsInt(measure.traits())));
+    }
+
+    /** Returns true if in some trial the first leader did not last. */
+    private static boolean firstLeadersFell(RunRecord run) {
+        return run.variants().stream()
+                .anyMatch(variant -> !Variants.summary(variant, Measures.LASTING_LEADER)
+                        .map(MeasureSummary::samples)
+                        .equals(Variants.summary(variant, Measures.FIRST_LEADER).map(MeasureSummary::samples)));
+    }
+
+    /** Measures shown in a matrix: the compared one, then the answers, without usual ones that are always 0. */
+    public static List<Measure> matrixMeasures(RunRecord run) {
+        Stream<Measure> compared = Variants.measures(run).stream()
+                .filter(measure -> run.comparing() != null
+                        && measure.name().equals(run.comparing().measure()));
+        List<Measure> expected = expected(run);
+        Stream<Measure> answers = answers(run).stream()
+                .filter(measure -> everPositive(run, measure)
+                        || expected.contains(measure)
+                        || run.answer().contains(measure.name()));
+        return withLeftOut(
+                run,
+                Stream.concat(compared, answers).distinct().limit(MAX_MATRICES).toList());
+    }
+
+    /** Measures with expectations, in the order of these. */
+    public static List<Measure> expected(RunRecord run) {
+        return expected(run, Variants.measures(run)).distinct().toList();
+    }
+
+    private static Stream<Measure> expected(RunRecord run, List<Measure> measures) {
+        return run.variants().stream()
+                .flatMap(variant -> variant.expectations().stream())
+                .map(expectation -> FIGURE_OF.matcher(expectation.text()).replaceFirst("$2.$1 "))
+                .distinct()
+                .flatMap(text -> measures.stream().filter(measure -> text.startsWith(measure.name() + " ")));
+    }
+
+    private static boolean everPositive(RunRecord run, Measure measure) {
+        return run.variants().stream()
+                .map(variant -> Variants.summary(variant, measure.name()))
+                .flatMap(Optional::stream)
+                .anyMatch(summary -> summary.max() > 0);
+    }
+}

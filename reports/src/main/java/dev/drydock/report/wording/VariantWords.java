@@ -1,0 +1,43 @@
+package dev.drydock.report.wording;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import java.util.List;
+
+/** Describes the variants of a run in a few words. */
+public final class VariantWords {
+    private VariantWords() {}
+
+    /** Shortens a long name in the middle, because options differ at its beginning or end. */
+    public static String shortened(String name, int longest) {
+        if (name.length() <= longest) {
+            return name;
+        }
+        int head = longest * 3 / 5;
+        return name.substring(0, head) + "…" + name.substring(name.length() - (longest - head - 1));
+    }
+
+    /** Returns the simulated time of the trials, such as {@code 60 s} or {@code 20 s to 80 s}. */
+    public static String durations(RunRecord run) {
+        List<Long> all =
+                run.variants().stream().map(run::durationOf).distinct().sorted().toList();
+        return all.isEmpty()
+                ? Quantities.plainTime(run.durationNanos())
+                : Quantities.plainTime(all.getFirst())
+                        + (all.size() == 1 ? "" : " to " + Quantities.plainTime(all.getLast()));
+    }
+
+    /** Returns the finished trials of each variant, such as {@code 10 trials} or {@code 10 to 40 trials}. */
+    public static String trialsEach(RunRecord run) {
+        int fewest = run.variants().stream()
+                .mapToInt(VariantRecord::trialsDone)
+                .min()
+                .orElse(0);
+        int most = run.variants().stream()
+                .mapToInt(VariantRecord::trialsDone)
+                .max()
+                .orElse(0);
+        return (fewest == most ? "" : Quantities.count((long) fewest) + " to ") + CountText.grouped(most, "trial");
+    }
+}
