@@ -5,6 +5,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.SweptAxis;
+import dev.drydock.verdict.Effect;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
@@ -50,8 +51,8 @@ record Curve(List<Point> points, List<VariantRecord> variants) {
                 return false;
             }
             return mean() < other.mean()
-                    ? KeyEffects.differ(variant, other.variant, summary.measure(), tests)
-                    : KeyEffects.differ(other.variant, variant, summary.measure(), tests);
+                    ? Effect.differ(variant, other.variant, summary.measure(), tests)
+                    : Effect.differ(other.variant, variant, summary.measure(), tests);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.drydock.report.comparison;
 
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Estimate;
-import dev.drydock.record.Measure.Better;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
@@ -10,13 +9,9 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
-import dev.drydock.stats.Comparison.Standing;
-import dev.drydock.stats.PairedDifference;
-import dev.drydock.verdict.Losses;
-import dev.drydock.verdict.Overload;
+import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +20,6 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Variants that are compared with each other, which differ only in the compared setting. The record of a run holds the
@@ -44,9 +38,6 @@ public record Contest(
         List<String> names,
         Optional<Comparison> comparison,
         List<VariantRecord> records) {
-    /** A variant is about as good as the best if it cannot be worse by more than this fraction. */
-    private static final double CLOSE = 0.1;
-
     /** Why the value of a variant does not count. */
     public enum Drawback {
         NONE,
@@ -101,13 +92,7 @@ public record Contest(
 
         /** Returns true if the interval of its difference from the best is wide; also for a reference. */
         boolean mayBeFarFromBest() {
-            return againstBest
-                    .map(Pair::difference)
-                    .map(PairedDifference::mean)
-                    .filter(more -> more.samples() < 2
-                            ? more.value() != 0
-                            : Math.max(more.high(), -more.low()) > CLOSE * (mean.value() - more.value()))
-                    .isPresent();
+            return againstBest.filter(pair -> Ranking.mayBeFar(mean, pair)).isPresent();
         }
     }
 
@@ -164,33 +149,13 @@ public record Contest(
         if (comparison.isEmpty()) {
             return List.of();
         }
-        List<Drawback> drawbacks = drawbacks();
-        List<Standing> standings = comparison.get().ranking().stream()
-                .sorted(Comparator.comparing((Standing each) -> drawbacks.get(each.variant()))
-                        .thenComparingDouble(each ->
-                                drawbacks.get(each.variant()) == Drawback.LOSES_MORE ? lost(each.variant()) : 0))
-                .toList();
-        Optional<Standing> best = standings.stream()
-                .filter(each -> !isReference(each.variant()) && drawbacks.get(each.variant()) == Drawback.NONE)
-                .findFirst();
-        List<Row> rows = new ArrayList<>();
-        int ranked = 0;
-        Standing before = null;
-        int rank = 0;
-        for (Standing standing : standings) {
-            Drawback drawback = drawbacks.get(standing.variant());
-            if (isReference(standing.variant())) {
-                rows.add(row(standing, 0, best, drawback));
-                continue;
-            }
-            ranked++;
-            rank = before != null && before.rank() == standing.rank() && drawbacks.get(before.variant()) == drawback
-                    ? rank
-                    : ranked;
-            rows.add(row(standing, rank, best, drawback));
-            before = standing;
-        }
-        return rows;
+        Ranking ranking = ranking();
+        return ranking.places().stream().map(place -> row(ranking, place)).toList();
+    }
+
+    /** Returns the order of the variants; only if there is a comparison. */
+    Ranking ranking() {
+        return new Ranking(comparison.orElseThrow(), records, this::isReference);
     }
 
     /** Returns a row under a name for sentences: a number gets its key, as in {@code timeout = 20ms}. */
@@ -209,95 +174,40 @@ public record Contest(
                         row.drawback());
     }
 
-    Losses losses() {
-        return new Losses(comparison.orElseThrow().measure());
+    /** Returns true if a compared variant has this drawback. */
+    boolean has(Drawback drawback) {
+        return rows().stream().anyMatch(row -> row.drawback() == drawback);
     }
 
-    private double lost(int at) {
-        return losses().share(records.get(at));
-    }
-
-    /** Returns the drawback of each variant. References set no standard for losses. */
-    List<Drawback> drawbacks() {
-        List<VariantRecord> ranked = comparison.orElseThrow().ranking().stream()
-                .map(Standing::variant)
-                .filter(at -> !isReference(at))
-                .map(records::get)
-                .toList();
-        VariantRecord least = losses().least(ranked.isEmpty() ? records : ranked);
-        return records.stream()
-                .map(variant -> losses().isMore(variant, least)
-                        ? Drawback.LOSES_MORE
-                        : Overload.affects(comparison.get().measure(), variant)
-                                ? Drawback.NO_STEADY_STATE
-                                : Drawback.NONE)
-                .toList();
-    }
-
-    /**
-     * Returns the row that has earned the star: it has no drawback, is significantly better than all others that have
-     * none, and if there are no such others, better than the rest.
-     */
+    /** Returns the row that has earned the star. */
     Optional<Row> winner() {
-        List<Row> ranked = rows().stream().filter(row -> !row.isReference()).toList();
-        if (ranked.size() < 2 || !ranked.getFirst().competes()) {
-            return Optional.empty();
-        }
-        Row first = ranked.getFirst();
-        boolean alone = !ranked.get(1).competes();
-        boolean wins = ranked.stream()
-                .skip(1)
-                .filter(row -> alone || row.competes())
-                .allMatch(row -> comparison
-                                .orElseThrow()
-                                .pair(first.at(), row.at())
-                                .orElseThrow()
-                                .finding()
-                        == Finding.BETTER);
-        boolean ended = !Variants.summary(records.get(first.at()), terms.measure())
-                .orElseThrow()
-                .hasLowerBounds();
-        return wins && ended ? Optional.of(first) : Optional.empty();
+        Ranking ranking = ranking();
+        return ranking.winner().map(place -> row(ranking, place));
     }
 
-    private Row row(Standing standing, int rank, Optional<Standing> best, Drawback drawback) {
-        int at = standing.variant();
-        boolean counts = drawback == Drawback.NONE;
+    private Row row(Ranking ranking, Ranking.Place place) {
+        int at = place.variant();
+        Drawback drawback = Drawback.valueOf(place.drawback().name());
+        OptionalInt worst = named(terms.worst());
+        OptionalInt best = named(terms.best());
         return new Row(
                 at,
                 names.get(at),
-                rank,
-                standing.mean(),
-                best.filter(other -> counts)
-                        .flatMap(other -> comparison.orElseThrow().pair(at, other.variant())),
+                place.rank(),
+                place.mean(),
+                ranking.leader()
+                        .filter(leader -> drawback == Drawback.NONE)
+                        .flatMap(leader -> comparison.orElseThrow().pair(at, leader.variant())),
                 against(at, named(terms.baseline())),
-                gapShare(at),
-                lost(at),
+                worst.isEmpty() || best.isEmpty()
+                        ? Optional.empty()
+                        : ranking.shareOfGap(at, worst.getAsInt(), best.getAsInt()),
+                place.lost(),
                 drawback);
     }
 
     private Optional<Pair> against(int at, OptionalInt other) {
         return other.isEmpty() ? Optional.empty() : comparison.orElseThrow().pair(at, other.getAsInt());
-    }
-
-    private Optional<Estimate> gapShare(int at) {
-        OptionalInt worst = named(terms.worst());
-        OptionalInt best = named(terms.best());
-        if (worst.isEmpty() || best.isEmpty()) {
-            return Optional.empty();
-        }
-        Comparison all = comparison.orElseThrow();
-        List<VariantRecord> three = Stream.of(at, worst.getAsInt(), best.getAsInt())
-                .map(records::get)
-                .toList();
-        boolean fair = all.pair(worst.getAsInt(), best.getAsInt())
-                        .filter(pair -> (pair.difference().mean().value() > 0)
-                                == (all.measure().better() == Better.LOWER))
-                        .isPresent()
-                && three.stream()
-                        .noneMatch(variant -> losses().isMore(variant, losses().least(three))
-                                || Overload.affects(all.measure(), variant));
-        return fair ? all.shareOfGap(at, worst.getAsInt(), best.getAsInt()) : Optional.empty();
     }
 
     private boolean isReference(int at) {
@@ -307,14 +217,7 @@ public record Contest(
 
     /** Pairs of ranked variants that the trials do not distinguish, the best first. */
     List<Pair> ties() {
-        List<Drawback> drawbacks = comparison.isEmpty() ? List.of() : drawbacks();
-        return comparison.stream()
-                .flatMap(each -> each.pairs().stream())
-                .filter(pair ->
-                        drawbacks.get(pair.left()) == Drawback.NONE && drawbacks.get(pair.right()) == Drawback.NONE)
-                .filter(pair -> pair.finding() == Finding.CANNOT_TELL)
-                .filter(pair -> !isReference(pair.left()) && !isReference(pair.right()))
-                .toList();
+        return comparison.isEmpty() ? List.of() : ranking().ties();
     }
 
     /** Names of variants without the measure in some trial. */

@@ -32,7 +32,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
         List<String> sentences = new ArrayList<>(List.of(leads()));
         losses().ifPresent(sentences::add);
         List<Contest> overloaded = contests.stream()
-                .filter(contest -> contest.drawbacks().contains(Drawback.NO_STEADY_STATE))
+                .filter(contest -> contest.has(Drawback.NO_STEADY_STATE))
                 .toList();
         if (!overloaded.isEmpty()) {
             sentences.add(where(overloaded) + ", variants without a steady state are ranked last");
@@ -90,8 +90,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
                 .max(Comparator.comparingDouble(
                         contest -> loser(contest).map(Row::lost).orElse(0.0)))
                 .orElseThrow();
-        boolean rankedLast =
-                contests.stream().anyMatch(contest -> contest.drawbacks().contains(Drawback.LOSES_MORE));
+        boolean rankedLast = contests.stream().anyMatch(contest -> contest.has(Drawback.LOSES_MORE));
         return loser(worst)
                 .filter(row -> row.lost() > LeftOut.notable(measure()) || row.drawback() == Drawback.LOSES_MORE)
                 .map(row -> (rankedLast ? "variants that lose more requests are ranked last: " : "")

@@ -82,9 +82,7 @@ public final class Variants {
 
     /** A value is not earned by losing more requests, nor if it would have grown in a longer run. */
     private static boolean isEarned(RunRecord run, VariantRecord variant, Measure measure) {
-        Losses losses = new Losses(measure);
-        return !losses.isMore(variant, losses.least(run.variants()))
-                && !Overload.affects(measure, variant)
+        return Drawback.of(measure, List.of(variant), run.variants()).getFirst() == Drawback.NONE
                 && !summary(variant, measure.name()).orElseThrow().hasLowerBounds();
     }
 
