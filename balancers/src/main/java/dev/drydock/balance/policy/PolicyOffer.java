@@ -21,6 +21,7 @@ public abstract class PolicyOffer<O extends Record> extends Described<O> impleme
     private final BiFunction<O, Setup, Policy> create;
     private Function<O, Weights> weights = options -> Weights.CURRENT;
     private Function<O, List<Hears>> hears = options -> List.of();
+    private boolean fixedShares;
 
     /**
      * Creates a provider.
@@ -37,6 +38,11 @@ public abstract class PolicyOffer<O extends Record> extends Described<O> impleme
         weights = options -> use;
     }
 
+    /** Declares that the policy {@linkplain #hasFixedShares has fixed shares}. */
+    final void fixedShares() {
+        fixedShares = true;
+    }
+
     /** Declares what information the policy needs, whatever its options. */
     protected final void hears(Hears what) {
         hears = options -> List.of(what);
@@ -51,6 +57,11 @@ public abstract class PolicyOffer<O extends Record> extends Described<O> impleme
     @Override
     public final Weights weights(O options) {
         return weights.apply(options);
+    }
+
+    @Override
+    public boolean hasFixedShares() {
+        return fixedShares;
     }
 
     @Override

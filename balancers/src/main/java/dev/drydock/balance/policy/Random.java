@@ -42,6 +42,7 @@ public final class Random implements Policy {
                     new NoOptions(),
                     (options, setup) -> new Random());
             weights(Policy.Weights.IGNORED);
+            fixedShares();
         }
     }
 }

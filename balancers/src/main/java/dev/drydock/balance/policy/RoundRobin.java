@@ -104,6 +104,7 @@ public final class RoundRobin implements Policy {
                     new NoOptions(),
                     (options, setup) -> new RoundRobin(setup.random().nextDouble()));
             weights(Policy.Weights.IGNORED);
+            fixedShares();
         }
     }
 }

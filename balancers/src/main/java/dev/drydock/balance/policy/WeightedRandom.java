@@ -39,6 +39,7 @@ public final class WeightedRandom implements Policy {
                             + "Distribution, 1991, section II",
                     new NoOptions(),
                     (options, setup) -> new WeightedRandom());
+            fixedShares();
         }
     }
 }

@@ -115,6 +115,7 @@ public final class WeightedRoundRobin implements Policy {
                             + "balancing\"",
                     new NoOptions(),
                     (options, setup) -> new WeightedRoundRobin(setup.random().nextDouble()));
+            fixedShares();
         }
     }
 }

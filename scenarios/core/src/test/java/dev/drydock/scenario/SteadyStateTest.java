@@ -55,12 +55,16 @@ class SteadyStateTest {
     }
 
     @Test
-    void besideAGroupTheMeasureIsThatOfTheService() {
+    void besideServicesAGroupHasAMeasureOfItsOwn() {
         String service =
                 "services: { api: { traffic: { arrivals: { %s } }, work: 1ms, balancer: { policy: random } } }";
 
         assertThat(group("perRequest: 10ms", "poisson: 110/s", "", service.formatted("poisson: 10/s")))
-                .containsEntry("overloaded", 0.0);
+                .containsEntry("overloaded", 0.0)
+                .containsEntry("overloaded.operations", 1.0);
+        assertThat(group("perRequest: 10ms", "poisson: 50/s", "", service.formatted("poisson: 1020/s")))
+                .containsEntry("overloaded", 1.0)
+                .containsEntry("overloaded.operations", 0.0);
         assertThat(group("perRequest: 10ms", "poisson: 110/s", "", service.formatted("poisson: 0.0001/s")))
                 .doesNotContainKey("overloaded");
     }

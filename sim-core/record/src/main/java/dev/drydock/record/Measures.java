@@ -53,6 +53,7 @@ public final class Measures {
     public static final String UNFINISHED = "unfinished";
     public static final String LOST = "lost";
     public static final String OVERLOADED = "overloaded";
+    public static final String OVERLOADED_OPERATIONS = "overloaded.operations";
     public static final String UTILISATION = "utilisation";
     public static final String DOWN = "down";
     public static final String IMBALANCE = "imbalance";

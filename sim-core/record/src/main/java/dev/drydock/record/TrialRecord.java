@@ -23,6 +23,7 @@ import java.util.TreeMap;
  *     containers
  * @param conflict why the history is not linearizable; null if it is, and in all but the first such trials of a variant
  * @param tracks further quantities over time
+ * @param bottlenecks the services and queues that could not keep up; empty if all had a steady state
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -42,8 +43,10 @@ public record TrialRecord(
         SortedMap<String, Double> censored,
         List<MachineReplicas> machines,
         Conflict conflict,
-        List<Track> tracks) {
+        List<Track> tracks,
+        List<Bottleneck> bottlenecks) {
     public TrialRecord {
+        bottlenecks = bottlenecks == null ? List.of() : List.copyOf(bottlenecks);
         tracks = tracks == null ? List.of() : List.copyOf(tracks);
         verdicts = List.copyOf(verdicts);
         timeline = List.copyOf(timeline);
@@ -55,6 +58,44 @@ public record TrialRecord(
                 ? Collections.emptySortedMap()
                 : Collections.unmodifiableSortedMap(new TreeMap<>(censored));
         machines = machines == null ? List.of() : List.copyOf(machines);
+    }
+
+    /** Creates a trial without bottlenecks. */
+    public TrialRecord(
+            int number,
+            long seed,
+            String traceHash,
+            long events,
+            long simulatedNanos,
+            SortedMap<String, Double> measures,
+            List<Verdict> verdicts,
+            List<TimelineEvent> timeline,
+            List<FaultBand> faults,
+            List<SeriesPoint> series,
+            List<ServerLoad> loads,
+            List<ReplicaPoint> replicas,
+            SortedMap<String, Double> censored,
+            List<MachineReplicas> machines,
+            Conflict conflict,
+            List<Track> tracks) {
+        this(
+                number,
+                seed,
+                traceHash,
+                events,
+                simulatedNanos,
+                measures,
+                verdicts,
+                timeline,
+                faults,
+                series,
+                loads,
+                replicas,
+                censored,
+                machines,
+                conflict,
+                tracks,
+                null);
     }
 
     /** Creates a trial without tracks. */

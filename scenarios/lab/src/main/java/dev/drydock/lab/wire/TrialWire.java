@@ -1,6 +1,7 @@
 package dev.drydock.lab.wire;
 
 import dev.drydock.record.Action;
+import dev.drydock.record.Bottleneck;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.Evidence;
@@ -86,6 +87,12 @@ public final class TrialWire {
         out.list(trial.machines(), each -> write(out, each));
         out.nullable(trial.conflict(), each -> write(out, each));
         out.list(trial.tracks(), each -> write(out, each));
+        out.list(trial.bottlenecks(), each -> write(out, each));
+    }
+
+    private static void write(Output out, Bottleneck bottleneck) {
+        out.text(bottleneck.tier()).text(bottleneck.load()).real(bottleneck.excess());
+        out.list(bottleneck.affected(), out::text);
     }
 
     private static void write(Output out, Verdict verdict) {
@@ -173,7 +180,8 @@ public final class TrialWire {
                 in.map(in::real),
                 in.list(() -> new MachineReplicas(in.text(), in.text(), in.integer(), in.integer())),
                 in.nullable(() -> conflict(in)),
-                in.list(() -> track(in)));
+                in.list(() -> track(in)),
+                in.list(() -> new Bottleneck(in.text(), in.text(), in.real(), in.list(in::text))));
     }
 
     private static Verdict verdict(Input in) {

@@ -2,6 +2,8 @@ package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.cluster.GroupSpec;
+import dev.drydock.sim.orchestration.Change;
+import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.service.spec.ContainerServers;
 import dev.drydock.sim.service.spec.ServerSpec;
@@ -100,7 +102,48 @@ public final class ContainerBindings {
         List<String> zones =
                 machines.stream().map(new ZoneNames(machines)::of).distinct().toList();
         int replicas = replicas(workload, machines);
-        return new ContainerServers(given.workload(), perReplica * replicas, zones, replicas);
+        return new ContainerServers(
+                given.workload(),
+                perReplica * replicas,
+                zones,
+                replicas,
+                Optional.of(ceiling(deployment.get(), workload)));
+    }
+
+    private static ContainerServers.Ceiling ceiling(DeploymentSpec deployment, WorkloadSpec workload) {
+        List<MachineSpec> machines = deployment.machines().machines();
+        int replicas = deployment
+                .definitions(workload.name())
+                .mapToInt(each -> Math.max(
+                        replicas(each, machines),
+                        each.kube()
+                                .flatMap(KubeTerms::autoscaler)
+                                .map(KubeTerms.Autoscaler::max)
+                                .orElse(0)))
+                .max()
+                .orElseThrow();
+        for (PlannedChange planned : deployment.changes()) {
+            if (planned.change() instanceof Change.Scale scale
+                    && scale.workload().equals(workload.name())) {
+                replicas = Math.max(replicas, scale.replicas());
+            }
+        }
+        double limit = deployment.revisions(workload).stream()
+                .mapToDouble(containers -> cpus(containers.getFirst().limits().cpuMillis()))
+                .max()
+                .orElseThrow();
+        double all = machines.stream()
+                .mapToDouble(machine -> cpus(machine.capacity().cpuMillis()))
+                .sum();
+        return new ContainerServers.Ceiling(
+                replicas,
+                replicas == 0 ? 0 : Math.min(all, replicas * limit),
+                machines.stream().mapToDouble(MachineSpec::speed).max().orElseThrow());
+    }
+
+    /** An amount of 0 is no limit. */
+    private static double cpus(long millis) {
+        return millis == 0 ? Double.POSITIVE_INFINITY : millis / MILLIS;
     }
 
     /** Returns the work that a replica can do per unit of time on this machine. */

@@ -51,6 +51,14 @@ public interface PolicyProvider<O extends Record> {
         return false;
     }
 
+    /**
+     * Returns true if each server gets a fixed share of the requests, whatever its load: an equal one, or one in proportion to its
+     * weight if the policy uses weights. A server that is too slow for its share is then known before the run.
+     */
+    default boolean hasFixedShares() {
+        return false;
+    }
+
     /** Returns how the policy uses the weights of servers with these options. */
     default Weights weights(O options) {
         return Weights.CURRENT;

@@ -263,7 +263,8 @@ public final class TrialRun {
                 censored,
                 machines,
                 recording.check().flatMap(RunningCheck::conflict).orElse(null),
-                recording.tracks());
+                recording.tracks(),
+                recording.bottlenecks());
         return new TrialOutcome(
                 record,
                 new History(operations, places, recording.omitted()),

@@ -1,5 +1,6 @@
 package dev.drydock.sim.random;
 
+import java.util.Arrays;
 import org.apache.commons.math3.util.FastMath;
 
 /**
@@ -32,6 +33,15 @@ public final class Zipf {
     /** Returns the number of ranks. */
     public int count() {
         return count;
+    }
+
+    /** Returns the probability of each rank. */
+    public double[] shares() {
+        double[] shares = new double[count];
+        Arrays.setAll(shares, rank -> density(rank + 1));
+        double sum = Arrays.stream(shares).sum();
+        Arrays.setAll(shares, rank -> shares[rank] / sum);
+        return shares;
     }
 
     /** Draws a rank; 0 is the most likely. */

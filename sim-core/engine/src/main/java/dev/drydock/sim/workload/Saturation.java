@@ -1,6 +1,7 @@
 package dev.drydock.sim.workload;
 
 import dev.drydock.sim.random.Distribution;
+import java.util.Optional;
 
 /**
  * Decides from rates alone that a queue without a limit has no steady state. Near the capacity it grows too slowly and too
@@ -13,16 +14,47 @@ public final class Saturation {
     private Saturation() {}
 
     /**
-     * Returns true if the load is above the capacity at all times, or equal to it with random arrivals or work. Returns
+     * Returns true if the load is above the capacity in the long run, or equal to it with random arrivals or work. Returns
      * false if the rate changes over time or is unknown, or if the work has no finite mean.
      *
      * @param load the work that arrives as a share of the capacity
      */
     public static boolean isCertain(ArrivalSpec arrivals, Distribution work, double load) {
-        boolean poisson = arrivals instanceof ArrivalSpec.Poisson || arrivals instanceof ArrivalSpec.Batch;
-        boolean random = poisson || work.variance() > 0;
-        return (poisson || arrivals instanceof ArrivalSpec.Constant)
+        return isStationary(arrivals)
                 && Double.isFinite(load)
-                && load > (random ? 1 - ROUNDING : 1 + ROUNDING);
+                && isCertain(load, isRandom(arrivals) || work.variance() > 0);
+    }
+
+    /** Returns true if this share of the capacity is too much. All of it is too much if anything varies at random. */
+    public static boolean isCertain(double load, boolean random) {
+        return load > (random ? 1 - ROUNDING : 1 + ROUNDING);
+    }
+
+    /** Returns true if the times of these arrivals vary by chance. */
+    public static boolean isRandom(ArrivalSpec arrivals) {
+        return !(arrivals instanceof ArrivalSpec.Constant || arrivals instanceof ArrivalSpec.Trace);
+    }
+
+    /**
+     * Returns the rate per second at which arrivals would go on for ever; empty if it is not known, or if a load that ends at
+     * this time does not get there.
+     */
+    public static Optional<Double> lastingRate(ArrivalSpec arrivals, long end) {
+        if (arrivals instanceof ArrivalSpec.Profile profile) {
+            ArrivalSpec.Point last = profile.points().getLast();
+            return last.atNanos() <= end ? Optional.of(last.perSecond()) : Optional.empty();
+        } else if (arrivals instanceof ArrivalSpec.Trace trace) {
+            return trace.atNanos().isEmpty() ? Optional.of(0.0) : Optional.empty();
+        } else if (arrivals instanceof ArrivalSpec.Sine sine && sine.periodNanos() <= end) {
+            return sine.meanPerSecond();
+        }
+        return isStationary(arrivals) ? arrivals.meanPerSecond() : Optional.empty();
+    }
+
+    private static boolean isStationary(ArrivalSpec arrivals) {
+        return arrivals instanceof ArrivalSpec.Poisson
+                || arrivals instanceof ArrivalSpec.Batch
+                || arrivals instanceof ArrivalSpec.Mmpp
+                || arrivals instanceof ArrivalSpec.Constant;
     }
 }

@@ -3,6 +3,7 @@ package dev.drydock.record.course;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Decides whether a service or a group has no steady state: the number of its requests in flight grows in each quarter of
@@ -21,6 +22,9 @@ final class Backlog {
     private final long part;
     private final IntervalMeans inFlight;
     private final long[] arrivals = new long[PARTS];
+
+    /** The number of requests at servers at the end of each part so far. */
+    private final List<Double> atServers = new ArrayList<>();
 
     Backlog(long end) {
         this.part = Math.max(1, end / 2 / PARTS);
@@ -46,10 +50,32 @@ final class Backlog {
         }
     }
 
+    /** Takes the number of requests at servers for each part that has ended since the last call. */
+    void sample(LongSupplier servers) {
+        while (atServers.size() < inFlight.means().size()) {
+            atServers.add((double) servers.getAsLong());
+        }
+    }
+
+    /** Returns the number of requests that arrived in the last quarter of the load. */
+    long lateArrivals() {
+        return arrivals[PARTS - 2] + arrivals[PARTS - 1];
+    }
+
     /** @param overdue number of requests that will never be answered; they are in flight, but in no queue that moves */
     boolean grows(long overdue) {
         List<Double> means = inFlight.means();
         return means.size() >= PARTS && grows(means) && 2 * overdue < means.getLast();
+    }
+
+    /** Returns true if the requests at servers pile up, whether or not their callers still wait for them. */
+    boolean growsAtServers() {
+        return atServers.size() >= PARTS && grows(atServers);
+    }
+
+    /** Returns true if a backlog has grown by more than chance explains, while this number of requests arrived. */
+    static boolean isGrowth(double more, double arrivals) {
+        return more > Math.max(LEAST_GROWTH, Math.sqrt(arrivals));
     }
 
     /**
@@ -78,7 +104,6 @@ final class Backlog {
         double first = means.getFirst();
         double last = means.getLast();
         // By Little's law, the time in the system is the number in flight divided by the rate of arrivals.
-        return last - first > Math.max(LEAST_GROWTH, Math.sqrt((double) all))
-                && last * arrivals[0] > SLOWER * first * arrivals[PARTS - 1];
+        return isGrowth(last - first, (double) all) && last * arrivals[0] > SLOWER * first * arrivals[PARTS - 1];
     }
 }

@@ -84,6 +84,11 @@ public final class CallStats {
         measures.put(prefix + Measures.BREAKER_OPENINGS, (double) openings);
     }
 
+    /** Returns true if there were retries or hedges. */
+    public boolean hasExtraAttempts() {
+        return extra > 0;
+    }
+
     /** Declares what this measures. */
     public static List<Measure> measures() {
         return Measure.group(

@@ -58,7 +58,13 @@ public final class OperationMeasures {
                 lostMeasure("write", "writes"),
                 lostMeasure("cas", "compare-and-sets"),
                 Measure.count(Measures.RETRIES, "Retries", "Number of attempts after the first one of an operation.")
-                        .phrased("number of retries"));
+                        .phrased("number of retries"),
+                Measure.indicator(
+                                Measures.OVERLOADED_OPERATIONS,
+                                "Trials with a growing backlog of operations",
+                                "What overloaded says of a group with open-loop clients, in a scenario that also has services or queues.")
+                        .phrased("share of trials with a growing backlog of operations")
+                        .with(traits -> traits.ifOne("the backlog of the group kept growing")));
     }
 
     private static Measure lostMeasure(String kind, String what) {

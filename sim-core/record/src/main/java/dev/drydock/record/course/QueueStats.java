@@ -24,6 +24,11 @@ public final class QueueStats {
     private final Gauge busy;
     private final Ages ages;
     private final Map<Event, Tallies> events = new EnumMap<>(Event.class);
+    /** The time from which a peak of the backlog counts. */
+    private long followedFrom;
+    /** When the consumers were last up to date. */
+    private long behindSince;
+
     private long peak;
     private long peakAt;
     /** Negative until the backlog has gone after its peak. */
@@ -31,6 +36,7 @@ public final class QueueStats {
 
     private long longestPause;
     private boolean limited;
+    private boolean repeatedLate;
     private boolean over;
     /** The measures whose value is a time that had not ended with the trial. */
     private final Set<String> unended = new TreeSet<>();
@@ -57,12 +63,18 @@ public final class QueueStats {
     public QueueStats(Window window, int partitions) {
         this.window = window;
         this.partitions = partitions;
+        this.followedFrom = window.warmupNanos();
         this.length = new Gauge(window);
         this.held = new Gauge(window);
         this.paused = new Gauge(window);
         this.busy = new Gauge(window);
         this.ages = new Ages(window);
         Stream.of(Event.values()).forEach(event -> events.put(event, new Tallies(window)));
+    }
+
+    /** Notes that the trial begins with a backlog, whose time to catch up includes the warm-up. */
+    public void beginsBehind() {
+        followedFrom = 0;
     }
 
     /** Changes the number of messages that wait for a delivery. */
@@ -80,7 +92,10 @@ public final class QueueStats {
     /** The backlog includes what RabbitMQ has sent ahead. With many consumers or with latency, it is never quite 0. */
     private void followBacklog(long now) {
         long backlog = partitions > 0 ? length.value() : held.value() - busy.value();
-        if (now >= window.warmupNanos() && now < window.endNanos()) {
+        if (now < window.endNanos() && backlog <= 1) {
+            behindSince = now;
+        }
+        if (now >= followedFrom && now < window.endNanos()) {
             if (backlog > peak) {
                 peak = backlog;
                 peakAt = now;
@@ -121,6 +136,12 @@ public final class QueueStats {
     /** Counts an event. */
     public void count(Event event, long now) {
         events.get(event).add(now);
+        repeatedLate |= (event == Event.REDELIVERY || event == Event.REBALANCE) && now >= window.endNanos() / 2;
+    }
+
+    /** Returns true if there were redeliveries or rebalances in the second half of the load, or after it. */
+    public boolean redeliversLately() {
+        return repeatedLate;
     }
 
     /** Notes that a limit on the length of the queue or on the age of its messages has cost a message. */
@@ -193,10 +214,15 @@ public final class QueueStats {
                 .toList();
     }
 
-    /** Adds the times that had not ended; the arguments are as in {@link #measure}. */
-    public void censored(String prefix, boolean disturbed, Map<String, Double> times) {
+    /**
+     * Adds the times that had not ended; the other arguments are as in {@link #measure}.
+     *
+     * @param overloaded true if the backlog has no peak, so that the time counts from when the consumers fell behind
+     */
+    public void censored(String prefix, boolean disturbed, boolean overloaded, Map<String, Double> times) {
         if (disturbed && catchUp < 0) {
-            times.put(prefix + QueueMeasures.CATCH_UP, (double) (window.endNanos() - peakAt));
+            long from = overloaded ? Math.min(peakAt, behindSince) : peakAt;
+            times.put(prefix + QueueMeasures.CATCH_UP, (double) (window.endNanos() - from));
         }
         unended.forEach(name ->
                 times.put(prefix + name, (double) (name.equals(QueueMeasures.AGE) ? ages.max() : longestPause)));

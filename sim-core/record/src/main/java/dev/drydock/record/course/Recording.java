@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.Bottleneck;
 import dev.drydock.record.RunningCheck;
 import dev.drydock.record.Track;
 import dev.drydock.record.Verdict;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 /** Collects from the parts of a finished trial their tracks, and what became of their requests. */
 public final class Recording {
     private final List<Track> tracks = new ArrayList<>();
+    private final List<Bottleneck> bottlenecks = new ArrayList<>();
     private final List<Accounting> accounts = new ArrayList<>();
     private final Map<String, Double> withUnanswered = new TreeMap<>();
     private RunningCheck check;
@@ -25,6 +27,16 @@ public final class Recording {
     /** Adds the requests that a part was offered. */
     public void add(Accounting requests) {
         accounts.add(requests);
+    }
+
+    /** Adds a service or queue that could not keep up. */
+    public void add(Bottleneck bottleneck) {
+        bottlenecks.add(bottleneck);
+    }
+
+    /** Returns the services and queues that could not keep up. */
+    public List<Bottleneck> bottlenecks() {
+        return bottlenecks;
     }
 
     /** Returns the tracks in the order in which they were added. */

@@ -1,6 +1,7 @@
 package dev.drydock.record.course;
 
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
@@ -9,6 +10,7 @@ import dev.drydock.record.Track;
 import dev.drydock.record.Traits;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
@@ -31,6 +33,8 @@ public final class ServiceStats {
     private final Backlog backlog;
     private final Unanswered unanswered = new Unanswered();
     private final long lastPart;
+    private LongSupplier atServers = () -> 0;
+    private long failedLate;
     private long offeredLast;
     private long okLast;
     private long measured;
@@ -77,6 +81,7 @@ public final class ServiceStats {
             answers.succeeded(now, arrived, waited);
         } else {
             answers.failed(now, arrived);
+            failedLate += arrived >= end - end / 4 && arrived < end ? 1 : 0;
         }
     }
 
@@ -101,6 +106,7 @@ public final class ServiceStats {
         tally();
         inFlight.advance(now, begun - over, changed, area);
         backlog.inFlight().advance(now, begun - over, changed, area);
+        backlog.sample(atServers);
         boundary = Math.min(inFlight.next(), backlog.inFlight().next());
         if (now < warmup) {
             boundary = Math.min(boundary, warmup);
@@ -191,10 +197,7 @@ public final class ServiceStats {
             measures.put(prefix + Measures.ERRORS, failed / (double) measured);
             measures.put(prefix + Measures.UNFINISHED, (measured - failed - ok) / (double) measured);
             measures.put(prefix + Measures.LOST, (measured - ok) / (double) measured);
-            measures.put(prefix + Measures.OVERLOADED, backlog.grows(unanswered.overdue(sojourn)) ? 1.0 : 0.0);
-        } else {
-            // The name is the service's even then, not that of a group beside it.
-            measures.remove(prefix + Measures.OVERLOADED);
+            measures.put(prefix + Measures.OVERLOADED, backlogGrows(true) ? 1.0 : 0.0);
         }
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
@@ -203,6 +206,59 @@ public final class ServiceStats {
             LatencyFigures.measure(
                     prefix + Measures.WAIT, Measures.SERVICE_FIGURES, waiting(), answers.waitSum() / ok, measures);
         }
+    }
+
+    /** Sets where to read the number of requests at the servers, including those that their callers have given up. */
+    public void watchServers(LongSupplier requests) {
+        atServers = requests;
+    }
+
+    /** Returns the share of the measured requests that failed. */
+    public double failures() {
+        tally();
+        return answers.failures() / (double) Math.max(1, measured);
+    }
+
+    /** Returns the share that failed of the requests of the last quarter of the load. */
+    public double lateFailures() {
+        tally();
+        return failedLate / (double) Math.max(1, backlog.lateArrivals());
+    }
+
+    /**
+     * Returns true if requests piled up in the second half of the load: in flight, or at servers whose callers gave most of them up.
+     *
+     * @param moving true to return false if most will never be answered, because they are lost rather than queued
+     */
+    public boolean backlogGrows(boolean moving) {
+        tally();
+        return backlog.grows(moving ? unanswered.overdue(sojourn()) : 0) || isBuried();
+    }
+
+    private boolean isBuried() {
+        return lateFailures() > 0.5 && backlog.growsAtServers();
+    }
+
+    /** Returns true if nothing but these faults and spikes made the backlog grow: it grew neither before them nor after them. */
+    public boolean isExplainedBy(List<FaultBand> passing) {
+        long from = end;
+        long until = 0;
+        for (FaultBand band : passing) {
+            if (band.untilNanos() > end / 2) {
+                from = Math.min(from, band.fromNanos());
+                until = Math.max(until, band.untilNanos());
+            }
+        }
+        boolean outlasts = rises(until, end) || (until <= end - end / 4 && isBuried());
+        return until > 0 && !outlasts && !rises(from / 2, from);
+    }
+
+    private boolean rises(long from, long until) {
+        List<Double> means = inFlight.means();
+        int first = (int) ((from + interval - 1) / interval);
+        int last = Math.min((int) (until / interval), means.size()) - 1;
+        return first < last
+                && Backlog.isGrowth(means.get(last) - means.get(first), (double) begun * (until - from) / end);
     }
 
     /** Adds whether the service has recovered, which only services with callers or admission report. */
@@ -275,8 +331,8 @@ public final class ServiceStats {
                 Measure.indicator(
                                 Measures.OVERLOADED,
                                 "Trials with a growing backlog",
-                                "1 if the number of requests in flight kept growing in the second half of the load, or"
-                                        + " must grow because the load is at least the capacity; otherwise 0. Without"
+                                "1 if there is no steady state: the load is at least the capacity, here or at a service that this one"
+                                        + " waits for, or the backlog kept growing in the second half of the load; otherwise 0. Without"
                                         + " services, it is about the operations of a group with open-loop clients.")
                         .phrased("share of trials with a growing backlog")
                         .ranked(74)

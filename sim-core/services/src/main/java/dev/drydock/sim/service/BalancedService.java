@@ -1,7 +1,7 @@
 package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
-import dev.drydock.record.Measures;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.course.CallStats;
 import dev.drydock.record.course.ListStats;
@@ -13,6 +13,7 @@ import dev.drydock.sim.registry.Discovery;
 import dev.drydock.sim.service.balancer.Balancers;
 import dev.drydock.sim.service.call.FanOut;
 import dev.drydock.sim.service.information.ServerReports;
+import dev.drydock.sim.service.load.LoadModel;
 import dev.drydock.sim.service.measure.BalancedRequests;
 import dev.drydock.sim.service.measure.BalancerMeter;
 import dev.drydock.sim.service.measure.InProgress;
@@ -22,11 +23,8 @@ import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
-import dev.drydock.sim.service.spec.SpeedChanges;
-import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.service.traffic.RequestTarget;
 import dev.drydock.sim.trace.Tracing;
-import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +32,9 @@ import java.util.function.DoubleSupplier;
 
 /** A service whose balancers send each request to a server. */
 final class BalancedService extends Service implements ServerPool.Users {
+    /** A smaller share of late failures may be a burst, rather than a limit that has begun to act. */
+    private static final double CLEAR_SHARE = 0.05;
+
     private final ServerReports reports;
     private final Balancers balancers;
     /** Null if a request asks one server. */
@@ -69,6 +70,12 @@ final class BalancedService extends Service implements ServerPool.Users {
         DoubleSupplier known = pool == null ? null : pool::staleNanos;
         DoubleSupplier stale = metered == null ? known : metered::staleNanos;
         this.balancerMeter = new BalancerMeter(simulation, spec, stats, balancers, metered, stale);
+        if (spec.caller().isPresent()) {
+            stats.watchServers(() -> servers.all().stream()
+                    .filter(SimServer::speaks)
+                    .mapToLong(SimServer::present)
+                    .sum());
+        }
     }
 
     @Override
@@ -156,10 +163,6 @@ final class BalancedService extends Service implements ServerPool.Users {
     @Override
     void measure(String prefix, Map<String, Double> measures) {
         super.measure(prefix, measures);
-        // A policy may shed load too, which only its errors show.
-        if (measures.getOrDefault(prefix + Measures.ERRORS, 1.0) == 0 && isSaturated()) {
-            measures.put(prefix + Measures.OVERLOADED, 1.0);
-        }
         if (balancers.callStats() != null) {
             balancers.callStats().measure(prefix, measures);
             stats.measureRecovery(prefix, measures);
@@ -181,7 +184,7 @@ final class BalancedService extends Service implements ServerPool.Users {
     }
 
     @Override
-    void censored(String prefix, Map<String, Double> times) {
+    void censored(String prefix, boolean overloaded, Map<String, Double> times) {
         if (lists != null) {
             lists.censored(prefix, times);
         }
@@ -196,31 +199,37 @@ final class BalancedService extends Service implements ServerPool.Users {
         return timeline;
     }
 
-    /** Returns true if its traffic alone uses up the capacity of its servers. */
-    private boolean isSaturated() {
-        if (spec.traffic().isEmpty() || !mustDoAllWork() || !hasFixedCapacity()) {
-            return false;
+    @Override
+    boolean backlogGrows(List<FaultBand> passing) {
+        return stats.backlogGrows(true) && !stats.isExplainedBy(passing);
+    }
+
+    /** A limit or a timeout counts once it acts. Until then, a trial shows neither the losses nor the waits that are to come. */
+    @Override
+    boolean sheds(double excess) {
+        if (!LoadModel.isBounded(spec)) {
+            return failsLately(excess);
         }
-        TrafficSpec traffic = spec.traffic().get();
-        double load = traffic.load().or(spec::offeredLoad).orElse(0.0);
-        return Saturation.isCertain(traffic.arrivals(), spec.work(), load);
+        return 2 * stats.failures() >= excess || (failsLately(excess) && stats.lateFailures() >= CLEAR_SHARE);
     }
 
-    /** Returns true if nothing can reject, cancel or stop waiting for the work of a request. */
-    private boolean mustDoAllWork() {
-        return !spec.withdraws()
-                && spec.fanOut().filter(each -> each.needed() < each.count()).isEmpty()
-                && spec.servers().queue().isEmpty()
-                && spec.servers().admission().isEmpty()
-                && spec.balancer().health().isEmpty()
-                && spec.balancer().discovery().isEmpty()
-                && spec.balancer().connections().isEmpty();
+    @Override
+    boolean spreads(double perSecond) {
+        if (spec.balancer().policy().provider().hasFixedShares()
+                && spec.fanOut().isEmpty()) {
+            return true;
+        }
+        double all =
+                (double) servers.all().stream().mapToLong(SimServer::requests).sum();
+        double work = perSecond / 1e9 * spec.legs() * spec.work().mean();
+        // A server's count of requests varies by its square root.
+        return servers.all().stream()
+                .allMatch(server -> work * (server.requests() - Math.sqrt((double) server.requests()))
+                        <= all * server.spec().cores() * speedAtEnd(server));
     }
 
-    private boolean hasFixedCapacity() {
-        return pool == null
-                && spec.servers().faults().isEmpty()
-                && spec.servers().servers().stream()
-                        .allMatch(server -> server.changes().equals(SpeedChanges.NONE));
+    @Override
+    boolean repeatsRequests() {
+        return balancers.callStats() != null && balancers.callStats().hasExtraAttempts();
     }
 }

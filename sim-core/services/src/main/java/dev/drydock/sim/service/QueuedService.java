@@ -2,6 +2,7 @@ package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.QueueWitness;
 import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
@@ -9,6 +10,7 @@ import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.service.load.LoadModel;
 import dev.drydock.sim.service.measure.InProgress;
 import dev.drydock.sim.service.queue.Broker;
 import dev.drydock.sim.service.queue.Consumers;
@@ -68,6 +70,9 @@ final class QueuedService extends Service implements InProgress {
                 ? new ServerPool(simulation, spec.servers().servers().getFirst(), servers, ServerPool.Users.NONE)
                 : null;
         servers.observer(consumers);
+        if (spec.contents().backlog() > 0) {
+            parts.ledger().stats().beginsBehind();
+        }
     }
 
     @Override
@@ -166,9 +171,6 @@ final class QueuedService extends Service implements InProgress {
                         prefix + QueueMeasures.BUSY,
                         Math.min(1, parts.ledger().stats().busyNanos(simulation.now()) / consumerNanos));
             }
-            if (isBounded() || (interrupted && stats.over() == stats.begun())) {
-                measures.computeIfPresent(prefix + Measures.OVERLOADED, (name, growing) -> 0.0);
-            }
         } else {
             Map<String, Double> all = new TreeMap<>();
             stats.measure(prefix, all);
@@ -212,6 +214,34 @@ final class QueuedService extends Service implements InProgress {
                 .sum();
     }
 
+    /** Messages that are never handled stay in the queue, so they count. Dead letters are meant to stay. */
+    @Override
+    boolean backlogGrows(List<FaultBand> passing) {
+        if (!consumed) {
+            return spec.traffic().isPresent() && stats.backlogGrows(true);
+        }
+        return stats.backlogGrows(false)
+                && !stats.isExplainedBy(passing)
+                && !isBounded()
+                && !(interrupted && stats.over() == stats.begun());
+    }
+
+    @Override
+    boolean sheds(double excess) {
+        return isBounded() || (excess == 0 && LoadModel.isBounded(spec)) || failsLately(excess);
+    }
+
+    /** The model knows how brokers share out messages. */
+    @Override
+    boolean spreads(double perSecond) {
+        return true;
+    }
+
+    @Override
+    boolean repeatsRequests() {
+        return parts.ledger().stats().redeliversLately();
+    }
+
     /** Returns true if a limit on its length or on the age of its messages has acted, so that it does not grow for ever. */
     private boolean isBounded() {
         return settings.limitsDeliveries() && parts.ledger().stats().isLimited();
@@ -237,9 +267,9 @@ final class QueuedService extends Service implements InProgress {
     }
 
     @Override
-    void censored(String prefix, Map<String, Double> times) {
+    void censored(String prefix, boolean overloaded, Map<String, Double> times) {
         if (hasMeasures()) {
-            parts.ledger().stats().censored(prefix, isDisturbed(), times);
+            parts.ledger().stats().censored(prefix, isDisturbed(), overloaded, times);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.course.Recording;
@@ -12,6 +13,7 @@ import dev.drydock.sim.service.call.Calls.Callee;
 import dev.drydock.sim.service.measure.InProgress;
 import dev.drydock.sim.service.measure.ServerMeter;
 import dev.drydock.sim.service.measure.ServiceLaws;
+import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestTarget;
@@ -30,6 +32,8 @@ abstract class Service {
 
     /** Null if it calls no other service. */
     private Calls downstream;
+    /** Empty unless the servers have faults. */
+    private List<Double> speedsAtEnd = List.of();
 
     /**
      * Creates the servers of a service.
@@ -79,8 +83,34 @@ abstract class Service {
         return serverMeter.loads();
     }
 
-    /** Adds the times that had not ended with the load. */
-    void censored(String prefix, Map<String, Double> times) {}
+    /**
+     * Adds the times that had not ended with the load.
+     *
+     * @param overloaded whether it has no steady state
+     */
+    void censored(String prefix, boolean overloaded, Map<String, Double> times) {}
+
+    /** Returns true if its backlog kept growing, and not only because of these faults and spikes. */
+    abstract boolean backlogGrows(List<FaultBand> passing);
+
+    /** Returns true if its losses make up for a load of which this share is beyond the capacity. */
+    abstract boolean sheds(double excess);
+
+    /** Returns true if it shares out requests so that each server keeps up with this rate, which all together can serve. */
+    abstract boolean spreads(double perSecond);
+
+    /** Returns true if requests reached its servers more than once. */
+    abstract boolean repeatsRequests();
+
+    /** Returns true if its latest failures are at least half of this share; the other half allows for chance. */
+    final boolean failsLately(double share) {
+        return stats.lateFailures() > 0 && 2 * stats.lateFailures() >= share;
+    }
+
+    /** Returns the speed that faults left a server with at the end of the load; 0 if it did not serve. */
+    final double speedAtEnd(SimServer server) {
+        return speedsAtEnd.isEmpty() ? server.spec().speed() : speedsAtEnd.get(server.number());
+    }
 
     /** Finds the other services to which it sends requests. */
     void connect(Function<String, Service> named) {
@@ -107,6 +137,13 @@ abstract class Service {
     void markEnd() {
         stats.markEnd(simulation.now());
         serverMeter.markEnd();
+        if (!spec.servers().faults().isEmpty()) {
+            speedsAtEnd = servers.all().stream()
+                    .map(server -> server.speaks()
+                            ? server.spec().speed() * server.condition().speed()
+                            : 0)
+                    .toList();
+        }
     }
 
     /** Adds all measures, with this prefix before their names. */

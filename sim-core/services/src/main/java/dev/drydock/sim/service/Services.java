@@ -50,7 +50,8 @@ public final class Services implements Part {
     private final List<Service> services = new ArrayList<>();
     private final Map<String, ServiceTraffic> traffic = new LinkedHashMap<>();
     private final List<ServerFaults> faults = new ArrayList<>();
-    private boolean measured;
+    /** Null until the trial is measured. */
+    private SteadyStates steady;
 
     /** Creates services whose balancers know all servers. */
     public Services(Simulation simulation, ServicesSpec spec) {
@@ -189,17 +190,22 @@ public final class Services implements Part {
     /** Adds all measures, after {@link #markEnd}. */
     @Override
     public void measure(Map<String, Double> measures) {
-        if (!measured) {
-            measured = true;
+        if (steady == null) {
             services.forEach(service -> service.close(simulation.now()));
             // If the trial ended earlier, it had no event left that could have answered them.
             services.forEach(service -> service.bookkeeping()
                     .arrivals()
                     .forEach(arrived ->
                             service.stats.unanswered(arrived, Math.max(horizon(), simulation.now()) - arrived)));
+            steady = new SteadyStates(spec, services);
+            // A group has been measured before, under the name that now goes to the first service.
+            Optional.ofNullable(measures.remove(Measures.OVERLOADED))
+                    .ifPresent(ofGroup -> measures.put(Measures.OVERLOADED_OPERATIONS, ofGroup));
         }
         for (int i = 0; i < services.size(); i++) {
-            services.get(i).measure(prefix(i), measures);
+            Service service = services.get(i);
+            service.measure(prefix(i), measures);
+            measures.replace(prefix(i) + Measures.OVERLOADED, steady.isOverloaded(service) ? 1.0 : 0.0);
         }
     }
 
@@ -210,12 +216,13 @@ public final class Services implements Part {
             service.record(recording);
             service.stats.record(service.spec.name(), prefix(i), offered(service), recording);
         }
+        steady.bottlenecks().forEach(recording::add);
     }
 
     @Override
     public void censored(Map<String, Double> measures, Map<String, Double> times) {
         for (int i = 0; i < services.size(); i++) {
-            services.get(i).censored(prefix(i), times);
+            services.get(i).censored(prefix(i), steady.isOverloaded(services.get(i)), times);
         }
     }
 

@@ -9,7 +9,6 @@ final class Rules {
     /** After the end of every run; a few of these can be added without overflow. */
     static final long NEVER = 1L << 60;
 
-    private static final int HTTP2_STREAMS = 100;
     private static final long HTTP_IDLE = 90_000_000_000L;
 
     final ConnectionSpec spec;
@@ -33,7 +32,7 @@ final class Rules {
         this.http1 = spec.protocol() == ConnectionSpec.Protocol.HTTP1;
         this.channel = grpc && mode != ConnectionSpec.Mode.HTTP_PROXY;
         this.size = spec.poolSize();
-        this.streams = http1 ? 1 : spec.streams().orElse(grpc ? Integer.MAX_VALUE : HTTP2_STREAMS);
+        this.streams = spec.streamsEach();
         this.inTurn =
                 spec.reuse().map(reuse -> reuse == ConnectionSpec.Reuse.FIFO).orElse(grpc);
         this.maxIdle = spec.maxIdle().orElse(Integer.MAX_VALUE);

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.spec;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,6 +36,23 @@ public interface BrokerSpec {
 
     /** True if the hash of a message's key chooses its partition. */
     boolean hashesKeys();
+
+    /**
+     * Returns the share of the messages that the busiest of this number of consumers must handle, if all partitions get equally
+     * many; 0 if each consumer takes as many as it can.
+     */
+    double busiestShare(int consumers);
+
+    /**
+     * Returns the share of the messages that the most popular partition gets; 0 if keys choose no partition.
+     *
+     * @param byRank the share of each key
+     * @param names of the first keys
+     */
+    double hottestPartition(double[] byRank, List<String> names);
+
+    /** True if a limit on its length or on the age of its messages can keep a backlog from growing. */
+    boolean limitsBacklog();
 
     /** True if the broker forgets a message as soon as it has sent it, so that none is ever unacknowledged. */
     boolean acknowledgesAtOnce();

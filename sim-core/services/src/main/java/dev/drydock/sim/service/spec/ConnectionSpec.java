@@ -94,6 +94,8 @@ public record ConnectionSpec(
         @About(value = "Least time between two look-ups with resolve: on-close.", byDefault = "30s") @Range(min = 0)
         long resolveIntervalNanos) {
 
+    private static final int HTTP2_STREAMS = 100;
+
     /** What is spoken on a connection. */
     public enum Protocol {
         GRPC,
@@ -190,5 +192,12 @@ public record ConnectionSpec(
     /** Returns the most connections in a pool. */
     public int poolSize() {
         return size.orElse(protocol == Protocol.GRPC ? 1 : Integer.MAX_VALUE);
+    }
+
+    /** Returns the most requests on a connection at a time. */
+    public int streamsEach() {
+        return protocol == Protocol.HTTP1
+                ? 1
+                : streams.orElse(protocol == Protocol.GRPC ? Integer.MAX_VALUE : HTTP2_STREAMS);
     }
 }

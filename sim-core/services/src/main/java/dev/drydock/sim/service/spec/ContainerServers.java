@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.spec;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Servers that are containers: they start and stop during the run, and each is as fast as its container.
@@ -9,8 +10,18 @@ import java.util.List;
  * @param capacity work that all declared replicas do together per unit of time; 0 if unknown
  * @param zones in which containers may run; balancers are assigned to them in this order
  * @param replicas number that is declared at the start; 0 if unknown
+ * @param ceiling empty if unknown
  */
-public record ContainerServers(String workload, double capacity, List<String> zones, int replicas) {
+public record ContainerServers(
+        String workload, double capacity, List<String> zones, int replicas, Optional<Ceiling> ceiling) {
+    /**
+     * The most that the containers can have at any time, whatever autoscalers and updates do.
+     *
+     * @param cpus that all replicas can use together, within their limits and their machines; may be infinite
+     * @param speed of the fastest machine
+     */
+    public record Ceiling(int replicas, double cpus, double speed) {}
+
     /** @throws IllegalArgumentException with a sentence for the user */
     public ContainerServers {
         zones = List.copyOf(zones);
@@ -24,6 +35,6 @@ public record ContainerServers(String workload, double capacity, List<String> zo
 
     /** Containers of a workload of which nothing else is known yet. */
     public static ContainerServers of(String workload) {
-        return new ContainerServers(workload, 0, List.of(), 0);
+        return new ContainerServers(workload, 0, List.of(), 0, Optional.empty());
     }
 }

@@ -226,7 +226,8 @@ public record ServiceSpec(
                 .map(rate -> rate * legs() * work.mean() / 1e9 / servers.capacity());
     }
 
-    private int legs() {
+    /** Returns the number of servers that a request asks. */
+    public int legs() {
         return fanOut.map(FanOutSpec::count).orElse(1);
     }
 }

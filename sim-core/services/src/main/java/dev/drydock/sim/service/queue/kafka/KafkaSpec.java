@@ -6,6 +6,9 @@ import dev.drydock.protocol.Range;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -216,6 +219,30 @@ public record KafkaSpec(
     @Override
     public boolean hashesKeys() {
         return !ignoreKeys;
+    }
+
+    @Override
+    public double busiestShare(int consumers) {
+        List<List<Integer>> nothing = Collections.nCopies(Math.min(consumers, allPartitions()), List.of());
+        int most = Assignors.assign(strategy(), topics, partitions, nothing).stream()
+                .mapToInt(List::size)
+                .max()
+                .orElseThrow();
+        return most / (double) allPartitions();
+    }
+
+    @Override
+    public double hottestPartition(double[] byRank, List<String> names) {
+        double[] shares = new double[partitions];
+        for (int rank = 0; hashesKeys() && rank < byRank.length; rank++) {
+            shares[Partitioner.of(Partitioner.name(rank, names), partitions)] += byRank[rank] / topics;
+        }
+        return Arrays.stream(shares).max().orElseThrow();
+    }
+
+    @Override
+    public boolean limitsBacklog() {
+        return false;
     }
 
     @Override

@@ -87,7 +87,12 @@ public final class Partitioner {
     /** Returns the name of the key with this hash; null if the message has no key, or one of its own. */
     String name(long key) {
         int rank = KeySource.rank(key);
-        return rank < 0 || spec.ignoreKeys() ? null : rank < names.size() ? names.get(rank) : "key-" + (rank + 1);
+        return rank < 0 || spec.ignoreKeys() ? null : name(rank, names);
+    }
+
+    /** Returns the name of the key with this rank, given the names of the first ones. */
+    static String name(int rank, List<String> names) {
+        return rank < names.size() ? names.get(rank) : "key-" + (rank + 1);
     }
 
     /** Returns the partition of the next message, counted through all topics. */

@@ -6,6 +6,7 @@ import dev.drydock.protocol.Range;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -189,6 +190,22 @@ public record RabbitMqSpec(
     @Override
     public boolean hashesKeys() {
         return false;
+    }
+
+    /** Without a prefetch limit, consumers get their turns however far behind they are. */
+    @Override
+    public double busiestShare(int consumers) {
+        return singleActiveConsumer ? 1 : limitsDeliveries() ? 0 : 1.0 / consumers;
+    }
+
+    @Override
+    public double hottestPartition(double[] byRank, List<String> names) {
+        return 0;
+    }
+
+    @Override
+    public boolean limitsBacklog() {
+        return limitsDeliveries() && (maxLength.isPresent() || expires());
     }
 
     @Override

@@ -1,0 +1,129 @@
+package dev.drydock.sim.service;
+
+import dev.drydock.record.Bottleneck;
+import dev.drydock.record.FaultBand;
+import dev.drydock.sim.service.load.Disturbances;
+import dev.drydock.sim.service.load.Excess;
+import dev.drydock.sim.service.load.LoadModel;
+import dev.drydock.sim.service.load.Observed;
+import dev.drydock.sim.service.spec.CallSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.ServicesSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Decides after a trial which services and queues have no steady state, and which are the cause. The {@link LoadModel} decides
+ * where it knows and the trial went as it assumes; elsewhere the backlog does.
+ */
+final class SteadyStates {
+    private final Map<String, Service> services = new LinkedHashMap<>();
+    private final LoadModel model;
+    private final List<Bottleneck> bottlenecks = new ArrayList<>();
+    private final Set<String> overloaded = new TreeSet<>();
+    private final Map<String, Boolean> fits = new TreeMap<>();
+
+    SteadyStates(ServicesSpec spec, List<Service> all) {
+        all.forEach(service -> services.put(service.spec.name(), service));
+        this.model = new LoadModel(spec, new Seen());
+        for (Excess excess : model.excesses()) {
+            if (isUnrelieved(excess)) {
+                add(excess.tier(), excess.arithmetic(), excess.share(), excess.piling());
+            }
+        }
+        List<FaultBand> passing = spec.services().stream()
+                .flatMap(service -> new Disturbances(service, spec.measure().durationNanos()).passing().stream())
+                .toList();
+        List<ServiceSpec> growing = spec.services().stream()
+                .filter(service -> of(service).backlogGrows(passing) && !fits(service))
+                .toList();
+        for (ServiceSpec service : growing) {
+            boolean waits = growing.stream()
+                    .anyMatch(other -> !other.name().equals(service.name())
+                            && model.waitingFor(other).contains(service.name()));
+            if (!waits && !overloaded.contains(service.name())) {
+                add(service, "", 0, service);
+            }
+        }
+    }
+
+    /** Returns true if the requests of a service pile up, at it or at one that it waits for. */
+    boolean isOverloaded(Service service) {
+        return overloaded.contains(service.spec.name());
+    }
+
+    List<Bottleneck> bottlenecks() {
+        return bottlenecks;
+    }
+
+    private Service of(ServiceSpec spec) {
+        return services.get(spec.name());
+    }
+
+    private void add(ServiceSpec tier, String arithmetic, double excess, ServiceSpec piling) {
+        List<String> affected = model.waitingFor(piling);
+        bottlenecks.add(new Bottleneck(tier.name(), arithmetic, excess, affected));
+        overloaded.addAll(affected);
+    }
+
+    /** Returns true unless losses or copies of requests have taken the excess away, as the model cannot know. */
+    private boolean isUnrelieved(Excess excess) {
+        Predicate<ServiceSpec> relieves = service -> of(service).sheds(excess.share());
+        return !relieves.test(excess.tier())
+                && !relieves.test(excess.piling())
+                && !copies(excess.piling(), new TreeSet<>());
+    }
+
+    /** A hedge may answer sooner, and with less work, than the request that it copies. */
+    private boolean copies(ServiceSpec service, Set<String> seen) {
+        return seen.add(service.name())
+                && ((service.caller().isPresent() && of(service).repeatsRequests())
+                        || (LoadModel.isGate(service)
+                                && model.awaitedBy(service).stream().anyMatch(callee -> copies(callee, seen))));
+    }
+
+    /** Returns true if a service and all that it waits for certainly keep up. */
+    private boolean fits(ServiceSpec service) {
+        if (!fits.containsKey(service.name())) {
+            fits.put(
+                    service.name(),
+                    model.fitting(service).filter(of(service)::spreads).isPresent()
+                            && model.awaitedBy(service).stream().allMatch(this::fits));
+        }
+        return fits.get(service.name());
+    }
+
+    private final class Seen implements Observed {
+        @Override
+        public double callsMade(ServiceSpec caller, String callee) {
+            Service service = of(caller);
+            if (service.stats.lateFailures() == 0) {
+                return 1;
+            }
+            double each = caller.calls().calls().stream()
+                    .filter(call -> call.service().equals(callee))
+                    .mapToInt(CallSpec::count)
+                    .sum();
+            return Math.min(1, service.sentTo(services.get(callee)) / (each * caller.legs() * service.stats.over()));
+        }
+
+        @Override
+        public boolean repeats(ServiceSpec service) {
+            return of(service).repeatsRequests();
+        }
+
+        @Override
+        public Optional<List<Double>> speeds(ServiceSpec service) {
+            return Optional.of(of(service).servers.all().stream()
+                    .map(of(service)::speedAtEnd)
+                    .toList());
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package dev.drydock.sim.service.load;
+
+import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** What a trial adds to the arithmetic. The defaults apply before the run. */
+public interface Observed {
+    /** Nothing is lost or repeated, and no fault has happened. */
+    Observed NOTHING = new Observed() {};
+
+    /** Returns the share of its calls to another service that a service made, from 0 to 1. Lost requests make none. */
+    default double callsMade(ServiceSpec caller, String callee) {
+        return 1;
+    }
+
+    /** Returns true if requests reached the servers of a service more than once: as retries, hedges or redeliveries. */
+    default boolean repeats(ServiceSpec service) {
+        return false;
+    }
+
+    /** Returns the speed of each server as faults have left it, 0 if it does not serve; empty if it is not known. */
+    default Optional<List<Double>> speeds(ServiceSpec service) {
+        return Optional.empty();
+    }
+}
