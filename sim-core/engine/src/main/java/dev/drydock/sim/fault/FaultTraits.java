@@ -154,7 +154,7 @@ public final class FaultTraits {
         return realRefusal;
     }
 
-    /** True if a search among random scripts may stand in for a trial with this fault. Their disks are honest. */
+    /** True if a search among random scripts may replace a trial with this fault. Their disks are honest. */
     public boolean fitsRandomScripts() {
         return !has(Effect.LOSES_CONFIRMED_WRITES);
     }
