@@ -6,6 +6,7 @@ import dev.drydock.live.transport.Transport;
 import dev.drydock.live.transport.Transport.Impairment;
 import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.sim.fault.Damage;
+import dev.drydock.sim.fault.DriftLimits;
 import dev.drydock.sim.fault.Fault;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ final class NodeControl<M> {
             case LYING_DISK -> throw new IllegalArgumentException("a live node's disk cannot lie about syncs");
             case CLOCK_DRIFT -> {
                 double drift = Double.isNaN(amount) ? node.part().clock().driftPpm() : amount;
-                Fault.Clock.requireDrift(drift);
+                DriftLimits.require(drift);
                 setClock((clock, now) -> clock.drift(now, drift));
             }
             case CLOCK_JUMP -> setClock((clock, now) -> clock.jump(now, (long) amount));

@@ -15,17 +15,16 @@ import dev.drydock.sim.fault.FaultTraits.Effect;
 import dev.drydock.sim.fault.FaultTraits.Need;
 import dev.drydock.sim.fault.FaultTraits.OnRealNodes;
 import dev.drydock.sim.fault.NodeMeans.State;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * A fault of a group of nodes: its keys in scenario files, its {@link FaultTraits}, its effect, and how that is undone. {@link
- * Damage} lists the ways to damage a single node, {@link RandomFault} the faults that can be drawn at random.
+ * Damage} lists the ways to damage a single node, {@link Cuts} the ways to cut links, and {@link RandomFault} the faults that can be
+ * drawn at random.
  */
 public sealed interface Fault {
     /** The largest factor by which anything can be slowed. */
@@ -209,17 +208,7 @@ public sealed interface Fault {
 
         @Override
         public Runnable begin(ActiveFaults faults, Randomness random) {
-            List<NodeId> taken = new ArrayList<>();
-            List<List<NodeId>> apart = new ArrayList<>();
-            for (NodeSelector selector : groups) {
-                apart.add(faults.select(selector, taken, random));
-                taken.addAll(apart.getLast());
-            }
-            apart.add(faults.select(new NodeSelector.All(), taken, random));
-            apart.removeIf(List::isEmpty);
-            return faults.cut(
-                    apart.stream().map(ActiveFaults::names).collect(Collectors.joining(" | ", "partition ", "")),
-                    (from, to) -> apart.stream().noneMatch(group -> group.contains(from) && group.contains(to)));
+            return Cuts.partition(groups, faults, random);
         }
     }
 
@@ -234,7 +223,7 @@ public sealed interface Fault {
 
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
-            return faults.cut("isolate " + names(nodes), (from, to) -> nodes.contains(from) || nodes.contains(to));
+            return Cuts.isolate(nodes, faults);
         }
     }
 
@@ -256,18 +245,7 @@ public sealed interface Fault {
 
         @Override
         public Runnable begin(ActiveFaults faults, Randomness random) {
-            boolean others = from instanceof NodeSelector.Others;
-            List<NodeId> first = faults.select(others ? to : from, List.of(), random);
-            List<NodeId> second = faults.select(others ? from : to, first, random);
-            if (first.isEmpty() || second.isEmpty()) {
-                faults.missed();
-                return ActiveFaults.NOTHING;
-            }
-            List<NodeId> senders = others ? second : first;
-            List<NodeId> receivers = others ? first : second;
-            return faults.cut(
-                    "cut " + names(senders) + " > " + names(receivers),
-                    (from, to) -> senders.contains(from) && receivers.contains(to));
+            return Cuts.oneWay(from, to, faults, random);
         }
     }
 
@@ -283,15 +261,7 @@ public sealed interface Fault {
 
         @Override
         public Runnable begin(ActiveFaults faults, Randomness random) {
-            NodeMeans group = faults.group();
-            List<NodeId> members =
-                    group.nodes().stream().filter(group::isMember).toList();
-            int leader = group.leader().map(members::indexOf).orElse(-1);
-            return faults.cut("topology " + shape.text(), (from, to) -> {
-                int sender = members.indexOf(from);
-                int receiver = members.indexOf(to);
-                return sender >= 0 && receiver >= 0 && !shape.connects(sender, receiver, members.size(), leader);
-            });
+            return Cuts.topology(shape, faults);
         }
     }
 
@@ -448,22 +418,11 @@ public sealed interface Fault {
                     key = "drift",
                     example = "200ppm",
                     unit = Unit.PPM)
-            @Range(min = LEAST_DRIFT_PPM, max = MOST_DRIFT_PPM)
+            @Range(min = DriftLimits.LEAST_PPM, max = DriftLimits.MOST_PPM)
             OptionalDouble driftPpm)
             implements OfNodes {
-        private static final double LEAST_DRIFT_PPM = -900_000;
-        private static final double MOST_DRIFT_PPM = 9_000_000;
-
         public Clock {
-            driftPpm.ifPresent(Clock::requireDrift);
-        }
-
-        /** Throws an {@link IllegalArgumentException} unless a clock can have this drift. */
-        public static void requireDrift(double ppm) {
-            if (!(ppm >= LEAST_DRIFT_PPM && ppm <= MOST_DRIFT_PPM)) {
-                throw new IllegalArgumentException(
-                        "the drift of a clock must be between -900000ppm and 9000000ppm, not " + ppm + "ppm");
-            }
+            driftPpm.ifPresent(DriftLimits::require);
         }
 
         @Override

@@ -1,6 +1,6 @@
 package dev.drydock.sim.node;
 
-import dev.drydock.sim.fault.Fault;
+import dev.drydock.sim.fault.DriftLimits;
 
 /**
  * The clocks of the nodes: each node draws its offset and drift uniformly.
@@ -30,6 +30,6 @@ public record ClockSpec(long offsetMinNanos, long offsetMaxNanos, double driftMi
      * @throws IllegalArgumentException if a clock cannot have this drift
      */
     public static void requireDrift(double ppm) {
-        Fault.Clock.requireDrift(ppm);
+        DriftLimits.require(ppm);
     }
 }
