@@ -2,6 +2,7 @@ package dev.drydock.cli.check;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.edn.HistoryFormatException;
+import dev.drydock.record.files.LatestRun;
 import dev.drydock.scenario.text.UnreadableFile;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -41,7 +42,7 @@ record HistoryFile(String name, Checked history, List<String> notes) {
             return read("standard input", HistoryFileText.of("standard input", System.in), asked, List.of());
         }
         try {
-            Path path = HistoryFolder.followed(Path.of(name));
+            Path path = LatestRun.followed(Path.of(name));
             return Files.isDirectory(path)
                     ? best(HistoryFolder.of(path), asked)
                     : read(path, RunOfHistory.of(path), asked, List.of());

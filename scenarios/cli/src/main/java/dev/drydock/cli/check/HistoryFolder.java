@@ -49,7 +49,7 @@ record HistoryFolder(List<Path> files, List<String> notes) {
             return ofRun(folder, List.of());
         }
         for (String link : LINKS) {
-            Path linked = followed(folder.resolve(link));
+            Path linked = LatestRun.followed(folder.resolve(link));
             if (isRun(linked)) {
                 return ofRun(linked, List.of());
             }
@@ -70,11 +70,6 @@ record HistoryFolder(List<Path> files, List<String> notes) {
         } catch (IOException e) {
             throw HistoryFile.unreadable(folder.toString(), e);
         }
-    }
-
-    /** Follows the file that replaces the link {@code latest} where there are no links; returns other paths unchanged. */
-    static Path followed(Path path) {
-        return Files.isSymbolicLink(path) ? path : LatestRun.followed(path);
     }
 
     private static HistoryFolder ofRun(Path run, List<String> notes) {

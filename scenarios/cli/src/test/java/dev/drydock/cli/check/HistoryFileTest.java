@@ -95,7 +95,10 @@ class HistoryFileTest {
         assertThat(read.name()).contains("2023");
         assertThat(read.notes()).singleElement().asString().contains("has 2 runs");
         Files.createSymbolicLink(folder.resolve("store/latest"), folder.resolve("store/zookeeper/2022"));
-        assertThat(open(folder.resolve("store")).name()).contains("latest");
+        assertThat(List.of("store", "store/latest"))
+                .allSatisfy(name -> assertThat(open(folder.resolve(name)).name())
+                        .isEqualTo(folder.resolve("store/zookeeper/2022/history.edn")
+                                .toString()));
     }
 
     @Test

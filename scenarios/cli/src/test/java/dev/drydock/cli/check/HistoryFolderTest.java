@@ -54,9 +54,9 @@ class HistoryFolderTest {
                 .hasMessageStartingWith(latest + ": ")
                 .hasMessageContaining(why);
 
-        Path link = link(latest);
+        link(latest);
         run("2025", "history.edn");
-        assertThatThrownBy(this::chosen).hasMessageStartingWith(link + ": ").hasMessageContaining(why);
+        assertThatThrownBy(this::chosen).hasMessageStartingWith(latest + ": ").hasMessageContaining(why);
     }
 
     @Test
