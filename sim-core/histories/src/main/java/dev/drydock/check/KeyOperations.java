@@ -135,7 +135,8 @@ final class KeyOperations {
         return KeyHistoryBuilder.build(operations, options);
     }
 
-    private static Operation open(Operation operation) {
+    /** Returns an operation with an unknown outcome. */
+    static Operation open(Operation operation) {
         return operation.outcome() == Outcome.INFO
                 ? operation
                 : new Operation(

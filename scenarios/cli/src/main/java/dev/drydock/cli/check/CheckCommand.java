@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             "0:the history is linearizable",
             "1:it is not; the reason is printed",
             "2:invalid history or command line",
-            "3:undecided: time or memory ran out, or no operation succeeded"
+            "3:undecided: time or memory ran out, no operation succeeded, or an answer was not understood"
         },
         footer = {
             "  # one register, or one per key if the operations name keys",
@@ -102,10 +102,17 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             paramLabel = "READING",
             converter = CheckConverters.Reading.class,
             description = "Meaning of a compare-and-set with :fail. observed: the object held another value, unless"
-                    + " :error gives another reason; ignored: nothing, as in Knossos; either: like ignored, with a note"
-                    + " if observed would change the result. Default: either; for the history.edn"
-                    + " of a run's folder, observed.")
+                    + " :error gives another reason; ignored: nothing, as in Knossos; either: observed if :error says"
+                    + " so, as :precondition-failed does, otherwise ignored, with a note if that decides. Default:"
+                    + " either; for the history.edn of a run's folder, observed.")
     private FailedCas failedCas;
+
+    @Option(
+            names = "--ignore-missing-keys",
+            description =
+                    "Ignore operations with :fail whose key did not exist, as Knossos does. Default: they count as"
+                            + " reads of nil.")
+    private boolean ignoreMissingKeys;
 
     @Option(
             names = "--initial",
@@ -139,7 +146,8 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     public Integer call() {
         junit.check();
         try {
-            return check(HistoryFile.open(file, ModelChoice.of(model, plugins, failedCas, initial)));
+            ModelChoice asked = ModelChoice.of(model, plugins, failedCas, initial);
+            return check(HistoryFile.open(file, ignoreMissingKeys ? asked.ignoringMissingKeys() : asked));
         } catch (OutOfMemoryError e) {
             long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
             throw new EnvironmentException(

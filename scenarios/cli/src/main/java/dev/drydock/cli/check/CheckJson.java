@@ -28,7 +28,7 @@ public record CheckJson(
 
         @Json(inline = true) Optional<Explanation> explanation,
 
-        @Json("If undecided: what ran out, or that no operation succeeded.")
+        @Json("If undecided: what ran out, that no operation succeeded, or that an answer was not understood.")
         Optional<String> reason,
 
         @Json(value = "How the file was read, and what was ignored or assumed.", omitEmpty = true)

@@ -20,6 +20,9 @@ interface Checked {
     /** Returns the operations that the verdict is about. */
     List<? extends ClientOperation> operations();
 
+    /** Returns true if the file records an operation as a success. */
+    boolean hasSuccess();
+
     /** Returns all operations by key, including those that do not affect the verdict. */
     Map<String, List<ClientOperation>> byKey();
 

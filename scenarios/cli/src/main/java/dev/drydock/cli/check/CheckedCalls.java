@@ -4,6 +4,7 @@ import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.OperationText;
 import dev.drydock.check.model.CallChecker;
 import dev.drydock.check.model.CallException;
+import dev.drydock.check.model.MissingKeys;
 import dev.drydock.check.model.Spec;
 import dev.drydock.check.model.Violation;
 import dev.drydock.protocol.InputException;
@@ -40,12 +41,13 @@ final class CheckedCalls<S> implements Checked {
     private final Spec<S> spec;
     private final S initial;
     private final RecordedCalls recorded;
+    private final MissingKeys answered;
 
     /** Null before the verdict. */
     private volatile CallChecker<S> checker;
 
     /** @param initial as the user wrote it; empty for that of the model */
-    CheckedCalls(String file, Spec<S> spec, Optional<String> initial, RecordedCalls recorded) {
+    CheckedCalls(String file, Spec<S> spec, Optional<String> initial, RecordedCalls recorded, boolean missingKeys) {
         this.file = file;
         this.spec = spec;
         this.recorded = recorded;
@@ -57,6 +59,9 @@ final class CheckedCalls<S> implements Checked {
         if (this.initial == null) {
             throw new InputException("the model " + spec.name() + " must have an initial state that is not null");
         }
+        answered = missingKeys
+                ? MissingKeys.read(recorded, spec, initial.isEmpty() || this.initial.equals(spec.initial()))
+                : new MissingKeys(recorded.calls(), List.of());
     }
 
     @Override
@@ -76,7 +81,12 @@ final class CheckedCalls<S> implements Checked {
 
     @Override
     public List<Call> operations() {
-        return recorded.calls();
+        return answered.calls();
+    }
+
+    @Override
+    public boolean hasSuccess() {
+        return recorded.calls().stream().anyMatch(Call::isAnswered);
     }
 
     @Override
@@ -94,6 +104,7 @@ final class CheckedCalls<S> implements Checked {
         if (isKeyed()) {
             notes.add("The operations have keys, so each key is checked as a " + model() + " of its own.");
         }
+        notes.addAll(answered.notes());
         Optional.ofNullable(checker).flatMap(CallChecker::ignored).ifPresent(notes::add);
         List<String> functions = operations().stream()
                 .filter(Call::isAnswered)

@@ -7,6 +7,7 @@ import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.LinearizabilityChecker;
 import dev.drydock.check.Model;
 import dev.drydock.check.OrderFinder;
+import dev.drydock.check.RecordedChecker;
 import dev.drydock.check.cause.Cause;
 import dev.drydock.check.cause.CauseFinder;
 import dev.drydock.check.cause.CauseText;
@@ -37,14 +38,16 @@ import java.util.stream.Stream;
  * @param options without limits
  * @param inferred true if the operations turned out to have keys, although the model kv was not asked for
  */
-record CheckedRegisters(RecordedHistory recorded, CheckOptions options, boolean inferred) implements Checked {
+record CheckedRegisters(RecordedHistory recorded, CheckOptions options, RecordedChecker checker, boolean inferred)
+        implements Checked {
     /** @param initial as the user wrote it */
-    static CheckedRegisters of(RecordedHistory recorded, Optional<Model> asked, FailedCas failedCas, String initial) {
+    static CheckedRegisters of(
+            RecordedHistory recorded, Optional<Model> asked, FailedCas failedCas, String initial, boolean missingKeys) {
         boolean inferred = recorded.keyed() && !asked.equals(Optional.of(Model.KV));
         CheckOptions options = CheckOptions.of(inferred ? Model.KV : asked.orElse(Model.CAS_REGISTER))
                 .withFailedCas(failedCas)
                 .withInitial(Optional.of(EdnHistory.value(initial)));
-        return new CheckedRegisters(recorded, options, inferred);
+        return new CheckedRegisters(recorded, options, new RecordedChecker(recorded, options, missingKeys), inferred);
     }
 
     static HistoryForm form(Model model) {
@@ -72,13 +75,20 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, boolean 
 
     @Override
     public List<Operation> operations() {
-        return recorded.history().operations();
+        return checker.observations().operations();
+    }
+
+    @Override
+    public boolean hasSuccess() {
+        return recorded.history().operations().stream().anyMatch(each -> each.outcome() == Outcome.OK);
     }
 
     @Override
     public Map<String, List<ClientOperation>> byKey() {
         Map<String, List<ClientOperation>> byKey = new LinkedHashMap<>();
-        Stream.concat(operations().stream(), recorded.failed().stream())
+        Stream<Operation> otherFailures =
+                recorded.failed().stream().filter(each -> !recorded.reasons().containsKey(each));
+        Stream.concat(operations().stream(), otherFailures)
                 .distinct()
                 .sorted(Comparator.comparingLong(Operation::invokedNanos))
                 .forEach(operation -> byKey.computeIfAbsent(operation.action().key(), key -> new ArrayList<>())
@@ -95,6 +105,7 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, boolean 
         if (recorded.versioned()) {
             notes.add("The values are pairs [version value]; the versions are not checked.");
         }
+        notes.addAll(checker.observations().notes());
         if (operations().isEmpty() && recorded.failed().isEmpty()) {
             notes.add("This history has no client operations, only events of the nemesis.");
         }
@@ -108,12 +119,12 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, boolean 
 
     @Override
     public HistoryVerdict verdict(Deadline deadline) {
-        return new LinearizabilityChecker(within(deadline), true).verdict(recorded.history());
+        return checker.verdict(deadline);
     }
 
     @Override
     public HistoryVerdict verdictWithTies(Deadline deadline) {
-        List<Operation> tied = operations().stream()
+        List<Operation> tied = checker.certain(operations()).stream()
                 .map(each -> new Operation(
                         each.process(),
                         each.action(),
@@ -122,28 +133,36 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, boolean 
                         source().givenTime(each.completedNanos()),
                         each.outcome()))
                 .toList();
-        return new LinearizabilityChecker(within(deadline).withFailedCas(decisive()), true).verdict(new History(tied));
+        return new LinearizabilityChecker(within(deadline).withFailedCas(checker.decisive()), true)
+                .verdict(new History(tied));
     }
 
     @Override
     public Optional<Explained> explain(HistoryVerdict verdict, Deadline deadline) {
         return switch (verdict) {
-            case HistoryVerdict.NotLinearizable no -> Optional.of(explain(no.key(), options.failedCas(), deadline));
+            case HistoryVerdict.NotLinearizable no ->
+                Optional.of(explain(no.key(), checker.certain(operations()), checker.decisive(), deadline));
             case HistoryVerdict.Linearizable yes ->
-                yes.wrongIfObserved().map(key -> explain(key, FailedCas.OBSERVED, deadline));
+                yes.wrongIfObserved().map(key -> explain(key, operations(), FailedCas.OBSERVED, deadline));
             case HistoryVerdict.Undecided open -> Optional.empty();
         };
     }
 
-    private Explained explain(String key, FailedCas reading, Deadline deadline) {
-        Explanation found =
-                new LinearizabilityChecker(options.withFailedCas(reading)).explain(recorded.history(), key, deadline);
-        List<Operation> operations = onKey(key, operations());
+    private Explained explain(String key, List<Operation> all, FailedCas reading, Deadline deadline) {
+        List<Operation> operations = onKey(key, all);
+        Explanation found = new LinearizabilityChecker(options.withFailedCas(reading))
+                .explain(new History(operations), key, deadline);
         CheckOptions limited = within(Deadline.brief()).withFailedCas(reading);
-        Cause cause = new CauseFinder(limited).find(found.wrong(), operations, onKey(key, recorded.failed()));
+        // A delete that found no key cannot be the reason why there was none.
+        List<Operation> failed = onKey(key, recorded.failed()).stream()
+                .filter(each -> each.action() instanceof Action.Cas
+                        || !recorded.reasons().containsKey(each))
+                .toList();
+        Cause cause = new CauseFinder(limited).find(found.wrong(), operations, failed);
         Optional<Remedy> remedy =
                 new RemedyFinder(limited).find(cause, found.wrong().core(), operations);
-        CauseText words = new CauseText(new FilePlaces(source()));
+        CauseText words =
+                new CauseText(new FilePlaces(source(), checker.observations().foundNoKey()));
         boolean byTies = cause instanceof Cause.Unnamed
                 && hasTiesInAProcess(found.wrong().core());
         return new Explained(
@@ -177,14 +196,11 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, boolean 
 
     @Override
     public List<ClientOperation> order(List<ClientOperation> operations, Optional<ClientOperation> culprit) {
-        OrderFinder finder = new OrderFinder(within(Deadline.longest()).withFailedCas(decisive()));
-        List<Operation> all = operations.stream().map(Operation.class::cast).toList();
+        OrderFinder finder = new OrderFinder(within(Deadline.longest()).withFailedCas(checker.decisive()));
+        List<Operation> given = operations.stream().map(Operation.class::cast).toList();
+        List<Operation> all = culprit.isPresent() ? checker.certain(given) : checker.counted(given);
         return List.copyOf((culprit.isPresent() ? finder.findUntil((Operation) culprit.get(), all) : finder.find(all))
                 .orElse(List.of()));
-    }
-
-    private FailedCas decisive() {
-        return options.failedCas() == FailedCas.UNCERTAIN ? FailedCas.IGNORED : options.failedCas();
     }
 
     private CheckOptions within(Deadline deadline) {

@@ -1,6 +1,7 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
+import dev.drydock.check.RecordedChecker;
 import dev.drydock.record.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +29,14 @@ record Decision(HistoryFile file, HistoryVerdict verdict, boolean vacuous, List<
                 .filter(operation -> operation.outcome() == Outcome.OK)
                 .count();
         boolean passed = verdict instanceof HistoryVerdict.Linearizable;
-        if (passed && succeeded > 0 && 2 * succeeded < history.operations().size()) {
+        if (passed
+                && history.hasSuccess()
+                && 2 * succeeded < history.operations().size()) {
             notes.add(String.format(
                     Locale.ROOT, "Only %,d of the operations succeeded; the others prove little.", succeeded));
         }
         Stream.of(file.notes(), history.notes(), history.source().notes()).forEach(notes::addAll);
-        boolean vacuous = passed && succeeded == 0;
+        boolean vacuous = passed && !history.hasSuccess();
         return new Decision(
                 file,
                 vacuous ? new HistoryVerdict.Undecided("", NOTHING_SUCCEEDED) : verdict,
@@ -57,6 +60,9 @@ record Decision(HistoryFile file, HistoryVerdict verdict, boolean vacuous, List<
 
     /** Says why there is no verdict. */
     String why(HistoryVerdict.Undecided open, String onKey) {
+        if (open.reason().equals(RecordedChecker.UNCLEAR_ANSWER)) {
+            return open.reason();
+        }
         return vacuous
                 ? NOTHING_SUCCEEDED + ", so there is nothing to check"
                 : "no valid order was found or ruled out" + (open.key().isEmpty() ? "" : onKey) + " before "

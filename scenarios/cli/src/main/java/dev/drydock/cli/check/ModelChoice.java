@@ -24,9 +24,14 @@ import java.util.stream.Stream;
  * @param register the model of registers that was asked for
  * @param other another model; if both are empty, the history decides between the models of registers
  * @param initial as the user wrote it
+ * @param missingKeys false if a key that did not exist says nothing
  */
 record ModelChoice(
-        Optional<Model> register, Optional<Spec<?>> other, Optional<FailedCas> failedCas, Optional<String> initial) {
+        Optional<Model> register,
+        Optional<Spec<?>> other,
+        Optional<FailedCas> failedCas,
+        Optional<String> initial,
+        boolean missingKeys) {
     /**
      * @param name null for the model of the plug-ins if they have only one, or else for a register
      * @param failedCas null if the option was not given
@@ -49,12 +54,18 @@ record ModelChoice(
         } else if (other.isPresent() && failedCas != null) {
             throw new InputException("--failed-cas is for registers, not for the model " + wanted + "; leave it out");
         }
-        return new ModelChoice(register, other, Optional.ofNullable(failedCas), Optional.ofNullable(initial));
+        return new ModelChoice(register, other, Optional.ofNullable(failedCas), Optional.ofNullable(initial), true);
     }
 
     /** Returns this choice with a failed compare-and-set read as Drydock's runs read it, unless the user has chosen. */
     ModelChoice asInRuns() {
-        return new ModelChoice(register, other, failedCas.or(() -> Optional.of(FailedCas.OBSERVED)), initial);
+        return new ModelChoice(
+                register, other, failedCas.or(() -> Optional.of(FailedCas.OBSERVED)), initial, missingKeys);
+    }
+
+    /** Returns this choice with keys that did not exist read as Knossos reads them. */
+    ModelChoice ignoringMissingKeys() {
+        return new ModelChoice(register, other, failedCas, initial, false);
     }
 
     private static List<String> names(List<Spec<?>> specs) {
@@ -85,11 +96,13 @@ record ModelChoice(
                         file,
                         other.get(),
                         initial,
-                        EdnHistory.calls(text, other.get().functions()))
+                        EdnHistory.calls(text, other.get().functions()),
+                        missingKeys)
                 : CheckedRegisters.of(
                         EdnHistory.recorded(text, register.map(CheckedRegisters::form)),
                         register,
                         failedCas.orElse(FailedCas.UNCERTAIN),
-                        initial.orElse("nil"));
+                        initial.orElse("nil"),
+                        missingKeys);
     }
 }

@@ -158,6 +158,6 @@ class HistoryFormsTest {
                 .doesNotContain("An error");
         assertThat(check(Checking.sequence("0 write 1 > ok 1; 1 read nil > fail nil, :error :not-found"))
                         .out())
-                .contains("This ignores reads that failed because there was no value, as in line 4");
+                .contains("Lost write", "An operation whose key did not exist, as in line 4");
     }
 }

@@ -22,7 +22,7 @@ public record CauseText(Places places) {
     /** Returns a title of a few words, such as {@code Stale read}. */
     public String title(Cause cause) {
         return switch (cause) {
-            case Cause.StaleRead stale when stale.initial() -> "Lost write";
+            case Cause.StaleRead stale when stale.initial() || places.foundNoKey(stale.observer()) -> "Lost write";
             case Cause.StaleRead stale -> staleTitle(stale.observer());
             case Cause.ReplacedEitherWay stale -> staleTitle(stale.observer());
             case Cause.ValueCameBack back -> "Value came back";
@@ -110,7 +110,12 @@ public record CauseText(Places places) {
         String seen = did(stale.observer());
         String replacement = name(stale.replacement());
         String began = isSwap(stale.observer()) ? "before it began" : "before the read began";
-        if (stale.earlier().isPresent()) {
+        if (places.foundNoKey(stale.observer())) {
+            return seen + ", but " + replacement
+                    + stale.earlier()
+                            .map(earlier -> " had created it after " + did(earlier) + ".")
+                            .orElse(" had completed before that operation began.");
+        } else if (stale.earlier().isPresent()) {
             return seen + ", but " + replacement + " had replaced it: "
                     + did(stale.earlier().get()) + " before that.";
         }
@@ -146,6 +151,7 @@ public record CauseText(Places places) {
 
     private String action(Operation operation) {
         String what = switch (operation.action()) {
+            case Action.Read read when places.foundNoKey(operation) -> "found no key";
             case Action.Read read -> "read " + shown(read.value().orElse(OperationValues.NIL));
             case Action.Write write -> "wrote " + shown(write.value());
             case Action.Cas cas -> "swapped " + shown(cas.expected()) + " for " + shown(cas.value());

@@ -56,6 +56,11 @@ public interface Places {
     /** Returns the operation's error as written in the file. */
     Optional<String> error(ClientOperation operation);
 
+    /** Returns true for a read of nil that the history records as a failure, because its key did not exist. */
+    default boolean foundNoKey(ClientOperation operation) {
+        return false;
+    }
+
     /** Returns the position of the operation in words, such as {@code line 20}. */
     default Optional<String> where(ClientOperation operation) {
         OptionalInt line = line(operation);

@@ -25,6 +25,11 @@ interface BuiltIn<S> extends Spec<S> {
         return Optional.empty();
     }
 
+    /** Returns the output of a call that failed because its key did not exist; empty if that says nothing. */
+    default Optional<Object> outputWithoutKey(Call call) {
+        return Optional.empty();
+    }
+
     /** Returns values of {@code --initial} that might explain a call that was impossible. */
     default List<Object> initialValuesFor(Call culprit) {
         return List.of();

@@ -77,6 +77,11 @@ final class CounterSpec implements BuiltIn<Long> {
     }
 
     @Override
+    public Optional<Object> outputWithoutKey(Call call) {
+        return READS.contains(call.function()) ? Optional.of(0L) : Optional.empty();
+    }
+
+    @Override
     public Guide<Long> guide(List<Call> calls, Long initial) {
         return new CounterGuide(calls, initial);
     }

@@ -2,6 +2,7 @@ package dev.drydock.check.model;
 
 import dev.drydock.record.Call;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -123,6 +124,25 @@ final class MultiRegisterSpec implements BuiltIn<MultiRegisterSpec.Registers> {
     @Override
     public boolean isReadOnly(Call call) {
         return accesses(call).stream().noneMatch(Access::writes);
+    }
+
+    /** Of a call with several keys, it is not known which one was missing. */
+    @Override
+    public Optional<Object> outputWithoutKey(Call call) {
+        Object key = null;
+        if (call.input() instanceof Map<?, ?> map
+                && map.size() == 1
+                && call.function().equals("read")) {
+            key = map.keySet().iterator().next();
+        } else if (call.input() instanceof List<?> all
+                && all.size() == 1
+                && all.getFirst() instanceof List<?> parts
+                && parts.size() == PARTS
+                && parts.getFirst() instanceof String kind
+                && READS.contains(kind)) {
+            key = parts.get(1);
+        }
+        return key == null ? Optional.empty() : Optional.of(List.of(Arrays.asList(":r", key, null)));
     }
 
     private static Stream<Access> reads(Call call) {

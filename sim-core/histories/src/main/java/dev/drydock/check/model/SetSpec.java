@@ -84,6 +84,15 @@ final class SetSpec implements BuiltIn<Tree> {
     }
 
     @Override
+    public Optional<Object> outputWithoutKey(Call call) {
+        return switch (call.function()) {
+            case "read" -> Optional.of(List.of());
+            case "contains" -> Optional.of(false);
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
     public boolean isReadOnly(Call call) {
         return reads(call)
                 || call.function().equals("contains")

@@ -4,26 +4,11 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Outcome;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /** Interprets the values of a history's operations, once it is known whether they name keys. */
 final class ActionDecoder {
     private static final String ONE_OBJECT = "register";
-
-    /** Errors that mean that a compare-and-set found another value, or none. */
-    private static final Set<String> MISMATCHES = Set.of(
-            "did-not-succeed",
-            "cas-failed",
-            "cas-mismatch",
-            "mismatch",
-            "value-mismatch",
-            "compare-failed",
-            "precondition-failed",
-            "not-found",
-            "key-not-found",
-            "key-does-not-exist");
 
     private final boolean keyed;
     private final boolean versioned;
@@ -95,44 +80,51 @@ final class ActionDecoder {
     }
 
     /**
-     * Returns the outcome of an operation that is recorded as a success, whose answer may say otherwise: a client that passes on
-     * the store's answer records a compare-and-set that did not swap as {@code :ok} with {@code false}.
+     * Returns the outcome of a write that is recorded as a success, whose answer may say otherwise.
      */
-    Outcome outcome(Action action, ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
-        EdnValue answer = completion.value();
-        if (action instanceof Action.Read || answer == null || Objects.equals(answer, invocation.value())) {
-            return Outcome.OK;
-        }
-        List<EdnValue> pair = keyed && invocation.key() == null ? KeyDetector.pair(answer) : null;
-        if (pair != null && text(pair.get(0)).equals(action.key())) {
-            answer = pair.get(1);
-        }
-        answer = withoutVersion(answer);
-        boolean refused = answer.isFalse() || answer.isRefusal();
-        if (refused && action instanceof Action.Cas) {
-            return Outcome.FAIL;
-        }
-        boolean echo = answer.text().equals(action instanceof Action.Write write ? write.value() : "")
-                || (action instanceof Action.Cas cas
-                        && answer.bare() instanceof EdnValue.Sequence swap
-                        && swap.elements().stream()
-                                .map(EdnValue::text)
-                                .toList()
-                                .equals(List.of(cas.expected(), cas.value())));
-        if (echo
+    Outcome outcome(Action.Write write, ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
+        EdnValue answer = answer(write, invocation, completion);
+        if (answer.text().equals(write.value())
                 || answer.isNil()
                 || List.of("true", "ok", "\"\"").contains(answer.name().toLowerCase(Locale.ROOT))) {
             return Outcome.OK;
         }
-        String shown = ReadingNotes.brief(answer.edn());
-        boolean unknown = refused && RegisterFunction.of(invocation) != RegisterFunction.DELETE;
+        boolean unknown =
+                (answer.isFalse() || answer.isRefusal()) && RegisterFunction.of(invocation) != RegisterFunction.DELETE;
+        noteIgnored(answer, invocation, completion, unknown);
+        return unknown ? Outcome.INFO : Outcome.OK;
+    }
+
+    /** Returns whether a compare-and-set that is recorded as a success swapped: a client may pass on the store's answer. */
+    CasAnswer swapped(Action.Cas cas, ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
+        if (completion.value() instanceof EdnValue.Mapping map && CasAnswer.ofFields(map) != CasAnswer.UNCLEAR) {
+            return CasAnswer.ofFields(map);
+        }
+        EdnValue answer = answer(cas, invocation, completion);
+        CasAnswer meaning = CasAnswer.of(answer, cas);
+        if (meaning == CasAnswer.UNCLEAR) {
+            noteIgnored(answer, invocation, completion, false);
+        }
+        return meaning;
+    }
+
+    /** Returns the value of a completion without its key and version; nil if it only repeats that of the invocation. */
+    EdnValue answer(Action action, ClientEvent invocation, ClientEvent completion) throws HistoryFormatException {
+        EdnValue answer = completion.value();
+        if (answer == null || answer.equals(invocation.value())) {
+            return EdnValue.Scalar.NIL;
+        }
+        List<EdnValue> pair = keyed && invocation.key() == null ? KeyDetector.pair(answer) : null;
+        return withoutVersion(pair != null && text(pair.get(0)).equals(action.key()) ? pair.get(1) : answer);
+    }
+
+    private void noteIgnored(EdnValue answer, ClientEvent invocation, ClientEvent completion, boolean unknown) {
         notes.add(
                 invocation.function() + unknown,
-                () -> "This ignores the answer " + shown + " in line " + completion.line() + " and others like it: the "
-                        + invocation.function().toLowerCase(Locale.ROOT)
+                () -> "This ignores the answer " + ReadingNotes.brief(answer.edn()) + " in line " + completion.line()
+                        + " and others like it: the " + invocation.function().toLowerCase(Locale.ROOT)
                         + (unknown ? " may or may not have taken effect" : " counts as done")
                         + ". Record :fail if it had no effect.");
-        return unknown ? Outcome.INFO : Outcome.OK;
     }
 
     private Optional<String> returned(String key, ClientEvent invocation, ClientEvent completion)
@@ -194,27 +186,5 @@ final class ActionDecoder {
             throw new HistoryFormatException(wrong.place(), ReadingNotes.brief(word) + " is not a valid EDN value");
         }
         return texts.shared(value.text());
-    }
-
-    /**
-     * Returns true if a compare-and-set failed because the object held another value, according to the error in its
-     * line.
-     */
-    static boolean mismatched(ClientEvent failure) {
-        String error = failure.error();
-        if (error == null || failure.type() == EventType.OK) {
-            return !(failure.value() instanceof EdnValue.Keyword);
-        }
-        int from = 0;
-        while (from < error.length() && "[(\":".indexOf(error.charAt(from)) >= 0) {
-            from++;
-        }
-        int to = from;
-        while (to < error.length()
-                && (Character.isLetterOrDigit(error.charAt(to)) || "-_/.".indexOf(error.charAt(to)) >= 0)) {
-            to++;
-        }
-        String name = error.substring(from, to);
-        return MISMATCHES.contains(name.substring(name.lastIndexOf('/') + 1));
     }
 }

@@ -17,6 +17,7 @@ final class CallReading implements Vocabulary {
     private final List<String> functions;
     private final Map<String, String> known = new HashMap<>();
     private final List<Call> calls = new ArrayList<>();
+    private final List<Call> foundNoKey = new ArrayList<>();
     private final Recent<Object> values = new Recent<>();
 
     private boolean named;
@@ -48,8 +49,8 @@ final class CallReading implements Vocabulary {
     RecordedCalls calls(EventLog log) throws HistoryFormatException {
         PairedEvents events = new PairedEvents(log);
         events.invocations(this::look);
-        HistorySource source = events.convert(this::add);
-        return new RecordedCalls(calls, named || isInPairs(), source);
+        HistorySource source = events.convert(pair -> add(pair, log.storeErrors));
+        return new RecordedCalls(calls, foundNoKey, named || isInPairs(), source);
     }
 
     private void look(ClientEvent invocation) {
@@ -69,7 +70,7 @@ final class CallReading implements Vocabulary {
         return pair == null || ofOneEntry || pair.get(0) instanceof EdnValue.Sequence ? null : pair;
     }
 
-    private Call add(PairedEvents.Pair pair) throws HistoryFormatException {
+    private Call add(PairedEvents.Pair pair, StoreErrors errors) throws HistoryFormatException {
         ClientEvent invocation = pair.invocation();
         ClientEvent completion = pair.completion();
         EdnValue key = invocation.key();
@@ -99,6 +100,9 @@ final class CallReading implements Vocabulary {
                 pair.completed(),
                 refused ? Outcome.FAIL : pair.outcome());
         calls.add(call);
+        if (pair.outcome() == Outcome.FAIL && errors.of(completion) == FailureReason.NO_KEY) {
+            foundNoKey.add(call);
+        }
         return call;
     }
 }

@@ -21,7 +21,7 @@ final class EventDecoder {
     EventDecoder(Vocabulary vocabulary, EventLog log) {
         this.vocabulary = vocabulary;
         this.log = log;
-        this.outcomes = new Outcomes(log.notes);
+        this.outcomes = new Outcomes(log.notes, log.storeErrors);
     }
 
     /** Adds a record. One without any field of an operation is ignored: a heading in silence, others with a note. */
@@ -84,6 +84,7 @@ final class EventDecoder {
             draft.unused.add(draft.start.isGiven() ? "start" : "return");
         }
         InputAndOutput.unpackInput(draft);
+        InputAndOutput.unpackSwapped(draft);
         if (type == EventType.OK && (draft.output != null || draft.status != null)) {
             if (draft.output != null && draft.value != null && draft.input == null && !draft.output.isBoolean()) {
                 draft.unused.add("output");
@@ -107,6 +108,7 @@ final class EventDecoder {
             draft.status = draft.type;
         }
         InputAndOutput.unpackInput(draft);
+        InputAndOutput.unpackSwapped(draft);
         EdnValue key = draft.key;
         EdnValue value = draft.value;
         draft.time = start;
@@ -120,7 +122,10 @@ final class EventDecoder {
             throw new HistoryFormatException(draft.place(), "an operation must not end before it starts, as this does");
         }
         draft.time = never ? start : draft.end;
-        add(draft, never && type == EventType.OK ? EventType.INFO : type, process);
+        // Without an end, it is not known when the store saw what it answered.
+        boolean answered = type == EventType.OK
+                || (draft.error != null && log.storeErrors.of(draft.error).isObservation());
+        add(draft, never && answered ? EventType.INFO : type, process);
     }
 
     private void add(RawOperation draft, EventType type, int process) throws HistoryFormatException {

@@ -10,6 +10,7 @@ final class EventLog {
     final EventTimes times = new EventTimes();
     final NemesisLog nemesis = new NemesisLog();
     final ReadingNotes notes = new ReadingNotes();
+    final StoreErrors storeErrors = new StoreErrors();
 
     /** The names of the processes -1, -2 and so on. */
     final List<String> processNames = new ArrayList<>();

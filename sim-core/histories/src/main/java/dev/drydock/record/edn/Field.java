@@ -19,7 +19,9 @@ enum Field {
     END(1024),
     INPUT(2048),
     OUTPUT(4096),
-    STATUS(8192);
+    STATUS(8192),
+    /** Whether a compare-and-set swapped; not used for other operations. */
+    SWAPPED(16384);
 
     /** The bit that represents it in a set of fields. */
     final int bit;
@@ -82,7 +84,10 @@ enum Field {
             case "input" -> INPUT;
             case "output", "result" -> OUTPUT;
             case "status", "outcome", "ok", "success" -> STATUS;
-            default -> null;
+            default ->
+                letters.matches("(swapped|succeeded|applied|updated|changed|modified)\\??|(ok|success)\\?")
+                        ? SWAPPED
+                        : null;
         };
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.record.edn;
 
 import dev.drydock.record.ClientOperation;
+import dev.drydock.record.Outcome;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -28,7 +29,9 @@ final class HistoryLines {
         invokedLines.set(size, invocation.line());
         completedLines.set(size, completion == null ? NO_LINE : completion.line());
         indexes.set(size, invocation.index() < 0 ? 0 : invocation.index() + 1);
-        errors.set(size, completion == null || completion.type() == EventType.OK ? null : completion.error());
+        boolean succeeded =
+                completion != null && completion.type() == EventType.OK && operation.outcome() == Outcome.OK;
+        errors.set(size, completion == null || succeeded ? null : completion.error());
         size++;
     }
 

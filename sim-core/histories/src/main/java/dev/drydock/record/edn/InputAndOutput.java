@@ -57,8 +57,7 @@ final class InputAndOutput {
                     "the input must name its function in words, as in " + EXAMPLE
                             + (draft.function == null ? "" : ", not as " + draft.function.text()));
         }
-        boolean swap = RegisterFunction.named(draft.function.name()) == RegisterFunction.CAS;
-        if (swap && before != null && (after != null || draft.value != null)) {
+        if (isCas(draft) && before != null && (after != null || draft.value != null)) {
             draft.value = new EdnValue.Sequence(List.of(before, after == null ? draft.value : after));
         } else if (draft.value == null && !rest.isEmpty()) {
             draft.value = new EdnValue.Mapping(rest);
@@ -67,6 +66,22 @@ final class InputAndOutput {
         rest.keySet().stream()
                 .filter(name -> !isUsed(Field.letters(name.name())))
                 .forEach(name -> draft.unused.add(name.text()));
+    }
+
+    /** Takes a field such as {@code :swapped? false} as the answer of a compare-and-set; for other operations it is not used. */
+    static void unpackSwapped(RawOperation draft) {
+        if (draft.swapped == null) {
+            return;
+        }
+        if (isCas(draft) && (draft.swapped.equals("true") || draft.swapped.equals("false"))) {
+            draft.refused = draft.swapped.equals("false");
+        } else {
+            draft.unused.add(draft.swappedField);
+        }
+    }
+
+    static boolean isCas(RawOperation draft) {
+        return draft.function != null && RegisterFunction.named(draft.function.name()) == RegisterFunction.CAS;
     }
 
     private static boolean isUsed(String name) {
@@ -85,6 +100,11 @@ final class InputAndOutput {
             return true;
         }
         draft.value = draft.output;
+        if (draft.output.bare() instanceof EdnValue.Mapping body && isErrorBody(body)) {
+            draft.error = body.edn();
+            draft.value = EdnValue.Scalar.NIL;
+            return true;
+        }
         if (!(draft.output.bare() instanceof EdnValue.Mapping output) || !isEnvelope(output)) {
             return true;
         }
@@ -100,13 +120,20 @@ final class InputAndOutput {
                 case "unknown" -> known &= part.isFalse();
                 case "err", "error" -> {
                     boolean none = part.isNil() || part.isFalse() || part.edn().equals("\"\"");
-                    draft.error = none ? draft.error : ReadingNotes.brief(part.edn());
+                    draft.error = none ? draft.error : part.edn();
                 }
                 default -> draft.unused.add(entry.getKey().text());
             }
         }
         draft.value = found ? value : EdnValue.Scalar.NIL;
         return known;
+    }
+
+    /** Returns true for an error message of Maelstrom's protocol. */
+    private static boolean isErrorBody(EdnValue.Mapping output) {
+        return output.get("code") != null
+                && output.get("type") != null
+                && output.get("type").name().equals("error");
     }
 
     private static boolean isEnvelope(EdnValue.Mapping output) {

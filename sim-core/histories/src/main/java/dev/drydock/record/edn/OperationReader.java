@@ -62,7 +62,7 @@ final class OperationReader {
             } else {
                 plain |= key.exact() ? field.bit : 0;
                 others |= key.exact() ? 0 : field.bit;
-                read(field);
+                read(key);
             }
         }
         in.take();
@@ -130,8 +130,8 @@ final class OperationReader {
                 .orElse(null);
     }
 
-    private void read(Field field) throws IOException, HistoryFormatException {
-        switch (field) {
+    private void read(Key key) throws IOException, HistoryFormatException {
+        switch (key.field()) {
             case PROCESS -> draft.process = edn.needed(draft);
             case TYPE -> draft.type = edn.needed(draft);
             case FUNCTION -> {
@@ -152,6 +152,10 @@ final class OperationReader {
             case INPUT -> draft.input = edn.needed(draft);
             case OUTPUT -> draft.output = edn.needed(draft);
             case STATUS -> draft.status = edn.needed(draft);
+            case SWAPPED -> {
+                draft.swappedField = key.text();
+                draft.swapped = ValueSkipper.text(in, draft.place());
+            }
             case MESSAGE -> draft.message = edn.needed(draft) instanceof EdnValue.Quoted text ? text.content() : null;
         }
     }

@@ -6,23 +6,18 @@ import java.util.regex.Pattern;
 final class Outcomes {
     private static final Pattern NO_ERROR = Pattern.compile("(?i)[\":]?(ok|success|none|<nil>|0)\"?");
     private static final Pattern NO_ANSWER = Pattern.compile("(?i)time[d _-]*out|deadline|unknown");
-    private static final Pattern ABSENT =
-            Pattern.compile("(?i)(?<![a-z] )not[ _-]?found|key[ _-]?not[ _-]?found|no[ _-]?(such[ _-]?)?key"
-                    + "|key[ _-]does[ _-]not[ _-]exist|redis: nil|(?<![a-z])empty\"?$|^404$");
+    private static final Pattern EMPTY = Pattern.compile("(?i)(?<![a-z])empty\"?$");
     private static final Pattern READS = Pattern.compile("(?i)read|get|r|dequeue|poll|pop");
 
     private final ReadingNotes notes;
+    private final StoreErrors errors;
 
-    Outcomes(ReadingNotes notes) {
+    Outcomes(ReadingNotes notes, StoreErrors errors) {
         this.notes = notes;
+        this.errors = errors;
     }
 
-    /** Returns true if an error says that there was no value. */
-    static boolean saysAbsent(String error) {
-        return error != null && ABSENT.matcher(error).find();
-    }
-
-    /** Also sets the value of the completion. An error does not prove that there was no effect; only "fail" does. */
+    /** Also sets the value of the completion. Only "fail", or an error that is the store's answer, proves that there was no effect. */
     EventType of(RawOperation draft) throws HistoryFormatException {
         boolean known = InputAndOutput.unpackOutput(draft);
         if (draft.error != null && NO_ERROR.matcher(draft.error).matches()) {
@@ -39,7 +34,7 @@ final class Outcomes {
         if (!known) {
             return EventType.INFO;
         }
-        draft.refused = problem == null && status.isFalse();
+        draft.refused = problem == null && (draft.refused || status.isFalse());
         return problem == null ? EventType.OK : withProblem(draft, problem);
     }
 
@@ -56,7 +51,12 @@ final class Outcomes {
 
     private EventType withProblem(RawOperation draft, String problem) {
         String where = ReadingNotes.brief(problem) + " in line " + draft.line;
-        if (saysAbsent(problem)
+        FailureReason reason = errors.of(problem);
+        if (reason.isObservation() && InputAndOutput.isCas(draft)) {
+            draft.error = problem;
+            return EventType.FAIL;
+        }
+        if ((reason == FailureReason.NO_KEY || EMPTY.matcher(problem).find())
                 && draft.function != null
                 && READS.matcher(draft.function.name()).matches()) {
             notes.add("not found", () -> "An error such as " + where + " counts as the answer nil.");

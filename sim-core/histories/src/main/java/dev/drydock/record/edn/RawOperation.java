@@ -25,6 +25,11 @@ final class RawOperation {
     EdnValue output;
     EdnValue status;
 
+    /** The name of a field such as {@code :swapped?}, and its value as written; both null if there is none. */
+    String swappedField;
+
+    String swapped;
+
     /** True if the status is false, which the function must interpret: not swapped, not found, not acquired. */
     boolean refused;
 
@@ -51,6 +56,8 @@ final class RawOperation {
         input = null;
         output = null;
         status = null;
+        swappedField = null;
+        swapped = null;
         refused = false;
         unused.clear();
     }

@@ -7,10 +7,12 @@ import java.util.List;
  * A history of an object of any type, as read from a file.
  *
  * @param calls in order of invocation, including those that failed
+ * @param foundNoKey those of the calls that failed because their key did not exist
  * @param keyed true if the calls name keys, so that each key is a separate object
  */
-public record RecordedCalls(List<Call> calls, boolean keyed, HistorySource source) {
+public record RecordedCalls(List<Call> calls, List<Call> foundNoKey, boolean keyed, HistorySource source) {
     public RecordedCalls {
         calls = List.copyOf(calls);
+        foundNoKey = List.copyOf(foundNoKey);
     }
 }

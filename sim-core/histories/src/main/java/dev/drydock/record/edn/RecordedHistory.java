@@ -2,7 +2,10 @@ package dev.drydock.record.edn;
 
 import dev.drydock.record.History;
 import dev.drydock.record.Operation;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * A history with the other information in its file: line numbers, errors, faults.
@@ -12,14 +15,24 @@ public final class RecordedHistory {
     private final HistoryForm form;
     private final boolean versioned;
     private final List<Operation> failed;
+    private final Map<Operation, FailureReason> reasons;
+    private final Set<Operation> unclear;
     private final HistorySource source;
 
     RecordedHistory(
-            History history, HistoryForm form, boolean versioned, List<Operation> failed, HistorySource source) {
+            History history,
+            HistoryForm form,
+            boolean versioned,
+            List<Operation> failed,
+            Map<Operation, FailureReason> reasons,
+            Set<Operation> unclear,
+            HistorySource source) {
         this.history = history;
         this.form = form;
         this.versioned = versioned;
         this.failed = List.copyOf(failed);
+        this.reasons = Collections.unmodifiableMap(reasons);
+        this.unclear = Collections.unmodifiableSet(unclear);
         this.source = source;
     }
 
@@ -55,6 +68,19 @@ public final class RecordedHistory {
      */
     public List<Operation> failed() {
         return failed;
+    }
+
+    /**
+     * Returns the failed operations for which the store said what it found, in order of invocation: each has {@link
+     * FailureReason#NO_KEY} or {@link FailureReason#OTHER_VALUE}.
+     */
+    public Map<Operation, FailureReason> reasons() {
+        return reasons;
+    }
+
+    /** Returns the compare-and-sets that count as done, although their answer was not understood and may say otherwise. */
+    public Set<Operation> unclear() {
+        return unclear;
     }
 
     /** Returns the events of the nemesis, in order of time. */

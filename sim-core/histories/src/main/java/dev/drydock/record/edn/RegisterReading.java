@@ -6,7 +6,10 @@ import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Reads a history as one of registers. */
@@ -17,6 +20,8 @@ final class RegisterReading implements Vocabulary {
     private final Set<RegisterFunction> allowed = EnumSet.allOf(RegisterFunction.class);
     private final List<Operation> operations = new ArrayList<>();
     private final List<Operation> failed = new ArrayList<>();
+    private final Map<Operation, FailureReason> reasons = new LinkedHashMap<>();
+    private final Set<Operation> unclear = new LinkedHashSet<>();
     private final KeyDetector evidence = new KeyDetector();
 
     /** True if the lines have no function, which is optional in histories of transactions. */
@@ -72,42 +77,79 @@ final class RegisterReading implements Vocabulary {
         PairedEvents events = new PairedEvents(log);
         HistoryForm found = new HistoryForm(form.functions(), form.keyed() || evidence.keyed());
         ActionDecoder meaning = new ActionDecoder(found.keyed(), evidence.versioned(), log.notes);
-        HistorySource source = events.convert(pair -> add(pair, meaning, log.notes));
-        return new RecordedHistory(new History(operations), found, evidence.versioned(), failed, source);
+        HistorySource source = events.convert(pair -> add(pair, meaning, log));
+        return new RecordedHistory(
+                new History(operations), found, evidence.versioned(), failed, reasons, unclear, source);
     }
 
-    private Operation add(PairedEvents.Pair pair, ActionDecoder meaning, ReadingNotes notes)
-            throws HistoryFormatException {
+    private Operation add(PairedEvents.Pair pair, ActionDecoder meaning, EventLog log) throws HistoryFormatException {
         RegisterFunction function = RegisterFunction.of(pair.invocation());
         if (function == RegisterFunction.NOTHING) {
             return null;
         }
         Action action = meaning.action(pair.invocation(), pair.completion());
-        Outcome outcome = pair.outcome() == Outcome.OK
-                ? meaning.outcome(action, pair.invocation(), pair.completion())
-                : pair.outcome();
-        Operation operation = new Operation(
+        FailureReason reason = pair.completion() == null
+                        || (pair.outcome() == Outcome.OK && pair.completion().error() == null)
+                ? FailureReason.UNSTATED
+                : log.storeErrors.of(pair.completion());
+        if (pair.outcome() == Outcome.FAIL) {
+            return addFailed(operation(pair, action, Outcome.FAIL), function, reason);
+        } else if (pair.outcome() == Outcome.OK && action instanceof Action.Cas cas) {
+            return reason.isObservation()
+                    ? addFailed(operation(pair, cas, Outcome.FAIL), function, reason)
+                    : addAnswered(pair, cas, meaning);
+        } else if (pair.outcome() == Outcome.INFO && reason == FailureReason.NO_KEY) {
+            log.notes.add(
+                    "unknown and missing",
+                    () -> "This ignores that a key did not exist where the outcome is unknown, as in line "
+                            + pair.completion().line() + "; record :fail if that was the store's answer.");
+        }
+        Operation operation = operation(
+                pair,
+                action,
+                pair.outcome() == Outcome.OK && action instanceof Action.Write write
+                        ? meaning.outcome(write, pair.invocation(), pair.completion())
+                        : pair.outcome());
+        operations.add(operation);
+        return operation;
+    }
+
+    /** Adds a compare-and-set that is recorded as a success. */
+    private Operation addAnswered(PairedEvents.Pair pair, Action.Cas cas, ActionDecoder meaning)
+            throws HistoryFormatException {
+        CasAnswer answer = meaning.swapped(cas, pair.invocation(), pair.completion());
+        if (answer == CasAnswer.NOT_SWAPPED) {
+            FailureReason reason = CasAnswer.reason(meaning.answer(cas, pair.invocation(), pair.completion()));
+            return addFailed(operation(pair, cas, Outcome.FAIL), RegisterFunction.CAS, reason);
+        }
+        Operation operation = operation(pair, cas, Outcome.OK);
+        operations.add(operation);
+        if (answer == CasAnswer.UNCLEAR) {
+            unclear.add(operation);
+        }
+        return operation;
+    }
+
+    private Operation addFailed(Operation operation, RegisterFunction function, FailureReason reason) {
+        boolean isCas = function == RegisterFunction.CAS;
+        failed.add(operation);
+        if (!isCas || reason != FailureReason.UNRELATED) {
+            operations.add(operation);
+        }
+        // A write creates its key, so whatever it did not find was something else.
+        if (isCas ? reason.isObservation() : reason == FailureReason.NO_KEY && function != RegisterFunction.WRITE) {
+            reasons.put(operation, reason);
+        }
+        return operation;
+    }
+
+    private static Operation operation(PairedEvents.Pair pair, Action action, Outcome outcome) {
+        return new Operation(
                 pair.invocation().process(),
                 action,
                 pair.invoked(),
                 pair.invoked(),
                 outcome == Outcome.INFO ? Long.MAX_VALUE : pair.completed(),
                 outcome);
-        if (outcome == Outcome.FAIL) {
-            failed.add(operation);
-            if (function == RegisterFunction.READ
-                    && Outcomes.saysAbsent(pair.completion().error())) {
-                notes.add(
-                        "failed reads",
-                        () -> "This ignores reads that failed because there was no value, as in line "
-                                + pair.completion().line() + "; record them as :ok with nil to have them checked.");
-            }
-        }
-        if (outcome != Outcome.FAIL
-                || function != RegisterFunction.CAS
-                || ActionDecoder.mismatched(pair.completion())) {
-            operations.add(operation);
-        }
-        return operation;
     }
 }
