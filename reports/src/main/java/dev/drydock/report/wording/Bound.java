@@ -3,9 +3,10 @@ package dev.drydock.report.wording;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.UnitTable;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.verdict.Variants;
-import java.util.Map;
+import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,18 +22,6 @@ public record Bound(Measure measure, String sign, double value) {
     private static final Pattern EXPECTATION = Pattern.compile(
             "(?:(\\w+)\\(([\\w.-]+)\\)|([\\w.-]+))\\s*(<=|>=|!=|==?|<|>)\\s*" + "(\\d+(?:\\.\\d+)?)\\s*([a-zA-Zµ%/]*)");
 
-    private static final Map<Measure.Unit, Map<String, Double>> UNITS = Map.of(
-            Measure.Unit.NANOSECONDS,
-            Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "min", 60e9, "h", 3600e9),
-            Measure.Unit.BYTES,
-            Map.of("B", 1.0, "KB", 1e3, "MB", 1e6, "GB", 1e9, "KiB", 0x1p10, "MiB", 0x1p20, "GiB", 0x1p30),
-            Measure.Unit.PER_SECOND,
-            Map.of("", 1.0, "/s", 1.0),
-            Measure.Unit.COUNT,
-            Map.of("", 1.0),
-            Measure.Unit.SHARE,
-            Map.of("", 1.0, "%", 0.01));
-
     /** Reads the bound from an expectation; empty if it has none, or one that is written in an unusual way. */
     public static Optional<Bound> of(String expectation, VariantRecord variant) {
         Matcher parts = EXPECTATION.matcher(expectation);
@@ -47,8 +36,21 @@ public record Bound(Measure measure, String sign, double value) {
                 .map(MeasureSummary::measure)
                 .or(() -> Measures.named(name))
                 .flatMap(
-                        measure -> Optional.ofNullable(UNITS.get(measure.unit()).get(unit))
-                                .map(factor -> new Bound(measure, sign, number * factor)));
+                        measure -> size(unit, measure.unit()).map(factor -> new Bound(measure, sign, number * factor)));
+    }
+
+    /** Returns the size of a unit; empty if such a measure cannot have it. A rate without a unit is per second. */
+    private static Optional<Double> size(String written, Measure.Unit measured) {
+        UnitTable kind = switch (measured) {
+            case NANOSECONDS -> UnitTable.DURATION;
+            case BYTES -> UnitTable.SIZE;
+            case PER_SECOND -> written.isEmpty() ? UnitTable.NUMBER : UnitTable.RATE;
+            case COUNT, SHARE -> UnitTable.NUMBER;
+        };
+        String unit = written.equals("min") ? "m" : written;
+        return UnitTable.of(unit)
+                .filter(found -> found == kind && (measured != Measure.Unit.COUNT || unit.isEmpty()))
+                .map(found -> found.value(BigDecimal.ONE, unit));
     }
 
     /** Returns true if a value satisfies it. */

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.data;
 
+import dev.drydock.record.UnitTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,13 +14,13 @@ final class Units {
     private static final Map<String, Long> WORDS = new HashMap<>();
 
     static {
-        put(1L, "ns", "nsec", "nsecs", "nano", "nanos", "nanosecond", "nanoseconds");
-        put(1_000L, "us", "\u03BCs", "\u00B5s", "usec", "usecs", "micro", "micros", "microsecond", "microseconds");
-        put(1_000_000L, "ms", "msec", "msecs", "milli", "millis", "millisecond", "milliseconds");
-        put(1_000_000_000L, "s", "sec", "secs", "second", "seconds");
-        put(60_000_000_000L, "m", "min", "mins", "minute", "minutes");
-        put(3_600_000_000_000L, "h", "hr", "hrs", "hour", "hours");
-        put(86_400_000_000_000L, "d", "day", "days");
+        put("ns", "nsec", "nsecs", "nano", "nanos", "nanosecond", "nanoseconds");
+        put("us", "\u03BCs", "\u00B5s", "usec", "usecs", "micro", "micros", "microsecond", "microseconds");
+        put("ms", "msec", "msecs", "milli", "millis", "millisecond", "milliseconds");
+        put("s", "sec", "secs", "second", "seconds");
+        put("m", "min", "mins", "minute", "minutes");
+        put("h", "hr", "hrs", "hour", "hours");
+        put("d", "day", "days");
     }
 
     /**
@@ -38,7 +39,10 @@ final class Units {
 
     private Units() {}
 
-    private static void put(long nanos, String... words) {
+    /** Adds a unit, and other words for it. */
+    private static void put(String unit, String... words) {
+        long nanos = UnitTable.DURATION.sizes().get(unit).longValueExact();
+        WORDS.put(unit, nanos);
         for (String word : words) {
             WORDS.put(word, nanos);
         }

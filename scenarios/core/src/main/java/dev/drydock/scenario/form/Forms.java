@@ -2,6 +2,7 @@ package dev.drydock.scenario.form;
 
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.UnitTable;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.Unclear;
 import java.math.BigDecimal;
@@ -204,13 +205,11 @@ public final class Forms {
         if (number.signum() < 0) {
             throw new InputException("a rate must not be negative: '" + text + "'");
         }
-        double perSecond = number.doubleValue();
-        return switch (text.substring(slash + 1).strip()) {
-            case "s" -> perSecond;
-            case "m" -> perSecond / 60;
-            case "h" -> perSecond / 3600;
-            default -> throw new InputException("'" + text + "' has an unknown unit; rates end in /s, /m or /h");
-        };
+        String unit = "/" + text.substring(slash + 1).strip();
+        if (!UnitTable.RATE.sizes().containsKey(unit)) {
+            throw new InputException("'" + text + "' has an unknown unit; rates end in /s, /m or /h");
+        }
+        return UnitTable.RATE.value(number, unit);
     }
 
     private static double ppm(String text) {

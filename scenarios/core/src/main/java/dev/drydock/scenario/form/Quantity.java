@@ -1,6 +1,7 @@
 package dev.drydock.scenario.form;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.UnitTable;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +31,6 @@ public record Quantity(String name, String example, Map<String, BigDecimal> unit
     private static final Pattern RANGE = Pattern.compile("([\\d.]+ *[a-zµμ]*) *(?:-|–|to) *([\\d.]+ *[a-zµμ]+)");
     private static final Pattern CLOCK = Pattern.compile("(\\d+):(\\d{2})(?::(\\d{2}))?");
     private static final Pattern TWO_PARTS = Pattern.compile("\\d[\\d.]* *(?!e[+-]?\\d)[a-zµμ]+ *\\d.*");
-
-    /** Other unambiguous spellings of units. */
-    private static final Map<String, String> SPELLINGS =
-            Map.of("µs", "us", "μs", "us", "Ki", "KiB", "Mi", "MiB", "Gi", "GiB", "Ti", "TiB");
 
     private static final Map<String, String> LONG_WORDS = Map.ofEntries(
             Map.entry("millis", "ms"),
@@ -75,57 +72,28 @@ public record Quantity(String name, String example, Map<String, BigDecimal> unit
             Map.entry("GBps", "GB/s"));
 
     /** Durations in nanoseconds. */
-    public static final Quantity DURATION = new Quantity(
-            "a duration",
-            "150ms",
-            table("ns", "1", "us", "1e3", "ms", "1e6", "s", "1e9", "m", "60e9", "h", "3600e9", "d", "86400e9"),
-            List.of("ns", "us", "ms", "s"));
+    public static final Quantity DURATION =
+            new Quantity("a duration", "150ms", UnitTable.DURATION.sizes(), List.of("ns", "us", "ms", "s"));
 
     /** Sizes in bytes. */
-    public static final Quantity SIZE = new Quantity(
-            "a size",
-            "64KiB",
-            table(
-                    "B",
-                    "1",
-                    "KB",
-                    "1e3",
-                    "KiB",
-                    "1024",
-                    "MB",
-                    "1e6",
-                    "MiB",
-                    "1048576",
-                    "GB",
-                    "1e9",
-                    "GiB",
-                    "1073741824",
-                    "TB",
-                    "1e12",
-                    "TiB",
-                    "1099511627776"),
-            List.of("B", "KiB", "MiB", "GiB"));
+    public static final Quantity SIZE =
+            new Quantity("a size", "64KiB", UnitTable.SIZE.sizes(), List.of("B", "KiB", "MiB", "GiB"));
 
     /** Bandwidths in bits per second. */
-    public static final Quantity BANDWIDTH = new Quantity(
-            "a bandwidth",
-            "1Gb/s",
-            table(
-                    "b/s", "1", "B/s", "8", "Kb/s", "1e3", "KB/s", "8e3", "Mb/s", "1e6", "MB/s", "8e6", "Gb/s", "1e9",
-                    "GB/s", "8e9"),
-            List.of("b/s", "Kb/s", "Mb/s", "Gb/s"));
+    public static final Quantity BANDWIDTH =
+            new Quantity("a bandwidth", "1Gb/s", UnitTable.BANDWIDTH.sizes(), List.of("b/s", "Kb/s", "Mb/s", "Gb/s"));
 
     /** Bandwidths in bytes per second, used for disks. */
     public static final Quantity BYTE_RATE = new Quantity(
             "a bandwidth",
             "500MB/s",
-            table("B/s", "1", "KB/s", "1e3", "Mb/s", "125e3", "MB/s", "1e6", "Gb/s", "125e6", "GB/s", "1e9"),
+            inBytes("B/s", "KB/s", "Mb/s", "MB/s", "Gb/s", "GB/s"),
             List.of("B/s", "KB/s", "MB/s", "GB/s"));
 
-    private static Map<String, BigDecimal> table(String... pairs) {
+    private static Map<String, BigDecimal> inBytes(String... units) {
         Map<String, BigDecimal> table = new LinkedHashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            table.put(pairs[i], new BigDecimal(pairs[i + 1]));
+        for (String unit : units) {
+            table.put(unit, BigDecimal.valueOf((long) UnitTable.BANDWIDTH.value(BigDecimal.ONE, unit)));
         }
         return table;
     }
@@ -148,7 +116,7 @@ public record Quantity(String name, String example, Map<String, BigDecimal> unit
         }
         Matcher matcher = NUMBER.matcher(text);
         boolean starts = matcher.matches();
-        String unit = starts ? spelled(matcher.group(2).strip()) : "";
+        String unit = starts ? UnitTable.spelled(matcher.group(2).strip()) : "";
         if (!units.containsKey(unit)) {
             Numerals.advice(text).ifPresent(advice -> {
                 throw new InputException(advice);
@@ -200,7 +168,7 @@ public record Quantity(String name, String example, Map<String, BigDecimal> unit
     }
 
     private BigDecimal unitSize(String text, String number, String unit) {
-        String known = spelled(unit);
+        String known = UnitTable.spelled(unit);
         if (units.containsKey(known)) {
             return units.get(known);
         }
@@ -249,11 +217,6 @@ public record Quantity(String name, String example, Map<String, BigDecimal> unit
         }
     }
 
-    /** Returns the usual spelling of a unit; other texts are returned as they are. */
-    public static String spelled(String unit) {
-        return SPELLINGS.getOrDefault(unit, unit);
-    }
-
     /** Units that were probably meant: the same in other case, or all that begin with a prefix such as M. */
     private List<String> alike(String unit) {
         List<String> same =
@@ -285,8 +248,8 @@ public record Quantity(String name, String example, Map<String, BigDecimal> unit
     }
 
     private String unanchoredPattern() {
-        String spellings = SPELLINGS.keySet().stream()
-                .filter(each -> units.containsKey(spelled(each)))
+        String spellings = UnitTable.SPELLINGS.keySet().stream()
+                .filter(each -> units.containsKey(UnitTable.spelled(each)))
                 .sorted()
                 .map(each -> "|" + each)
                 .collect(Collectors.joining());

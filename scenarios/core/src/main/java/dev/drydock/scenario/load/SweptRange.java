@@ -1,7 +1,7 @@
 package dev.drydock.scenario.load;
 
+import dev.drydock.record.UnitTable;
 import dev.drydock.scenario.form.Numerals;
-import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.stats.Digits;
@@ -37,14 +37,6 @@ final class SweptRange {
     private static final String FACTOR = "factor";
     private static final List<String> KEYS = List.of(FROM, TO, STEP, FACTOR);
 
-    /** Units that are multiples of each other. */
-    private static final List<Map<String, BigDecimal>> UNITS = List.of(
-            Quantity.DURATION.units(),
-            Quantity.SIZE.units(),
-            Quantity.BANDWIDTH.units(),
-            Map.of("", BigDecimal.ONE, "%", new BigDecimal("0.01")),
-            Map.of("/h", BigDecimal.ONE, "/m", new BigDecimal(60), "/s", new BigDecimal(3_600)));
-
     private record Amount(BigDecimal number, String unit) {
         static Optional<Amount> of(YamlValue value) {
             return value.text()
@@ -53,7 +45,7 @@ final class SweptRange {
                     .filter(Matcher::matches)
                     .map(matched -> new Amount(
                             new BigDecimal(matched.group(1)),
-                            Quantity.spelled(matched.group(2).strip())))
+                            UnitTable.spelled(matched.group(2).strip())))
                     .filter(amount -> amount.number.abs().compareTo(LARGEST) <= 0 && amount.number.scale() <= LONGEST);
         }
 
@@ -221,10 +213,9 @@ final class SweptRange {
         if (units.size() <= 1) {
             return Optional.of(units.isEmpty() ? "" : units.getFirst());
         }
-        for (Map<String, BigDecimal> kind : UNITS) {
-            if (kind.keySet().containsAll(units)) {
-                return units.stream().min((one, other) -> kind.get(one).compareTo(kind.get(other)));
-            }
+        Map<String, BigDecimal> kind = sizesBeside(units.getFirst());
+        if (kind.keySet().containsAll(units)) {
+            return units.stream().min((one, other) -> kind.get(one).compareTo(kind.get(other)));
         }
         wrong("the numbers of a range must have compatible units, not " + String.join(", ", named(units)));
         return Optional.empty();
@@ -238,13 +229,14 @@ final class SweptRange {
         if (amount.isZero() || amount.unit().equals(unit)) {
             return amount.number();
         }
-        for (Map<String, BigDecimal> kind : UNITS) {
-            if (kind.containsKey(unit) && kind.containsKey(amount.unit())) {
-                // Exact, because units are multiples of each other, or decimal or binary fractions.
-                return amount.number().multiply(kind.get(amount.unit())).divide(kind.get(unit));
-            }
-        }
-        throw new IllegalStateException("no common kind of " + unit + " and " + amount.unit());
+        Map<String, BigDecimal> kind = sizesBeside(unit);
+        // Exact, because units are multiples of each other, or decimal or binary fractions.
+        return amount.number().multiply(kind.get(amount.unit())).divide(kind.get(unit));
+    }
+
+    /** Returns the sizes of all units of the same kind as this one; none if it is unknown. */
+    private static Map<String, BigDecimal> sizesBeside(String unit) {
+        return UnitTable.of(unit).map(UnitTable::sizes).orElse(Map.of());
     }
 
     private static String text(BigDecimal number, String unit) {
