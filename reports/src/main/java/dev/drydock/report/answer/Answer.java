@@ -49,14 +49,17 @@ public final class Answer {
             return Optional.empty();
         }
         if (run.search() != null) {
-            return Optional.of(SearchAnswer.of(run));
+            return Optional.of(followed(SearchAnswer.of(run), BottleneckAnswer.sentences(run)));
         }
         List<Failure> failures = Failure.of(run);
         if (!failures.isEmpty()) {
             String failed = withLosses(
                     run,
                     run.variants(),
-                    followed(FailureAnswer.of(run, failures), DiskLossAnswer.of(failures.getFirst()).stream()));
+                    followed(
+                            FailureAnswer.of(run, failures),
+                            Stream.concat(
+                                    DiskLossAnswer.of(failures.getFirst()).stream(), BottleneckAnswer.sentences(run))));
             return Optional.of(followed(
                     failed,
                     Stream.concat(
@@ -79,6 +82,7 @@ public final class Answer {
                         Caveats.causes(run, answer),
                         Caveats.leaderElsewhere(run, answer).stream(),
                         Caveats.otherOverload(run),
+                        BottleneckAnswer.group(run).stream(),
                         Caveats.percentile(run, run.variants(), beside.isPresent() ? List.of() : stated(run)).stream(),
                         Caveats.warmup(run, ofOutages).stream(),
                         Caveats.notChecked(run).stream())
@@ -90,7 +94,8 @@ public final class Answer {
         List<Contest> contests = Contest.of(run);
         return RankingAnswer.of(run, contests)
                 .or(() -> RankingAnswer.none(run))
-                .map(text -> withLosses(run, RankingAnswer.unranked(contests), text));
+                .map(text -> followed(
+                        withLosses(run, RankingAnswer.unranked(contests), text), BottleneckAnswer.sentences(run)));
     }
 
     private static List<Measure> stated(RunRecord run) {
@@ -109,6 +114,7 @@ public final class Answer {
         List<Measure> measures = measures(run);
         List<String> sentences = new ArrayList<>();
         if (run.variants().size() == 1) {
+            BottleneckAnswer.sentences(run).forEach(sentences::add);
             sentences.addAll(SingleAnswer.of(run.variants().getFirst(), measures));
         } else {
             for (Measure measure : measures) {
@@ -136,6 +142,9 @@ public final class Answer {
         }
         if (run.variants().size() > 1 && measures.stream().noneMatch(Answer::countsLosses)) {
             Caveats.losses(run, run.variants(), String.join(" ", sentences)).ifPresent(sentences::add);
+        }
+        if (run.variants().size() > 1) {
+            BottleneckAnswer.sentences(run).forEach(sentences::add);
         }
         Caveats.overload(run).ifPresent(sentences::add);
         if (isOfOutages(measures)) {

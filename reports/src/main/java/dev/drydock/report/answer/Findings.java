@@ -7,6 +7,7 @@ import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.Bottlenecks;
 
 /**
  * States a measure of one variant as a clause. A mean is called a mean, a range says what it is, and the worst trial is
@@ -59,7 +60,7 @@ final class Findings {
         Measure measure = summary.measure();
         int values = summary.samples().size();
         if (isUnended(summary)) {
-            return unended(summary);
+            return Bottlenecks.isEndless(measure, variant) ? endless(measure) : unended(summary);
         } else if (summary.hasLowerBounds()) {
             return stated(measure, value(summary)) + " on average (it had not ended in "
                     + summary.censored().size() + " of " + values + " trials)";
@@ -87,6 +88,11 @@ final class Findings {
     /** Returns true for a time that ended in no trial. */
     static boolean isUnended(MeasureSummary summary) {
         return summary.censored().size() == summary.samples().size();
+    }
+
+    /** States a time that no trial could see the end of. */
+    static String endless(Measure measure) {
+        return Words.owned(measure, "the consumers never catch up at this rate");
     }
 
     /** States such a time by the shortest that it had lasted. */

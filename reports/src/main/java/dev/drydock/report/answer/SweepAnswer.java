@@ -11,6 +11,7 @@ import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.VariantWords;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.Bottlenecks;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
@@ -80,16 +81,21 @@ final class SweepAnswer {
         if (lowerBounds && !bounded.isEmpty()) {
             clauses.add("with " + words.of(bounded) + ", it had not ended in some trials");
         }
-        List<VariantRecord> unended = where(Findings::isUnended);
+        List<VariantRecord> endless = where(Findings::isUnended).stream()
+                .filter(variant -> Bottlenecks.isEndless(measure, variant))
+                .toList();
+        if (!endless.isEmpty()) {
+            clauses.add(among(endless) + Findings.endless(measure));
+        }
+        List<VariantRecord> unended = where(Findings::isUnended).stream()
+                .filter(variant -> !Bottlenecks.isEndless(measure, variant))
+                .toList();
         if (!unended.isEmpty()) {
             MeasureSummary shortest = unended.stream()
                     .map(this::summary)
                     .min(Comparator.comparingDouble(MeasureSummary::min))
                     .orElseThrow();
-            clauses.add((unended.size() == run.variants().size()
-                            ? "in every variant, "
-                            : "with " + words.of(unended) + ", ")
-                    + Findings.unended(shortest));
+            clauses.add(among(unended) + Findings.unended(shortest));
         }
         List<VariantRecord> without = run.variants().stream()
                 .filter(variant -> Variants.summary(variant, measure.name()).isEmpty())
@@ -217,5 +223,9 @@ final class SweepAnswer {
                 + words.sufficient(always)
                         .map(settings -> "; it always did with " + settings)
                         .orElse("");
+    }
+
+    private String among(List<VariantRecord> some) {
+        return some.size() == run.variants().size() ? "in every variant, " : "with " + words.of(some) + ", ";
     }
 }

@@ -139,13 +139,14 @@ class BottleneckTest {
     @CsvSource(delimiter = '|', textBlock = """
             1 | 204 | cpuLimit: 1
             0 | 190 | cpuLimit: 1
+            1 | 1020 | cpuLimit: 4, autoscale: { min: 2, max: 3, cpu: 60% }
             1 | 306 | cpuLimit: 1, autoscale: { min: 2, max: 3, cpu: 60% }
             0 | 204 | cpuLimit: 1, autoscale: { min: 2, max: 3, cpu: 60% }
             """)
     void containersHaveTheCapacityOfTheirLimitsAndOfTheMostReplicas(double overloaded, int rate, String limits) {
         TrialRecord trial = trial("""
                 duration: 8s
-                machines: { count: 2, cpu: 8 }
+                machines: { count: 2, cpu: 5 }
                 nodes: { orchestrator: kubernetes, containers: { pod: { replicas: 2, cpu: 1, start: 1ms, %s } } }
                 services: { web: { traffic: { arrivals: { constant: %d/s } }, work: 10ms, servers: { containers: pod, cores: 8 } } }
                 """.formatted(limits, rate));

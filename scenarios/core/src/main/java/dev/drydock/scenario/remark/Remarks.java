@@ -37,6 +37,7 @@ public final class Remarks {
     /** Keys about which any variant has had a remark. */
     private final Set<String> seen = new HashSet<>();
 
+    private final CertainOverloads overloads = new CertainOverloads();
     private final List<VariantView> earlier = new ArrayList<>();
 
     /** Errors in every variant so far, by key. */
@@ -96,6 +97,7 @@ public final class Remarks {
                 .forEach(remark -> unclear.computeIfAbsent(remark.key(), each -> new LinkedHashSet<>())
                         .add(remark));
         rules.forEach(rule -> rule.check(view));
+        overloads.check(view.trial(), key -> view.isSet(key) && !isDefault(key, document, variant));
         if (common == null) {
             common = new TreeMap<>();
             refusals.putAll(view.refusals());
@@ -135,7 +137,7 @@ public final class Remarks {
 
     /**
      * Returns settings without effect in any variant, in the order of their keys; then sweeps without effect; then
-     * easily misunderstood values.
+     * easily misunderstood values; then overloaded services and queues.
      *
      * @param document of the scenario with its sweep
      */
@@ -159,6 +161,7 @@ public final class Remarks {
                                         .noneMatch(other -> remark.key().endsWith(other.key())))
                                 .forEach(all::add));
         unclear.values().forEach(all::addAll);
+        all.addAll(overloads.remarks());
         return List.copyOf(all);
     }
 

@@ -137,7 +137,17 @@ public final class ContainerBindings {
                 .sum();
         return new ContainerServers.Ceiling(
                 replicas,
-                replicas == 0 ? 0 : Math.min(all, replicas * limit),
+                replicas == 0
+                        ? 0
+                        : replicas
+                                * Math.min(
+                                        limit,
+                                        machines.stream()
+                                                .mapToDouble(machine ->
+                                                        cpus(machine.capacity().cpuMillis()))
+                                                .max()
+                                                .orElseThrow()),
+                all,
                 machines.stream().mapToDouble(MachineSpec::speed).max().orElseThrow());
     }
 

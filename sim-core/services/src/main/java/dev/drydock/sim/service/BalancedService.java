@@ -207,7 +207,7 @@ final class BalancedService extends Service implements ServerPool.Users {
     /** A limit or a timeout counts once it acts. Until then, a trial shows neither the losses nor the waits that are to come. */
     @Override
     boolean sheds(double excess) {
-        if (!LoadModel.isBounded(spec)) {
+        if (!LoadModel.hasLimit(spec) && spec.caller().isEmpty()) {
             return failsLately(excess);
         }
         return 2 * stats.failures() >= excess || (failsLately(excess) && stats.lateFailures() >= CLEAR_SHARE);

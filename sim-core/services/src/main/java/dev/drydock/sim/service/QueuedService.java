@@ -10,7 +10,6 @@ import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.service.load.LoadModel;
 import dev.drydock.sim.service.measure.InProgress;
 import dev.drydock.sim.service.queue.Broker;
 import dev.drydock.sim.service.queue.Consumers;
@@ -228,7 +227,7 @@ final class QueuedService extends Service implements InProgress {
 
     @Override
     boolean sheds(double excess) {
-        return isBounded() || (excess == 0 && LoadModel.isBounded(spec)) || failsLately(excess);
+        return isBounded() || (excess == 0 && settings.limitsBacklog()) || failsLately(excess);
     }
 
     /** The model knows how brokers share out messages. */

@@ -142,16 +142,24 @@ final class Capacities {
         Capacity capacity =
                 new Capacity(replicas * servers.stream().mapToDouble(this::rate).sum(), isPlain(), describe(cores));
         if (ceiling().isPresent()) {
-            double cpus = ceiling().get().cpus();
-            capacity = capacity.orLower(
-                    cpus * servers.getFirst().speed() * 1e9 / work / service.legs(),
-                    "its containers can use " + LoadWords.number(Math.min(cpus, Integer.MAX_VALUE))
-                            + (cpus == 1 ? " CPU" : " CPUs") + " in all");
+            capacity = byCpus(capacity, ceiling().get().cpus(), "its containers can use %s in all");
+            capacity = byCpus(
+                    capacity,
+                    ceiling().get().machineCpus(),
+                    "the machines have %s in all, a limit that the simulated latencies leave out");
         }
         if (service.broker().isPresent()) {
             return byBroker(capacity, (int) Math.min(cores, Integer.MAX_VALUE), flows);
         }
         return byConnections(byFixedShares(capacity), replicas);
+    }
+
+    private Capacity byCpus(Capacity all, double cpus, String why) {
+        return Double.isInfinite(cpus)
+                ? all
+                : all.orLower(
+                        cpus * servers.getFirst().speed() * 1e9 / work / service.legs(),
+                        why.replace("%s", LoadWords.number(cpus) + (cpus == 1 ? " CPU" : " CPUs")));
     }
 
     private double rate(Server server) {

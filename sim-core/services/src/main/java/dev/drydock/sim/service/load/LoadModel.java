@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.load;
 
 import dev.drydock.engine.server.Discipline;
+import dev.drydock.engine.server.Trouble;
 import dev.drydock.sim.service.load.Flow.Precision;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.CallSpec;
@@ -96,13 +97,20 @@ public final class LoadModel {
                 : Optional.empty();
     }
 
-    /** Returns true if a service has a limit or a timeout by which it can lose what it cannot serve. */
-    public static boolean isBounded(ServiceSpec service) {
+    /** Returns true if a service has a limit by which it turns away what it cannot serve. */
+    public static boolean hasLimit(ServiceSpec service) {
         return service.broker()
                 .map(BrokerSpec::limitsBacklog)
-                .orElse(service.caller().isPresent()
-                        || service.servers().queue().isPresent()
+                .orElse(service.servers().queue().isPresent()
                         || service.servers().admission().isPresent());
+    }
+
+    /** Returns true if servers of a service may go on losing requests, because a fault never ends or comes back. */
+    public static boolean failsForGood(ServiceSpec service) {
+        return service.broker().isEmpty()
+                && service.servers().faults().stream()
+                        .anyMatch(fault -> !(fault.trouble() instanceof Trouble.Slow)
+                                && (fault.lasting().isEmpty() || fault.every().isPresent()));
     }
 
     /** Returns true if a service has only a limited number of requests out at those that it calls. */

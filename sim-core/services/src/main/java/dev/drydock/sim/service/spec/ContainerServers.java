@@ -17,10 +17,11 @@ public record ContainerServers(
     /**
      * The most that the containers can have at any time, whatever autoscalers and updates do.
      *
-     * @param cpus that all replicas can use together, within their limits and their machines; may be infinite
+     * @param cpus that all replicas can use together; infinite without a limit
+     * @param machineCpus of all machines together; infinite if they are not stated
      * @param speed of the fastest machine
      */
-    public record Ceiling(int replicas, double cpus, double speed) {}
+    public record Ceiling(int replicas, double cpus, double machineCpus, double speed) {}
 
     /** @throws IllegalArgumentException with a sentence for the user */
     public ContainerServers {

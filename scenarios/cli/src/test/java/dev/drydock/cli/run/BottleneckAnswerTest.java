@@ -1,0 +1,74 @@
+package dev.drydock.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.report.answer.Answer;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The answer names the tier that cannot keep up. */
+class BottleneckAnswerTest {
+    private static final String TIERS = """
+            duration: 2s
+            services:
+              web: { traffic: { arrivals: { poisson: 51/s } }, work: 1ms, balancer: { policy: random }, calls: [ { service: store } ] }
+              store: { work: 20ms, balancer: { policy: random } }
+            """;
+
+    private static final String BACKLOG = """
+            duration: 2s
+            answer: catchUp
+            queues: { jobs: { kafka: { partitions: 4 }, backlog: 1000, publish: { poisson: 60/s }, consumers: { work: 20ms } } }
+            """;
+
+    @TempDir
+    Path folder;
+
+    private Answered run(String scenario) {
+        return Answered.by(folder, "run", scenario, "--trials", 2);
+    }
+
+    @Test
+    void itBeginsWithTheArithmeticAlsoForAStoredRun() {
+        Answered run = run(TIERS);
+
+        assertThat(run.answer()).startsWith("Overloaded: store gets 51/s from web and can serve 50/s. ");
+        assertThat(Answer.of(run.run(), Optional.empty())).contains(run.answer());
+    }
+
+    @Test
+    void aFailedExpectationIsFollowedByTheCause() {
+        assertThat(run(TIERS + "expect: [ p99(sojourn) < 1ms ]").answer())
+                .startsWith("Failed: ")
+                .contains("store gets 51/s from web and can serve 50/s");
+    }
+
+    @Test
+    void aSweepNamesTheVariantThatComesClosest() {
+        assertThat(run(TIERS + "sweep: { services.store.work: [10ms, 25ms, 50ms] }")
+                        .answer())
+                .contains("With work = 25ms, store gets 51/s from web and can serve 40/s.");
+    }
+
+    @Test
+    void consumersThatNeverCatchUpAreToldFromThoseThatNeedLonger() {
+        assertThat(run(BACKLOG).answer()).contains("consumers never catch up at this rate");
+        assertThat(run(BACKLOG + "sweep: { queues.jobs.consumers.count: [1, 4] }")
+                        .answer())
+                .containsIgnoringCase("with count = 1, the consumers never catch up at this rate")
+                .containsIgnoringCase("with count = 4, the consumers did not catch up within");
+    }
+
+    @Test
+    void aGroupBesideServicesIsNamed() {
+        assertThat(run("""
+                duration: 2s
+                network: { latency: 1ms }
+                nodes: { cpu: { perRequest: 10ms }, group: { protocol: raft, count: 3, leader: n1 } }
+                workload: { arrivals: { poisson: 110/s }, operations: { write: 100% } }
+                services: { web: { traffic: { arrivals: { poisson: 10/s } }, balancer: { policy: random } } }
+                """).answer()).contains("The backlog of the group kept growing.");
+    }
+}
