@@ -159,7 +159,7 @@ function figureCell(run, name) {
     return make('td', {}, '–');
   }
   const how = difference(figure, run.before?.figures.tiles.find(tile => tile.name === name));
-  const words = { less: '↓ lower', more: '↑ higher', unclear: '≈ unclear' }[how];
+  const words = { less: '↓ lower', more: '↑ higher', unclear: '? unclear' }[how];
   return make('td', {}, make('strong', {}, figure.value), make('span', { className: 'interval' }, figure.note),
     words ? make('span', { className: 'difference ' + how }, words) : null);
 }

@@ -24,6 +24,7 @@ import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.Stars;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TdTag;
@@ -80,15 +81,12 @@ final class KeyNumbersSection {
         List<Measure> measures = SweepMeasures.headlines(run);
         List<String> labels = VariantNames.labels(run);
         Map<Measure, OptionalInt> best = new LinkedHashMap<>();
-        measures.forEach(measure -> best.put(measure, Variants.best(run, measure)));
+        measures.forEach(measure -> best.put(measure, Stars.best(run, measure)));
         return section(
                 h2(run.comparing() == null ? "Comparison" : "Key figures"),
                 p("Means over the trials with " + Quantities.percent(Variants.confidence(run))
                                 + " confidence intervals."
-                                + (Variants.areRivals(run)
-                                        ? " ★ marks the best variant if its interval does not"
-                                                + " overlap with any other and it loses no more requests."
-                                        : ""))
+                                + (Variants.areRivals(run) ? " " + Means.STAR : ""))
                         .withClass("note"),
                 div(table(
                                 thead(tr(

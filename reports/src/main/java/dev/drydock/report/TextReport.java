@@ -27,6 +27,7 @@ import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.VariantWords;
 import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.Stars;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,12 +190,8 @@ public final class TextReport {
         } else {
             text.append(new VariantsText(run, style).render());
         }
-        String note = "Means with " + Quantities.percent(Variants.confidence(run))
-                + " confidence intervals"
-                + (Variants.areRivals(run)
-                        ? "; ★ marks the best if its interval does not overlap with any other"
-                                + " and it loses no more requests."
-                        : ".");
+        String note = "Means with " + Quantities.percent(Variants.confidence(run)) + " confidence intervals."
+                + (Variants.areRivals(run) ? " " + Means.STAR : "");
         line(style.faint(TextStyle.wrap(style.shown(note), style.width() - 2, "  ")));
         notes(Means.notesOfAll(run, SweepMeasures.headlines(run)));
         line("");
@@ -204,7 +201,7 @@ public final class TextReport {
         TextTable table = new TextTable();
         headings(table);
         for (Measure measure : SweepMeasures.headlines(run)) {
-            OptionalInt best = Variants.best(run, measure);
+            OptionalInt best = Stars.best(run, measure);
             List<Cell> means = new ArrayList<>(List.of(style.cell(measure.title())));
             List<Cell> intervals = new ArrayList<>(List.of(Cell.of("")));
             for (int i = 0; i < run.variants().size(); i++) {

@@ -5,6 +5,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.stats.Summaries;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +24,7 @@ final class SampleSweep {
     private final List<SortedMap<String, String>> settings = new ArrayList<>();
     private final List<List<MeasureSummary>> summaries = new ArrayList<>();
     private final List<Integer> trials = new ArrayList<>();
+    private final List<List<Verdict>> verdicts = new ArrayList<>();
     private int nextTrials = 5;
 
     /** Returns one curve of the 99th percentile over loads of 10%, 20% and so on. */
@@ -54,6 +56,7 @@ final class SampleSweep {
             settings.getLast().put(pairs[i], pairs[i + 1]);
         }
         summaries.add(new ArrayList<>());
+        verdicts.add(new ArrayList<>());
         trials.add(nextTrials);
         return this;
     }
@@ -81,6 +84,11 @@ final class SampleSweep {
         return this;
     }
 
+    SampleSweep checked(Verdict verdict) {
+        verdicts.getLast().add(verdict);
+        return this;
+    }
+
     SampleSweep overloaded() {
         return samples(Measures.OVERLOADED, Collections.nCopies(trials.getLast(), 1.0), List.of());
     }
@@ -94,7 +102,7 @@ final class SampleSweep {
                                 "00",
                                 trials.get(i),
                                 summaries.get(i),
-                                List.of(),
+                                verdicts.get(i),
                                 List.of(),
                                 List.of(),
                                 new TreeMap<>()))

@@ -40,8 +40,8 @@ final class Rankings {
                         .ifPresent(live -> pairs.add(new Pair(
                                 VariantMatching.label(simulated, left),
                                 VariantMatching.label(simulated, right),
-                                pair.difference().mean(),
-                                live.difference().mean(),
+                                pair.interval(),
+                                live.interval(),
                                 agreement(live, ours.get()))));
             }
         }

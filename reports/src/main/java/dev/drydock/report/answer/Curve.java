@@ -5,7 +5,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.SweptAxis;
-import dev.drydock.verdict.Effect;
+import dev.drydock.verdict.Contrast;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
@@ -47,12 +47,12 @@ record Curve(List<Point> points, List<VariantRecord> variants) {
 
         /** Returns true if the difference is significant, as one of so many that could have been picked. */
         boolean differs(Point other, double tests) {
-            if (!isTestable(other)) {
-                return false;
-            }
-            return mean() < other.mean()
-                    ? Effect.differ(variant, other.variant, summary.measure(), tests)
-                    : Effect.differ(other.variant, variant, summary.measure(), tests);
+            return isTestable(other) && against(other).differs(tests);
+        }
+
+        /** Compares it with a point with which it {@link #isTestable}. */
+        Contrast against(Point other) {
+            return new Contrast(summary.measure(), variant, other.variant);
         }
     }
 
@@ -89,6 +89,10 @@ record Curve(List<Point> points, List<VariantRecord> variants) {
     boolean isConstant() {
         return points.stream()
                 .allMatch(point -> point.mean() == points.getFirst().mean()
+                        && (point.summary.min() == point.summary.max()
+                                || point.summary
+                                        .samples()
+                                        .equals(points.getFirst().summary.samples()))
                         && point.leftOut().isEmpty()
                         && point.summary.mean().samples() == point.variant.trialsDone());
     }

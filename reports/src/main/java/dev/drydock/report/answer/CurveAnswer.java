@@ -7,10 +7,12 @@ import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.SweptAxis;
 import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.VariantWords;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.Contrast;
 import dev.drydock.verdict.Overload;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -130,7 +132,12 @@ final class CurveAnswer {
             }
             text.append(" to ").append(stated(to, intervals));
             if (stops.size() == 2 && !certain && to.isTestable(from)) {
-                text.append(", which is no significant change");
+                Contrast ends = to.against(from);
+                text.append(
+                        ends.isWithinMargin()
+                                ? ", which is no significant change"
+                                : ", but the trials are too few to tell whether it changes (try "
+                                        + MoreTrialsWords.option(ends.trialsToDecide(curves.size())) + ")");
             } else if (plain && certain && !listed) {
                 text.append(shape(curve));
             }

@@ -4,13 +4,16 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.MoreTrialsWords;
+import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Effect;
 import dev.drydock.verdict.Losses;
+import dev.drydock.verdict.Margin;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,15 +23,17 @@ final class KeyEffects {
 
     /** Returns a clause for each kind of these keys that has no proven effect. */
     static List<String> clauses(RunRecord run, Measure measure, List<String> swept) {
-        Map<Effect, List<String>> keys = new TreeMap<>();
+        Map<Effect.Kind, List<String>> keys = new TreeMap<>();
         List<String> changingLosses = new ArrayList<>();
+        LongSummaryStatistics trials = new LongSummaryStatistics();
         for (String key : swept) {
             List<List<VariantRecord>> groups = groups(run, key);
-            groups.stream()
-                    .map(group -> Effect.of(group, measure, groups.size()))
-                    .max(Comparator.naturalOrder())
-                    .ifPresent(effect -> keys.computeIfAbsent(effect, some -> new ArrayList<>())
-                            .add(VariantNames.shortKey(run, key)));
+            if (groups.isEmpty()) {
+                continue;
+            }
+            Effect effect = Effect.of(groups, measure);
+            trials.accept(effect.trials());
+            keys.computeIfAbsent(effect.kind(), some -> new ArrayList<>()).add(VariantNames.shortKey(run, key));
             Losses losses = new Losses(measure);
             if (groups.stream().anyMatch(group -> {
                 VariantRecord least = losses.least(group);
@@ -46,14 +51,15 @@ final class KeyEffects {
                     : "";
             switch (effect) {
                 case NONE -> clauses.add(which + (one ? " does" : " do") + " not change it");
-                case SMALL_AND_NOT_SIGNIFICANT ->
-                    clauses.add(which + (one ? " has" : " have") + " no significant effect on it" + losses);
-                case LARGE_BUT_NOT_SIGNIFICANT ->
-                    clauses.add(
-                            losses.isEmpty()
-                                    ? "the trials are too few to tell whether " + which + (one ? " matters" : " matter")
-                                    : which + (one ? " has" : " have") + " no significant effect on it in so few trials"
-                                            + losses);
+                case WITHIN_MARGIN ->
+                    clauses.add(which + (one ? " has" : " have") + " no significant effect on it"
+                            + (losses.isEmpty() ? " (within " + Quantities.percent(Margin.SHARE) + ")" : losses));
+                case UNDECIDED ->
+                    clauses.add("the trials are too few to tell whether " + which + (one ? " matters" : " matter")
+                            + " (try " + MoreTrialsWords.option(trials.getMax()) + ")"
+                            + (losses.isEmpty()
+                                    ? ""
+                                    : one ? ", but it changes the losses" : ", but they change the losses"));
                 case CHANGES -> {}
             }
         });

@@ -8,14 +8,14 @@ import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.json.EstimateJson;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Pair;
+import dev.drydock.verdict.Ranking;
+import dev.drydock.verdict.Relation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A comparison of a run in JSON.
@@ -39,6 +39,13 @@ public record ComparisonJson(
 
         @Json("Contenders without a rank.") List<String> references,
         @Json("Contenders without a value in every trial.") List<String> notRanked,
+
+        @Json(
+                value = "A command with the trials that should decide what is undecided.",
+                nullable = true,
+                required = false)
+        Optional<String> toDecide,
+
         @Json(inline = true) Optional<Result> result) {
 
     record Result(
@@ -54,6 +61,7 @@ public record ComparisonJson(
             List<Contender> ranking,
             List<Paired> pairs) {
         static Result of(Contest contest, Comparison comparison) {
+            Ranking ranking = contest.ranking();
             return new Result(
                     comparison.measure().unit().name().toLowerCase(Locale.ROOT),
                     comparison.measure().better(),
@@ -62,10 +70,10 @@ public record ComparisonJson(
                     RankingAnswer.sentence(contest),
                     contest.winner().map(Row::name),
                     contest.rows().stream()
-                            .map(row -> Contender.of(contest, row))
+                            .map(row -> Contender.of(contest, ranking, row))
                             .toList(),
                     comparison.pairs().stream()
-                            .map(pair -> Paired.of(contest, pair))
+                            .map(pair -> Paired.of(contest, ranking, pair))
                             .toList());
         }
     }
@@ -84,12 +92,12 @@ public record ComparisonJson(
 
             @Json(
                     value = "Why it is ranked last, and not compared with the best.",
-                    oneOf = {"loses more", "no steady state"},
+                    oneOf = {"failed a check", "loses more", "no steady state"},
                     nullable = true,
                     required = false)
             Optional<String> drawback,
 
-            @Json("Whether it cannot be told from the best.")
+            @Json("Whether it cannot be told from the best; againstBest says whether it is equal or undecided.")
             boolean besideBest,
 
             @Json(value = "null for the best.", nullable = true)
@@ -100,17 +108,17 @@ public record ComparisonJson(
 
             @Json(value = "Share of the gap between the references that it closes.", nullable = true)
             Optional<EstimateJson> gapClosed) {
-        static Contender of(Contest contest, Row row) {
+        static Contender of(Contest contest, Ranking ranking, Row row) {
             return new Contender(
                     row.isReference() ? OptionalInt.empty() : OptionalInt.of(row.rank()),
                     row.name(),
                     contest.variants().get(row.at()),
                     EstimateJson.of(row.mean()),
                     row.lost(),
-                    row.drawback() == Contest.Drawback.NONE ? Optional.empty() : Optional.of(Contests.tag(row)),
+                    row.drawback() == Contest.Drawback.NONE ? Optional.empty() : Optional.of(Contests.drawback(row)),
                     row.isBesideBest(),
-                    row.againstBest().map(pair -> Paired.of(contest, pair)),
-                    row.againstBaseline().map(pair -> Paired.of(contest, pair)),
+                    row.againstBest().map(pair -> Paired.of(contest, ranking, pair)),
+                    row.againstBaseline().map(pair -> Paired.of(contest, ranking, pair)),
                     row.gapShare().map(EstimateJson::of));
         }
     }
@@ -119,7 +127,10 @@ public record ComparisonJson(
     record Paired(
             String left,
             String right,
-            @Json("Left minus right.") EstimateJson difference,
+
+            @Json("Left minus right. The interval is corrected for the number of pairs, and agrees with adjusted.")
+            EstimateJson difference,
+
             @Json("Standard deviation of the differences.") double deviation,
             @Json("p value of the paired t-test.") double pairedT,
             @Json("p value of Wilcoxon's signed-rank test.") double signedRank,
@@ -127,23 +138,36 @@ public record ComparisonJson(
             @Json("p value adjusted for the number of comparisons.")
             double adjusted,
 
-            @Json("In words, such as left better.") String finding,
+            @Json("What left is: better, worse, cannot tell, or not compared if either has a drawback.")
+            String finding,
 
             @Json(
                     value = "Further trials that would probably separate the two; null if unknown or needless.",
                     nullable = true)
-            OptionalLong moreTrials) {
-        static Paired of(Contest contest, Pair pair) {
+            OptionalLong moreTrials,
+
+            @Json(
+                    value = "Whether they are shown to be equal within 10 %. If not, cannot tell means undecided.",
+                    required = false)
+            boolean equal) {
+        static Paired of(Contest contest, Ranking ranking, Pair pair) {
+            Relation relation = ranking.relation(pair);
             return new Paired(
                     contest.names().get(pair.left()),
                     contest.names().get(pair.right()),
-                    EstimateJson.of(pair.difference().mean()),
+                    EstimateJson.of(pair.interval()),
                     pair.difference().deviation(),
                     pair.difference().tTest(),
                     pair.difference().signedRank(),
                     pair.adjusted(),
-                    pair.finding().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    pair.moreTrials());
+                    switch (relation) {
+                        case BETTER -> "better";
+                        case WORSE -> "worse";
+                        case EQUAL, TOO_FEW_TRIALS, TOO_SHORT_TRIALS -> "cannot tell";
+                        case NOT_COMPARED -> "not compared";
+                    },
+                    pair.moreTrials(),
+                    relation == Relation.EQUAL);
         }
     }
 
@@ -154,11 +178,8 @@ public record ComparisonJson(
 
     private static ComparisonJson of(RunRecord run, Contest contest) {
         Comparing terms = contest.terms();
-        SortedMap<String, String> shared =
-                new TreeMap<>(run.variants().get(contest.variants().get(0)).settings());
-        shared.keySet().removeAll(terms.keys());
         return new ComparisonJson(
-                shared,
+                Ranking.sharedSettings(terms, contest.records().getFirst()),
                 terms.key(),
                 terms.measure(),
                 given(terms.baseline()),
@@ -166,6 +187,7 @@ public record ComparisonJson(
                 given(terms.best()),
                 terms.references(),
                 contest.leftOut(run),
+                Contests.toDecide(run, List.of(contest)),
                 contest.comparison().map(comparison -> Result.of(contest, comparison)));
     }
 

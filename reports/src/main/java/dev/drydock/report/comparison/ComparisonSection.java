@@ -13,6 +13,7 @@ import static j2html.TagCreator.strong;
 import static j2html.TagCreator.table;
 import static j2html.TagCreator.tbody;
 import static j2html.TagCreator.td;
+import static j2html.TagCreator.text;
 import static j2html.TagCreator.th;
 import static j2html.TagCreator.thead;
 import static j2html.TagCreator.tr;
@@ -25,8 +26,9 @@ import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.stats.Comparison;
-import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
+import dev.drydock.verdict.Ranking;
+import dev.drydock.verdict.Relation;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TdTag;
 import j2html.tags.specialized.TrTag;
@@ -55,7 +57,8 @@ public final class ComparisonSection {
     public DomContent pairs() {
         List<Contest> shown = contests.stream()
                 .filter(contest -> contest.comparison().isPresent())
-                .filter(contest -> contest.rows().size() > 2 || !contest.ties().isEmpty())
+                .filter(contest ->
+                        contest.rows().size() > 2 || !contest.ranking().ties().isEmpty())
                 .toList();
         return shown.isEmpty()
                 ? PageFrame.nothing()
@@ -77,7 +80,13 @@ public final class ComparisonSection {
         Optional<Contest> first = contests.stream()
                 .filter(contest -> contest.comparison().isPresent())
                 .findFirst();
-        return section(h2("Ranking"), first.map(this::basis).orElse(PageFrame.nothing()), each(contests, this::contest))
+        return section(
+                        h2("Ranking"),
+                        first.map(this::basis).orElse(PageFrame.nothing()),
+                        each(contests, this::contest),
+                        Contests.toDecide(run, contests)
+                                .<DomContent>map(command -> p(text("To decide: "), PageFrame.command(command)))
+                                .orElse(PageFrame.nothing()))
                 .withClass("ranking");
     }
 
@@ -131,7 +140,9 @@ public final class ComparisonSection {
                         .map(row -> row(
                                 contest,
                                 row,
-                                tr(name(row, winner.equals(Optional.of(row))), iff(losses, td(Contests.lost(row)))),
+                                tr(
+                                        name(contest, row, winner.equals(Optional.of(row))),
+                                        iff(losses, td(Contests.lost(row)))),
                                 bars,
                                 baseline,
                                 shares))
@@ -146,7 +157,9 @@ public final class ComparisonSection {
                         span(Quantities.interval(row.mean(), measure.unit())).withClass("interval")),
                 td(bar(row.mean(), bars)).withClass("bar-cell"),
                 row.againstBest().map(pair -> difference(row, pair, measure)).orElse(td("–")),
-                row.againstBest().map(ComparisonSection::chance).orElse(td("–")));
+                row.againstBest()
+                        .map(pair -> chance(contest.ranking().relation(pair), pair))
+                        .orElse(td("–")));
         if (baseline) {
             line.with(row.againstBaseline()
                     .map(pair -> difference(row, pair, measure))
@@ -158,15 +171,14 @@ public final class ComparisonSection {
         return line.withCondClass(row.isReference(), "reference");
     }
 
-    private static DomContent name(Row row, boolean star) {
+    private static DomContent name(Contest contest, Row row, boolean star) {
+        String tag = Contests.tag(contest.ranking(), row);
         String place = row.isReference() ? "–" : star ? "★" : Integer.toString(row.rank());
         return th(
                         span(place).withClass("place"),
                         span(row.name()),
                         iff(row.isReference(), span("reference").withClass("tag")),
-                        iff(
-                                !Contests.tag(row).isEmpty(),
-                                span(Contests.tag(row)).withClass("tag")))
+                        iff(!tag.isEmpty(), span(tag).withClass("tag")))
                 .attr("scope", "row");
     }
 
@@ -190,18 +202,24 @@ public final class ComparisonSection {
                 span(Contests.relative(row, pair)).withClass("interval"));
     }
 
-    private static TdTag chance(Pair pair) {
-        boolean significant = pair.finding() != Finding.CANNOT_TELL;
+    private static TdTag chance(Relation relation, Pair pair) {
         return td(
-                        span(significant ? "significant" : "not significant")
-                                .withCondClass(!significant, "undecided-word"),
+                        span(word(relation)).withCondClass(relation.isUndecided(), "undecided-word"),
                         span(Contests.significance(pair)).withClass("interval"))
                 .withTitle(String.format(
                         Locale.ROOT,
-                        "paired t test: p = %.3g, after Holm's correction %.3g; signed rank test: p = %.3g",
+                        "before Holm's correction, paired t test: p = %.3g; signed rank test: p = %.3g",
                         pair.difference().tTest(),
-                        pair.adjusted(),
                         pair.difference().signedRank()));
+    }
+
+    private static String word(Relation relation) {
+        return switch (relation) {
+            case BETTER, WORSE -> "significant";
+            case EQUAL -> "equal " + Contests.WITHIN;
+            case TOO_FEW_TRIALS, TOO_SHORT_TRIALS -> "undecided";
+            case NOT_COMPARED -> "not compared";
+        };
     }
 
     private static TdTag share(Estimate share) {
@@ -213,12 +231,13 @@ public final class ComparisonSection {
     }
 
     private DomContent ties(Contest contest) {
-        List<Pair> ties = contest.ties();
+        Ranking ranking = contest.ranking();
+        List<Pair> ties = ranking.ties();
         if (ties.isEmpty()) {
             return PageFrame.nothing();
         }
         Measure measure = contest.comparison().orElseThrow().measure();
-        List<String> heading = List.of("Without a significant difference", "Difference", "To separate them");
+        List<String> heading = List.of("Without a significant difference", "Difference", "Result", "Outlook");
         return PageFrame.table(
                 heading,
                 ties.stream()
@@ -227,16 +246,18 @@ public final class ComparisonSection {
                                                 + contest.names().get(pair.right()))
                                         .attr("scope", "row"),
                                 td(Contests.difference(pair, measure)),
-                                td(Contests.moreTrials(pair))))
+                                td(word(ranking.relation(pair))),
+                                td(Contests.remedy(ranking, pair))))
                         .toList());
     }
 
     /** Table of all pairs, comparing the row with the column. */
     private DomContent grid(Contest contest) {
+        Ranking ranking = contest.ranking();
         List<Row> rows = contest.rows();
         return div(
-                p("All pairs, comparing the row with the column: ✓ better, ✗ worse, ≈ no significant difference."
-                                + " Variants that lose more requests or have no steady state are not compared.")
+                p("All pairs, comparing the row with the column: ✓ better, ✗ worse, ≈ equal " + Contests.WITHIN
+                                + ", ? undecided. Variants that failed a check, lose more requests or have no steady state are not compared.")
                         .withClass("note"),
                 div(table(
                                 thead(tr(
@@ -250,7 +271,7 @@ public final class ComparisonSection {
                                         row -> tr(
                                                 th(code(mark(rows, row)), span(" " + row.name()))
                                                         .attr("scope", "row"),
-                                                each(rows, column -> cell(contest, row, column)))))))
+                                                each(rows, column -> cell(contest, ranking, row, column)))))))
                         .withClass("scroll pairs")
                         .attr("tabindex", "0"));
     }
@@ -260,14 +281,15 @@ public final class ComparisonSection {
         return Integer.toString(rows.indexOf(row) + 1);
     }
 
-    private static TdTag cell(Contest contest, Row row, Row column) {
+    private static TdTag cell(Contest contest, Ranking ranking, Row row, Row column) {
         Comparison comparison = contest.comparison().orElseThrow();
-        Optional<Pair> pair = comparison
-                .pair(row.at(), column.at())
-                .filter(some -> row.drawback() == Contest.Drawback.NONE && column.drawback() == Contest.Drawback.NONE);
-        return pair.map(found -> td(Contests.sign(found.finding()))
+        Optional<Pair> pair =
+                comparison.pair(row.at(), column.at()).filter(some -> ranking.relation(some) != Relation.NOT_COMPARED);
+        return pair.map(found -> td(Contests.sign(ranking.relation(found)))
                         .withClass(
-                                found.finding().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                                ranking.relation(found).isUndecided()
+                                        ? "cannot-tell"
+                                        : ranking.relation(found).name().toLowerCase(Locale.ROOT))
                         .withTitle(row.name() + " against " + column.name() + ": "
                                 + Contests.difference(found, comparison.measure()) + ", "
                                 + Contests.significance(found)))

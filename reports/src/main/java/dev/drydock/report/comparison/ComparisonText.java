@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
@@ -9,8 +10,9 @@ import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.VariantWords;
-import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
+import dev.drydock.verdict.Ranking;
+import dev.drydock.verdict.Relation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,17 +28,13 @@ public final class ComparisonText {
     private static final int MAX_TIES = 6;
     private static final int SHORTEST_NAME = 16;
 
-    /** Approximate width of the columns other than the name. */
-    private static final int COLUMNS = 58;
-
-    private static final int ROOMY_COLUMNS = 78;
     private static final int LOSS_COLUMN = 9;
-    private static final int GAP_COLUMN = 10;
     private static final int BASELINE_COLUMN = 18;
 
     private final RunRecord run;
     private final TextStyle style;
     private final StringBuilder text = new StringBuilder();
+    private boolean showsGap;
 
     private ComparisonText(RunRecord run, TextStyle style) {
         this.run = run;
@@ -48,6 +46,7 @@ public final class ComparisonText {
         ComparisonText comparison = new ComparisonText(run, style);
         List<Contest> contests = Contest.of(run);
         contests.forEach(comparison::contest);
+        Contests.toDecide(run, contests).ifPresent(command -> comparison.line(style.command("To decide:", command)));
         contests.stream()
                 .filter(contest -> contest.comparison().isPresent())
                 .findFirst()
@@ -73,18 +72,40 @@ public final class ComparisonText {
         line("");
     }
 
-    private boolean hasRoomForGap() {
-        return style.width() >= WITH_GAP;
-    }
-
+    /** Gives the names the room that the numbers leave; if that is too little, the share of the gap goes, then relative differences and p-values. */
     private void table(Contest contest) {
         List<Row> rows = contest.rows();
+        int longest = rows.stream()
+                .mapToInt(row -> style.shown(row.name()).length())
+                .max()
+                .orElseThrow();
+        boolean shares = style.width() >= WITH_GAP + (Contests.showsLosses(contest) ? 2 * LOSS_COLUMN : 0)
+                && rows.stream().anyMatch(row -> row.gapShare().isPresent())
+                && table(contest, rows, SHORTEST_NAME, true).length() <= style.width();
+        int over = table(contest, rows, longest, shares).length() - style.width();
+        // An ellipsis takes three characters in ASCII.
+        int room = over <= 0 ? longest : Math.max(SHORTEST_NAME, longest - over - (style.unicode() ? 0 : 2));
+        TextTable table = table(contest, rows, room, shares);
+        int relative = Contests.showsLosses(contest) ? 4 : 3;
+        table.fit(style.width(), isRoomy(rows) ? List.of(relative, relative + 1) : List.of());
+        text.append(table.render());
+        showsGap |= shares;
+    }
+
+    private static boolean hasBaseline(List<Row> rows) {
+        return rows.stream().anyMatch(row -> row.againstBaseline().isPresent());
+    }
+
+    private boolean isRoomy(List<Row> rows) {
+        return style.width() >= ROOMY + (hasBaseline(rows) ? BASELINE_COLUMN + 6 : 0);
+    }
+
+    private TextTable table(Contest contest, List<Row> rows, int nameWidth, boolean shares) {
+        Ranking ranking = contest.ranking();
         Measure measure = contest.comparison().orElseThrow().measure();
         boolean losses = Contests.showsLosses(contest);
-        boolean shares = style.width() >= WITH_GAP + (losses ? 2 * LOSS_COLUMN : 0)
-                && rows.stream().anyMatch(row -> row.gapShare().isPresent());
-        boolean baseline = rows.stream().anyMatch(row -> row.againstBaseline().isPresent());
-        boolean roomy = style.width() >= ROOMY + (baseline ? BASELINE_COLUMN + 6 : 0);
+        boolean baseline = hasBaseline(rows);
+        boolean roomy = isRoomy(rows);
         boolean alone = baseline && style.width() < ROOMY;
         TextTable table = new TextTable();
         List<Cell> heading = new ArrayList<>(List.of(style.faintCell(""), style.faintCell(Contests.measure(contest))));
@@ -109,13 +130,7 @@ public final class ComparisonText {
         table.add(heading);
         for (Row row : rows) {
             List<Cell> cells = new ArrayList<>();
-            cells.add(name(
-                    row,
-                    winner.equals(Optional.of(row)),
-                    (roomy ? ROOMY_COLUMNS : COLUMNS)
-                            + (losses ? LOSS_COLUMN : 0)
-                            - (shares ? 0 : GAP_COLUMN)
-                            + (baseline && !alone ? BASELINE_COLUMN : 0)));
+            cells.add(name(ranking, row, winner.equals(Optional.of(row)), nameWidth));
             cells.add(new Cell(
                     style.shown(Contests.mark(run, contest, row) + Quantities.plusMinus(row.mean(), measure.unit())),
                     style::bold));
@@ -124,9 +139,9 @@ public final class ComparisonText {
             }
             if (!alone) {
                 cells.add(row.againstBest()
-                        .map(pair -> style.cell((pair.finding() == Finding.CANNOT_TELL ? sign(contest, pair) : "")
-                                + Contests.difference(pair, measure)))
-                        .orElse(style.faintCell(row.drawback() == Contest.Drawback.NONE ? "–" : Contests.tag(row))));
+                        .map(pair -> style.cell(difference(ranking, pair, measure)))
+                        .orElse(style.faintCell(
+                                row.drawback() == Contest.Drawback.NONE ? "–" : Contests.drawback(row))));
             }
             if (roomy) {
                 cells.add(row.againstBest()
@@ -138,7 +153,7 @@ public final class ComparisonText {
             }
             if (baseline) {
                 cells.add(row.againstBaseline()
-                        .map(pair -> style.cell(difference(pair, measure)))
+                        .map(pair -> style.cell(difference(ranking, pair, measure)))
                         .orElse(style.faintCell("–")));
             }
             if (shares) {
@@ -146,58 +161,62 @@ public final class ComparisonText {
             }
             table.add(cells);
         }
-        text.append(table.render());
+        return table;
     }
 
     /** Rank and name, with a sign for those that cannot be distinguished from the best. */
-    private Cell name(Row row, boolean star, int otherColumns) {
+    private Cell name(Ranking ranking, Row row, boolean star, int width) {
         String place = row.isReference()
                 ? "  –   "
-                : String.format("%3d ", row.rank())
-                        + (row.isOpen() ? "? " : row.againstBest().isPresent() && row.isBesideBest() ? "≈ " : "  ");
-        int room = Math.max(SHORTEST_NAME, style.width() - otherColumns);
-        String shown = style.shown((star ? "  1 ★ " : place) + VariantWords.shortened(row.name(), room));
+                : String.format(
+                        "%3d %-2s",
+                        row.rank(),
+                        row.againstBest().map(pair -> sign(ranking, pair)).orElse(""));
+        String shown = style.shown((star ? "  1 ★ " : place) + VariantWords.shortened(row.name(), width));
         return row.isReference() ? new Cell(shown, style::faint) : star ? new Cell(shown, style::good) : Cell.of(shown);
     }
 
-    private static String difference(Pair pair, Measure measure) {
-        String sign = pair.finding() == Finding.CANNOT_TELL ? "≈ " : "";
-        return sign + Contests.difference(pair, measure);
+    private static String difference(Ranking ranking, Pair pair, Measure measure) {
+        // Lower bounds that are the same say nothing about the values.
+        return pair.isIdentical() && ranking.relation(pair).isUndecided()
+                ? "?"
+                : sign(ranking, pair) + Contests.difference(pair, measure);
     }
 
     private void ties(Contest contest) {
-        List<Pair> ties = contest.ties();
-        if (ties.isEmpty()) {
-            return;
-        }
+        Ranking ranking = contest.ranking();
+        List<Pair> ties = ranking.ties();
         Measure measure = contest.comparison().orElseThrow().measure();
         for (Pair pair : ties.subList(0, Math.min(MAX_TIES, ties.size()))) {
-            wrapped(sign(contest, pair) + contest.names().get(pair.left()) + " and "
+            wrapped(sign(ranking, pair) + contest.names().get(pair.left()) + " and "
                     + contest.names().get(pair.right()) + ": "
-                    + Contests.tie(pair, measure));
+                    + Contests.tie(ranking, pair, measure));
         }
-        if (ties.size() > MAX_TIES) {
-            line(style.faint(style.shown(
-                    "≈ and " + (ties.size() - MAX_TIES) + " more pairs without a significant" + " difference")));
+        List<Pair> rest = ties.stream().skip(MAX_TIES).toList();
+        long equal = rest.stream()
+                .filter(pair -> ranking.relation(pair) == Relation.EQUAL)
+                .count();
+        more("? ", rest.size() - equal, "undecided");
+        more("≈ ", equal, "equal " + Contests.WITHIN);
+    }
+
+    private void more(String sign, long pairs, String how) {
+        if (pairs > 0) {
+            line(style.faint(style.shown(sign + CountText.grouped(pairs, "more pair") + " "
+                    + CountText.form(pairs, "is", "are") + " " + how)));
         }
     }
 
-    /** Returns the sign of a pair without a significant difference. */
-    private static String sign(Contest contest, Pair pair) {
-        List<Integer> both = List.of(pair.left(), pair.right());
-        boolean open = (pair.difference().mean().samples() < 2
-                        && pair.difference().mean().value() != 0)
-                || contest.rows().stream()
-                        .filter(Row::mayBeFarFromBest)
-                        .flatMap(row -> row.againstBest().stream())
-                        .anyMatch(other -> both.contains(other.left()) && both.contains(other.right()));
-        return open ? "? " : "≈ ";
+    /** Returns the sign of a pair that is equal or undecided, and a blank; nothing for other pairs. */
+    private static String sign(Ranking ranking, Pair pair) {
+        Relation relation = ranking.relation(pair);
+        return relation == Relation.EQUAL || relation.isUndecided() ? Contests.sign(relation) + " " : "";
     }
 
     private void basis(Contest contest) {
         wrapped(Contests.heading(contest) + ". " + Contests.basis(run, contest)
-                + " ★ significantly the best; ≈ no significant difference; ? too few trials to tell. "
-                + (hasRoomForGap() ? Contests.references(contest) : ""));
+                + " ★ significantly the best; ≈ equal " + Contests.WITHIN + "; ? undecided. "
+                + (showsGap ? Contests.references(contest) : ""));
         line("");
     }
 

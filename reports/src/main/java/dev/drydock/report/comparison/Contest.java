@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -44,7 +43,9 @@ public record Contest(
         /** Its backlog kept growing. */
         NO_STEADY_STATE,
         /** It loses more requests than another variant. */
-        LOSES_MORE
+        LOSES_MORE,
+        /** It failed a check, even if the scenario expects that. */
+        FAILED_CHECK
     }
 
     /**
@@ -84,16 +85,6 @@ public record Contest(
         boolean competes() {
             return !isReference() && drawback == Drawback.NONE;
         }
-
-        /** Returns true if it is not significantly worse than the best only because the trials are too few. */
-        boolean isOpen() {
-            return isBesideBest() && mayBeFarFromBest();
-        }
-
-        /** Returns true if the interval of its difference from the best is wide; also for a reference. */
-        boolean mayBeFarFromBest() {
-            return againstBest.filter(pair -> Ranking.mayBeFar(mean, pair)).isPresent();
-        }
     }
 
     /**
@@ -110,8 +101,8 @@ public record Contest(
             if (run.variants().get(i).trialsDone() == 0) {
                 continue;
             }
-            SortedMap<String, String> rest = new TreeMap<>(run.variants().get(i).settings());
-            rest.keySet().removeAll(terms.keys());
+            SortedMap<String, String> rest =
+                    Ranking.sharedSettings(terms, run.variants().get(i));
             byRest.computeIfAbsent(rest, key -> new ArrayList<>()).add(i);
         }
         List<Contest> contests = new ArrayList<>();
@@ -155,7 +146,7 @@ public record Contest(
 
     /** Returns the order of the variants; only if there is a comparison. */
     Ranking ranking() {
-        return new Ranking(comparison.orElseThrow(), records, this::isReference);
+        return new Ranking(comparison.orElseThrow(), records, terms);
     }
 
     /** Returns a row under a name for sentences: a number gets its key, as in {@code timeout = 20ms}. */
@@ -208,16 +199,6 @@ public record Contest(
 
     private Optional<Pair> against(int at, OptionalInt other) {
         return other.isEmpty() ? Optional.empty() : comparison.orElseThrow().pair(at, other.getAsInt());
-    }
-
-    private boolean isReference(int at) {
-        return terms.references().stream()
-                .anyMatch(name -> VariantNames.shown(name).equals(names.get(at)));
-    }
-
-    /** Pairs of ranked variants that the trials do not distinguish, the best first. */
-    List<Pair> ties() {
-        return comparison.isEmpty() ? List.of() : ranking().ties();
     }
 
     /** Names of variants without the measure in some trial. */

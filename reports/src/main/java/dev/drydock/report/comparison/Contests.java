@@ -7,19 +7,27 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.report.comparison.Contest.Row;
+import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.stats.Comparison;
-import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Margin;
+import dev.drydock.verdict.Ranking;
+import dev.drydock.verdict.Relation;
 import dev.drydock.verdict.Variants;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Wording of comparisons, shared by page and terminal. */
 final class Contests {
+    /** Says what equal means. */
+    static final String WITHIN = "within " + Quantities.percent(Margin.SHARE);
+
     private static final double MIN_P = 0.001;
 
     private Contests() {}
@@ -68,23 +76,32 @@ final class Contests {
                 && contest.rows().stream().anyMatch(row -> row.lost() > LeftOut.notable(measure));
     }
 
-    /** Says why a variant is not compared with the best, or that it may be as good; empty otherwise. */
-    static String tag(Row row) {
+    /** Says why a variant is not compared with the best; empty if it is. */
+    static String drawback(Row row) {
         return switch (row.drawback()) {
+            case FAILED_CHECK -> "failed a check";
             case LOSES_MORE -> "loses more";
             case NO_STEADY_STATE -> "no steady state";
-            case NONE ->
-                row.isOpen()
-                        ? "too few trials to tell"
-                        : row.againstBest().isPresent() && row.isBesideBest() ? "≈ best" : "";
+            case NONE -> "";
         };
     }
 
-    /** Difference with its sign and half its interval, such as {@code +22.3 ±0.9 ms}. */
+    /** Says why a variant is not compared with the best, or that it may be as good; empty otherwise. */
+    static String tag(Ranking ranking, Row row) {
+        return row.againstBest()
+                .filter(pair -> !row.isReference())
+                .map(pair -> switch (ranking.relation(pair)) {
+                    case EQUAL -> "≈ best";
+                    case TOO_FEW_TRIALS -> "too few trials to tell";
+                    case TOO_SHORT_TRIALS -> "trials too short to tell";
+                    case BETTER, WORSE, NOT_COMPARED -> "";
+                })
+                .orElseGet(() -> drawback(row));
+    }
+
+    /** Difference with its sign and the interval that agrees with its test, such as {@code +22.3 ±0.9 ms}. */
     static String difference(Pair pair, Measure measure) {
-        return pair.difference().mean().value() == 0
-                ? "no difference"
-                : Quantities.signed(pair.difference().mean(), measure.unit());
+        return pair.isIdentical() ? "no difference" : Quantities.signed(pair.interval(), measure.unit());
     }
 
     /** Difference relative to the reference value, such as {@code +36 %}; may be empty. */
@@ -118,32 +135,33 @@ final class Contests {
     }
 
     /** Describes a tie, such as {@code +0.4 ±0.6 ms; about 45 more trials should separate them}. */
-    static String tie(Pair pair, Measure measure) {
-        if (pair.difference().mean().value() == 0) {
-            return moreTrials(pair);
-        }
-        return difference(pair, measure) + "; " + moreTrials(pair)
-                + (pair.moreTrials().isEmpty() ? "" : " should separate them");
+    static String tie(Ranking ranking, Pair pair, Measure measure) {
+        return (pair.isIdentical() ? "" : difference(pair, measure) + "; ") + remedy(ranking, pair);
     }
 
-    /** Estimates how many more trials separate a pair. */
-    static String moreTrials(Pair pair) {
-        if (pair.difference().mean().value() == 0) {
+    /** Says what would decide a tie, or separate a pair that is equal. */
+    static String remedy(Ranking ranking, Pair pair) {
+        Relation relation = ranking.relation(pair);
+        if (relation == Relation.TOO_SHORT_TRIALS) {
+            return "only a longer duration can decide";
+        } else if (relation == Relation.TOO_FEW_TRIALS) {
+            return "about " + CountText.grouped(MoreTrialsWords.roughly(ranking.trialsToDecide(pair)), "trial")
+                    + " should decide";
+        } else if (pair.moreTrials().isEmpty()) {
             return "no difference was observed";
         }
-        return pair.moreTrials().isEmpty()
-                ? "one trial is not enough"
-                : (pair.moreTrials().getAsLong() == 1 ? "" : "about ")
-                        + CountText.grouped(roughly(pair.moreTrials().getAsLong()), "more trial");
+        long more = pair.moreTrials().getAsLong();
+        return (more == 1 ? "" : "about ") + CountText.grouped(MoreTrialsWords.roughly(more), "more trial")
+                + " should separate them";
     }
 
-    /** Rounds to two digits, because the number is an estimate. */
-    private static long roughly(long trials) {
-        long unit = 1;
-        while (trials / unit >= 100) {
-            unit *= 10;
-        }
-        return (trials + unit - 1) / unit * unit;
+    /** Returns the command whose trials should decide these comparisons; empty if none needs more. */
+    static Optional<String> toDecide(RunRecord run, List<Contest> contests) {
+        return contests.stream()
+                .filter(contest -> contest.comparison().isPresent())
+                .flatMap(contest -> contest.ranking().trialsToDecide().stream().boxed())
+                .max(Comparator.naturalOrder())
+                .flatMap(trials -> MoreTrialsWords.command(run, trials));
     }
 
     /** Explains the statistics behind the comparison. */
@@ -154,9 +172,8 @@ final class Contests {
                 ? "A single trial cannot exclude random differences: add trials. "
                 : Quantities.count(comparison.trials())
                         + " trials with common random numbers; differences are computed per trial. ";
-        return trials + Quantities.percent(Variants.confidence(run)) + " confidence intervals; p-values of"
-                + " paired t tests with Holm's correction for "
-                + (pairs == 1 ? "one pair." : "all " + pairs + " pairs.");
+        return trials + Quantities.percent(Variants.confidence(run)) + " confidence intervals and paired t tests"
+                + (pairs == 1 ? "." : "; for differences, both have Holm's correction for the number of pairs.");
     }
 
     /** Explains the references and the share of the gap; empty if there are none. */
@@ -178,12 +195,14 @@ final class Contests {
                         + contest.terms().measure() + ": " + names.stream().collect(Collectors.joining(", ")) + ".";
     }
 
-    /** Symbol for a finding, shown in addition to its colour. */
-    static String sign(Finding finding) {
-        return switch (finding) {
+    /** Symbol for a relation, shown in addition to its colour. */
+    static String sign(Relation relation) {
+        return switch (relation) {
             case BETTER -> "✓";
             case WORSE -> "✗";
-            case CANNOT_TELL -> "≈";
+            case EQUAL -> "≈";
+            case TOO_FEW_TRIALS, TOO_SHORT_TRIALS -> "?";
+            case NOT_COMPARED -> "";
         };
     }
 }

@@ -10,15 +10,19 @@ import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import dev.drydock.stats.Comparison;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Ranking;
+import dev.drydock.verdict.Relation;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Answers which variant is best, for runs that compare variants. */
@@ -71,7 +75,7 @@ public final class RankingAnswer {
     }
 
     /**
-     * Says first who loses more requests or has no steady state, then names the best of the others, such as {@code jsq has
+     * Says first which variants failed a check, lose more requests or have no steady state, then names the best of the others, such as {@code jsq has
      * the lowest 99th percentile of the sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 ms). All others are significantly
      * worse.}
      */
@@ -84,10 +88,16 @@ public final class RankingAnswer {
             return "Only references were compared.";
         }
         List<String> sentences = new ArrayList<>();
+        List<Row> failed = having(ranked, Drawback.FAILED_CHECK);
+        if (!failed.isEmpty()) {
+            sentences.add(failures(contest, failed, failed.size() == ranked.size()));
+        }
         List<Row> losing = having(ranked, Drawback.LOSES_MORE);
         if (!losing.isEmpty()) {
-            Row least =
-                    ranked.stream().min(Comparator.comparingDouble(Row::lost)).orElseThrow();
+            Row least = ranked.stream()
+                    .filter(row -> !failed.contains(row))
+                    .min(Comparator.comparingDouble(Row::lost))
+                    .orElseThrow();
             Row most = losing.getLast();
             sentences.add(
                     most.name() + " loses " + Contests.lost(most) + " of the requests, and " + least.name() + " loses "
@@ -120,6 +130,18 @@ public final class RankingAnswer {
         return String.join(" ", sentences);
     }
 
+    private static String failures(Contest contest, List<Row> failed, boolean all) {
+        List<String> checks = failed.stream()
+                .flatMap(row -> Variants.failedChecks(contest.records().get(row.at())).stream())
+                .distinct()
+                .toList();
+        String what = " failed a check (" + String.join(", ", checks) + ")";
+        return all
+                ? "Every variant" + what + ", so none is the best."
+                : Words.listed(names(failed.stream()), "and") + what + " and "
+                        + CountText.form(failed.size(), "is", "are") + " ranked last.";
+    }
+
     private static List<Row> having(List<Row> rows, Drawback drawback) {
         return rows.stream().filter(row -> row.drawback() == drawback).toList();
     }
@@ -142,7 +164,11 @@ public final class RankingAnswer {
                 + ".";
         if (competing.size() == 1) {
             return "The " + measure.phrase() + " with " + best.name() + " is " + value;
-        } else if (competing.getLast().rank() == 1) {
+        }
+        Ranking ranking = contest.ranking();
+        if (competing.stream()
+                .flatMap(row -> row.againstBest().stream())
+                .allMatch(pair -> pair.isIdentical() && ranking.relation(pair) == Relation.EQUAL)) {
             return Words.listed(names(competing.stream()), "and") + " have the same " + measure.phrase() + ": " + value;
         }
         String superlative = Contests.best(measure) + ": " + value;
@@ -159,14 +185,35 @@ public final class RankingAnswer {
                                     : " The rest are")
                     + " significantly worse.";
         }
-        List<String> open = names(competing.stream().skip(1).filter(Row::isOpen));
-        List<String> close = names(competing.stream().skip(1).filter(row -> row.isBesideBest() && !row.isOpen()));
-        return best.name() + " seems to have the " + superlative
-                + (close.isEmpty() ? "" : " The difference from " + Words.listed(close, "and") + " is not significant.")
-                + (open.isEmpty()
-                        ? ""
-                        : " " + (comparison.trials() == 1 ? "One trial is" : comparison.trials() + " trials are")
-                                + " too few to tell it from " + Words.listed(open, "and") + ".");
+        return (competing.getLast().rank() == 1
+                        ? Words.listed(names(competing.stream()), "and") + " are tied so far in the " + measure.phrase()
+                                + ": " + value
+                        : best.name() + " seems to have the " + superlative)
+                + ties(ranking, competing, comparison.trials());
+    }
+
+    /** Says which variants are equal to the first, and which are undecided; each sentence begins with a blank. */
+    private static String ties(Ranking ranking, List<Row> competing, int trials) {
+        Function<Relation, Optional<String>> those = relation -> Optional.of(names(competing.stream()
+                        .filter(row -> row.againstBest().map(ranking::relation).equals(Optional.of(relation)))))
+                .filter(names -> !names.isEmpty())
+                .map(names -> Words.listed(names, "and"));
+        Row first = competing.getFirst();
+        String it = competing.getLast().rank() == 1 ? first.name() : "it";
+        return those.apply(Relation.EQUAL)
+                        .map(names ->
+                                " The difference from " + names + " is not significant, and " + Contests.WITHIN + ".")
+                        .orElse("")
+                + those.apply(Relation.TOO_FEW_TRIALS)
+                        .map(names -> " " + (trials == 1 ? "One trial is" : trials + " trials are")
+                                + " too few to tell " + it + " from " + names + "; try "
+                                + MoreTrialsWords.option(
+                                        ranking.trialsToDecide().orElseThrow()) + ".")
+                        .orElse("")
+                + those.apply(Relation.TOO_SHORT_TRIALS)
+                        .map(names -> " The trials are too short to tell " + it + " from " + names
+                                + "; try a longer duration.")
+                        .orElse("");
     }
 
     private static List<String> names(Stream<Row> rows) {

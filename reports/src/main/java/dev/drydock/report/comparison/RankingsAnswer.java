@@ -30,6 +30,12 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
 
     String sentences() {
         List<String> sentences = new ArrayList<>(List.of(leads()));
+        List<Contest> failed = contests.stream()
+                .filter(contest -> contest.has(Drawback.FAILED_CHECK))
+                .toList();
+        if (!failed.isEmpty()) {
+            sentences.add(where(failed) + ", variants that failed a check are ranked last");
+        }
         losses().ifPresent(sentences::add);
         List<Contest> overloaded = contests.stream()
                 .filter(contest -> contest.has(Drawback.NO_STEADY_STATE))

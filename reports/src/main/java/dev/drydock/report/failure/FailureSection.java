@@ -1,7 +1,6 @@
 package dev.drydock.report.failure;
 
 import static j2html.TagCreator.b;
-import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.li;
@@ -153,14 +152,9 @@ public final class FailureSection {
         }
         int trial = failure.first().orElseThrow().number();
         return div(
-                p(text("Repeat trial " + trial + ": "), command(failure.command())),
+                p(text("Repeat trial " + trial + ": "), PageFrame.command(failure.command())),
                 PlayerCommand.of(run).isPresent()
                         ? PlayerControls.opening(failure.variant(), trial, failure.moment())
                         : PageFrame.nothing());
-    }
-
-    /** Keeps words whole, because a browser would break {@code --trial} after its first dash. */
-    static DomContent command(String words) {
-        return code(each(List.of(words.split("(?<= )")), word -> span(word)));
     }
 }

@@ -62,24 +62,13 @@ public final class FailureText {
         }
         if (!failure.command().isEmpty()) {
             TrialRecord trial = failure.first().orElseThrow();
-            text.append(line("Repeat trial " + trial.number() + ":", failure.command(), style));
+            text.append(style.command("Repeat trial " + trial.number() + ":", failure.command()));
             PlayerCommand.of(run)
-                    .ifPresent(player -> text.append(line(
-                            "See it happen:",
-                            player.of(run, failure.variant(), trial.number(), failure.moment()),
-                            style)));
+                    .ifPresent(player -> text.append(style.command(
+                            "See it happen:", player.of(run, failure.variant(), trial.number(), failure.moment()))));
         }
         ShortStory.of(run).ifPresent(story -> text.append('\n').append(StoryText.of(story, play, style)));
         return text.append('\n').toString();
-    }
-
-    /** A command that needs several lines can be pasted into a shell as it is. */
-    static String line(String opening, String command, TextStyle style) {
-        String shown = style.shown(command);
-        return opening.length() + 1 + shown.length() <= style.width()
-                ? opening + " " + shown + "\n"
-                : opening + "\n  "
-                        + TextStyle.wrap(shown, style.width() - 6, "    ").replace("\n", " \\\n") + "\n";
     }
 
     private String wrapped(String words, String indent) {

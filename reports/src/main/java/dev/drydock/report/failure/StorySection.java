@@ -16,6 +16,7 @@ import static j2html.TagCreator.text;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import j2html.tags.DomContent;
 
@@ -33,7 +34,7 @@ final class StorySection {
                         ol(each(story.steps(), step -> li(div(span(step.text()), text(" "), code(step.command()))))),
                         p(b(StoryText.ending(story))),
                         p(story.claim()),
-                        p(text("Play the story, with the folder of this run: "), FailureSection.command(command)),
+                        p(text("Play the story, with the folder of this run: "), PageFrame.command(command)),
                         details(summary("The script, which is a regression test with --check"), pre(story.script())))
                 .withClass("story");
     }

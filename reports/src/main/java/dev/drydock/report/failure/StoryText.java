@@ -31,7 +31,7 @@ public final class StoryText {
         }
         text.append("      ").append(wrapped(ending(story), "      ", style));
         text.append(wrapped(story.claim(), "", style));
-        command.ifPresent(play -> text.append(FailureText.line("Play the story:", play, style)));
+        command.ifPresent(play -> text.append(style.command("Play the story:", play)));
         return text.toString();
     }
 

@@ -9,6 +9,7 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
 import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Means;
+import dev.drydock.verdict.Stars;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +126,7 @@ public final class VariantsText {
     }
 
     private boolean isBest(int variant, Measure measure) {
-        OptionalInt best = bests.computeIfAbsent(measure.name(), name -> Variants.best(run, measure));
+        OptionalInt best = bests.computeIfAbsent(measure.name(), name -> Stars.best(run, measure));
         return best.isPresent() && best.getAsInt() == variant;
     }
 

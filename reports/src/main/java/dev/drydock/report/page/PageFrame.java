@@ -1,6 +1,7 @@
 package dev.drydock.report.page;
 
 import static j2html.TagCreator.body;
+import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.footer;
@@ -10,6 +11,7 @@ import static j2html.TagCreator.noscript;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.rawHtml;
 import static j2html.TagCreator.script;
+import static j2html.TagCreator.span;
 import static j2html.TagCreator.style;
 import static j2html.TagCreator.tbody;
 import static j2html.TagCreator.th;
@@ -160,5 +162,10 @@ public final class PageFrame {
     /** Returns a remark; nothing if it is empty. */
     public static DomContent note(String text) {
         return text.isEmpty() ? nothing() : p(text).withClass("note");
+    }
+
+    /** Returns a command whose words stay whole, because a browser would break {@code --trial} after its first dash. */
+    public static DomContent command(String words) {
+        return code(each(List.of(words.split("(?<= )")), word -> span(word)));
     }
 }

@@ -98,4 +98,12 @@ public record TextStyle(boolean colour, boolean unicode, int width) {
     private String painted(String code, String text) {
         return colour && !text.isBlank() ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
     }
+
+    /** Returns a command after its opening words, ending with a line break. If it needs several lines, it can still be pasted into a shell. */
+    public String command(String opening, String command) {
+        String shown = shown(command);
+        return opening.length() + 1 + shown.length() <= width
+                ? opening + " " + shown + "\n"
+                : opening + "\n  " + wrap(shown, width - 6, "    ").replace("\n", " \\\n") + "\n";
+    }
 }

@@ -21,6 +21,11 @@ import java.util.Map;
  * that have a value if some have none.
  */
 public final class Means {
+    /** Explains the stars in a table of variants. */
+    public static final String STAR =
+            "★ marks the best if its interval does not overlap with any other, unless it failed a"
+                    + " check, loses more requests or has no steady state.";
+
     /** Prefix for a lower bound. */
     private static final String AT_LEAST = "≥ ";
 

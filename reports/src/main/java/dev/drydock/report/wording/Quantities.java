@@ -87,7 +87,7 @@ public final class Quantities {
         if (estimate.samples() < 2 || !(half > 0)) {
             return value(estimate, unit);
         }
-        if (Math.abs(estimate.high() + estimate.low() - 2 * estimate.value()) > half / 10) {
+        if (isLopsided(estimate)) {
             return value(estimate, unit) + " (" + interval(estimate, unit) + ")";
         }
         double scaled = half / scale.divisor();
@@ -96,10 +96,26 @@ public final class Quantities {
         return number(estimate.value() / scale.divisor(), decimals) + " ±" + number(scaled, decimals) + scale.suffix();
     }
 
-    /** Formats a difference like {@link #plusMinus}, with its sign. */
+    /** Formats a difference like {@link #plusMinus}, with its sign; an asymmetric one as {@code +412 ms (+90 to +850)}. */
     public static String signed(Estimate difference, Unit unit) {
+        if (difference.samples() > 1 && isLopsided(difference)) {
+            Scale scale = scale(difference.value(), unit);
+            int decimals = decimals(difference, scale, unit);
+            return signed(difference.value() / scale.divisor(), decimals) + scale.suffix() + " ("
+                    + signed(difference.low() / scale.divisor(), decimals) + " to "
+                    + signed(difference.high() / scale.divisor(), decimals) + ")";
+        }
         String text = plusMinus(difference, unit);
         return difference.value() > 0 ? "+" + text : text.replaceFirst("^-", "−");
+    }
+
+    private static String signed(double value, int decimals) {
+        return (value > 0 ? "+" : value < 0 ? "−" : "") + number(Math.abs(value), decimals);
+    }
+
+    private static boolean isLopsided(Estimate estimate) {
+        double half = (estimate.high() - estimate.low()) / 2;
+        return half > 0 && Math.abs(estimate.high() + estimate.low() - 2 * estimate.value()) > half / 10;
     }
 
     /** Formats a range in the unit of its upper end, such as {@code 1.02 – 1.98 s}. */

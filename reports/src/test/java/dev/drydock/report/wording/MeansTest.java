@@ -15,7 +15,7 @@ import dev.drydock.report.TextReport;
 import dev.drydock.report.chart.Curves;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.stats.Summaries;
-import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.Stars;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +96,7 @@ class MeansTest {
                 .withVariants(List.of(
                         variant("raft", cas(1e6, 1.01e6, 1.02e6)), variant("synod", cas(9e6, 9.1e6, 9.2e6, 9.1e6))));
 
-        assertThat(Variants.best(run, CAS)).isEmpty();
+        assertThat(Stars.best(run, CAS)).isEmpty();
         assertThat(TextReport.render(run, new TextStyle(false, true, 200)))
                 .contains(" ms (3 of 4)")
                 .doesNotContain("★ 1")

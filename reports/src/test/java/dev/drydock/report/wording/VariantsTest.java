@@ -11,7 +11,7 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.SampleRuns;
 import dev.drydock.stats.Summaries;
-import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.Stars;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,19 +27,19 @@ class VariantsTest {
         List<List<Double>> apart =
                 List.of(List.of(50.0, 51.0, 52.0), List.of(10.0, 11.0, 12.0), List.of(90.0, 91.0, 92.0));
 
-        assertThat(Variants.best(run(LATENCY, apart), LATENCY)).hasValue(1);
-        assertThat(Variants.best(run(RATE, apart), RATE)).hasValue(2);
-        assertThat(Variants.best(run(RATE, apart.subList(0, 2)), RATE)).hasValue(0);
-        assertThat(Variants.best(run(TIMEOUT, apart), TIMEOUT)).isEmpty();
+        assertThat(Stars.best(run(LATENCY, apart), LATENCY)).hasValue(1);
+        assertThat(Stars.best(run(RATE, apart), RATE)).hasValue(2);
+        assertThat(Stars.best(run(RATE, apart.subList(0, 2)), RATE)).hasValue(0);
+        assertThat(Stars.best(run(TIMEOUT, apart), TIMEOUT)).isEmpty();
     }
 
     @Test
     void overlappingIntervalsAndSingleTrialsHaveNoBest() {
-        assertThat(Variants.best(run(LATENCY, List.of(List.of(10.0, 20.0), List.of(11.0, 21.0))), LATENCY))
+        assertThat(Stars.best(run(LATENCY, List.of(List.of(10.0, 20.0), List.of(11.0, 21.0))), LATENCY))
                 .isEmpty();
-        assertThat(Variants.best(run(LATENCY, List.of(List.of(10.0), List.of(90.0))), LATENCY))
+        assertThat(Stars.best(run(LATENCY, List.of(List.of(10.0), List.of(90.0))), LATENCY))
                 .isEmpty();
-        assertThat(Variants.best(run(LATENCY, List.of(List.of(10.0, 11.0))), LATENCY))
+        assertThat(Stars.best(run(LATENCY, List.of(List.of(10.0, 11.0))), LATENCY))
                 .isEmpty();
     }
 

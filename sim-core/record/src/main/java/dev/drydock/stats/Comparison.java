@@ -5,6 +5,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.stats.MeanDifference.Corrected;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Compares the variants of a run pair by pair by one measure, over the trials that all of them have. Trials with the
@@ -55,7 +55,9 @@ public final class Comparison {
      * Two variants.
      *
      * @param difference {@code left} minus {@code right}; the interval is for this pair alone
-     * @param adjusted p-value of the paired t test after Holm's correction for all pairs of the comparison
+     * @param interval the same with the interval that excludes 0 exactly if the difference is significant; it is wider,
+     *     by Holm's correction, and the one to show beside a finding
+     * @param adjusted p-value of the {@link MeanDifference} after Holm's correction for all pairs of the comparison
      * @param finding the result for {@code left} compared with {@code right}, based on {@code adjusted}
      * @param moreTrials number of additional trials that would detect the difference with probability {@link #POWER},
      *     at the significance level that Holm's correction leaves for this pair, if the real difference is as large as
@@ -65,15 +67,27 @@ public final class Comparison {
             int left,
             int right,
             PairedDifference difference,
+            Estimate interval,
             double adjusted,
             Finding finding,
             OptionalLong moreTrials) {
+        /** Returns true if no trial differs. */
+        public boolean isIdentical() {
+            return interval.low() == 0 && interval.high() == 0;
+        }
+
         private Pair reversed() {
             Finding other = finding == Finding.BETTER ? Finding.WORSE : Finding.BETTER;
             return new Pair(
                     right,
                     left,
                     difference.reversed(),
+                    new Estimate(
+                            -interval.value(),
+                            -interval.high(),
+                            -interval.low(),
+                            interval.confidence(),
+                            interval.samples()),
                     adjusted,
                     finding == Finding.CANNOT_TELL ? finding : other,
                     moreTrials);
@@ -171,21 +185,30 @@ public final class Comparison {
                 differences.add(PairedDifference.of(samples.get(left), samples.get(right), confidence));
             }
         }
-        Holm holm = Holm.of(differences.stream().map(PairedDifference::tTest).toList());
+        List<Corrected> tests = trials < 2
+                ? differences.stream()
+                        .map(each -> new Corrected(each.mean(), 1))
+                        .toList()
+                : MeanDifference.corrected(
+                        sides.stream()
+                                .map(each -> MeanDifference.paired(measure, samples.get(each[1]), samples.get(each[0])))
+                                .toList(),
+                        confidence);
         List<Pair> all = new ArrayList<>();
         for (int i = 0; i < sides.size(); i++) {
-            all.add(pair(sides.get(i), differences.get(i), holm.adjusted(i), holm.levelOf(i, 1 - confidence)));
+            all.add(pair(sides.get(i), differences.get(i), tests.get(i)));
         }
         return List.copyOf(all);
     }
 
-    private Pair pair(int[] sides, PairedDifference difference, double adjusted, double level) {
-        boolean told = adjusted < 1 - confidence;
-        boolean better = sign() * difference.mean().value() < 0;
+    private Pair pair(int[] sides, PairedDifference difference, Corrected test) {
+        Estimate interval = test.estimate();
+        boolean told = test.pValue() < 1 - confidence;
+        boolean better = sign() * interval.value() < 0;
         Finding finding = !told ? Finding.CANNOT_TELL : better ? Finding.BETTER : Finding.WORSE;
-        OptionalLong needed = told ? OptionalLong.empty() : difference.trialsNeeded(level, POWER);
+        OptionalLong needed = told ? OptionalLong.empty() : difference.trialsNeeded(1 - interval.confidence(), POWER);
         OptionalLong more = needed.isEmpty() ? needed : OptionalLong.of(Math.max(1, needed.getAsLong() - trials));
-        return new Pair(sides[0], sides[1], difference, adjusted, finding, more);
+        return new Pair(sides[0], sides[1], difference, interval, test.pValue(), finding, more);
     }
 
     private Standing besideBest(Standing standing) {
@@ -227,9 +250,10 @@ public final class Comparison {
     /** Returns the comparison of two variants, seen from {@code left}; empty if they were not compared. */
     public Optional<Pair> pair(int left, int right) {
         return pairs.stream()
-                .flatMap(pair -> Stream.of(pair, pair.reversed()))
-                .filter(pair -> pair.left() == left && pair.right() == right)
-                .findFirst();
+                .filter(pair -> (pair.left() == left && pair.right() == right)
+                        || (pair.left() == right && pair.right() == left))
+                .findFirst()
+                .map(pair -> pair.left() == left ? pair : pair.reversed());
     }
 
     /**

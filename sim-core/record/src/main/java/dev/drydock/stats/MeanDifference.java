@@ -1,22 +1,43 @@
 package dev.drydock.stats;
 
 import dev.drydock.record.Estimate;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Traits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
+import org.apache.commons.math3.util.FastMath;
 
 /**
- * The difference between the means of two samples, paired or not, whose interval can be had at any level.
+ * The difference between the means of two samples, paired or not, with a test and an interval that agree: at every level,
+ * the interval excludes 0 exactly if the test is significant.
  *
- * @param value after minus before
- * @param error its standard error
- * @param freedom degrees of freedom of that
- * @param samples number of pairs, or size of the smaller sample; at least 2
- * @param pValue two-sided
+ * <p>The test is Student's, with three exceptions for few trials:
+ *
+ * <ul>
+ *   <li>Large values vary more than small ones. If 420, 450 and 505 ms are compared with 46 ms, the difference is 17
+ *       standard errors, and it would be about as many if the three were a hundred times larger. So if every value of one
+ *       sample is more than twice every value of the other, their logarithms are tested too. Samples with equal means are
+ *       that far apart only if they are so skewed that the plain test is conservative, so false alarms stay near the level.
+ *   <li>Two trials that both change from 0 to 1 have no variance, but prove little. Such values get a rank test.
+ *   <li>Counts can differ by the same number or factor in every trial by chance. They get the variance of rounding
+ *       then, and no logarithms.
+ * </ul>
  */
-public record MeanDifference(double value, double error, double freedom, int samples, double pValue) {
+public final class MeanDifference {
+    private static final double FAR_APART = 2;
+
+    /** Variance of the difference of two numbers that are rounded to whole ones. */
+    private static final double ROUNDING = 1 / 6.0;
+
+    private final Student plain;
+    private final Optional<Ratio> ratio;
+    private final int samples;
+    private final double pValue;
 
     /**
      * A difference among others.
@@ -26,56 +47,125 @@ public record MeanDifference(double value, double error, double freedom, int sam
      */
     public record Corrected(Estimate estimate, double pValue) {}
 
-    /** Compares at least two pairs by the paired t test; values that are all 0 or 1 by the signed rank test. */
-    public static MeanDifference paired(double[] before, double[] after) {
-        PairedDifference paired = PairedDifference.of(after, before, 0.95);
-        return new MeanDifference(
-                paired.mean().value(),
-                paired.deviation() / Math.sqrt(before.length),
-                before.length - 1,
-                before.length,
-                areIndicators(before, after) ? Math.max(paired.tTest(), paired.signedRank()) : paired.tTest());
+    /** An estimate with its standard error, and the degrees of freedom of that. */
+    private record Student(double value, double error, double freedom) {
+        static Student of(double[] before, double[] after, boolean paired) {
+            if (paired) {
+                double[] differences = new double[before.length];
+                Arrays.setAll(differences, i -> after[i] - before[i]);
+                return new Student(mean(differences), Math.sqrt(varianceOfMean(differences)), before.length - 1);
+            }
+            double ofBefore = varianceOfMean(before);
+            double ofAfter = varianceOfMean(after);
+            double variance = ofBefore + ofAfter;
+            double freedom = variance == 0
+                    ? Math.min(before.length, after.length) - 1
+                    : variance
+                            * variance
+                            / (ofBefore * ofBefore / (before.length - 1) + ofAfter * ofAfter / (after.length - 1));
+            return new Student(mean(after) - mean(before), Math.sqrt(variance), freedom);
+        }
+
+        /** The mean of equal numbers is that number; their sum may have a rounding error. */
+        private static double mean(double[] values) {
+            return vary(values) ? StatUtils.mean(values) : values[0];
+        }
+
+        private static double varianceOfMean(double[] values) {
+            return vary(values) ? StatUtils.variance(values) / values.length : 0;
+        }
+
+        double pValue() {
+            if (value == 0 || error == 0) {
+                return value == 0 ? 1 : 0;
+            }
+            return 2 * new TDistribution(null, freedom).cumulativeProbability(-Math.abs(value) / error);
+        }
+
+        double halfWidth(double level) {
+            return error == 0
+                    ? 0
+                    : error * new TDistribution(null, freedom).inverseCumulativeProbability(1 - level / 2);
+        }
     }
 
     /**
-     * Compares independent samples of at least two values by Welch's t test, which does not assume equal variances; values
-     * that are all 0 or 1 by the rank sum test.
+     * The ratio of samples that are far apart.
+     *
+     * @param logarithm of the ratio
+     * @param least the smallest of all values
      */
-    public static MeanDifference unpaired(double[] before, double[] after) {
-        double ofBefore = StatUtils.variance(before) / before.length;
-        double ofAfter = StatUtils.variance(after) / after.length;
-        double value = StatUtils.mean(after) - StatUtils.mean(before);
-        double variance = ofBefore + ofAfter;
-        int samples = Math.min(before.length, after.length);
-        double freedom = variance == 0
-                ? samples - 1
-                : variance
-                        * variance
-                        / (ofBefore * ofBefore / (before.length - 1) + ofAfter * ofAfter / (after.length - 1));
-        double t = value == 0 ? 0 : Math.abs(value) / Math.sqrt(variance);
-        double p = Double.isInfinite(t) ? 0 : 2 * new TDistribution(null, freedom).cumulativeProbability(-t);
-        return new MeanDifference(
-                value,
-                Math.sqrt(variance),
-                freedom,
-                samples,
-                areIndicators(before, after) ? Math.max(p, RankSum.pValue(before, after)) : p);
+    private record Ratio(Student logarithm, double least) {
+        static Optional<Ratio> of(double[] before, double[] after, boolean paired) {
+            double least = Math.min(StatUtils.min(before), StatUtils.min(after));
+            boolean apart = StatUtils.min(after) > FAR_APART * StatUtils.max(before)
+                    || StatUtils.min(before) > FAR_APART * StatUtils.max(after);
+            return apart && least > 0
+                    ? Optional.of(new Ratio(Student.of(logarithms(before), logarithms(after), paired), least))
+                    : Optional.empty();
+        }
+
+        private static double[] logarithms(double[] values) {
+            return Arrays.stream(values).map(FastMath::log).toArray();
+        }
+
+        /** Returns the size of the difference that the smallest plausible ratio implies. */
+        double leastDifference(double level) {
+            return least * FastMath.expm1(Math.abs(logarithm.value()) - logarithm.halfWidth(level));
+        }
     }
 
-    /** Two trials that both change from 0 to 1 have no variance, but prove little. */
-    private static boolean areIndicators(double[] before, double[] after) {
-        return Arrays.stream(before).allMatch(value -> value == 0 || value == 1)
-                && Arrays.stream(after).allMatch(value -> value == 0 || value == 1);
+    private MeanDifference(Measure measure, double[] before, double[] after, boolean paired) {
+        Student student = Student.of(before, after, paired);
+        this.samples = Math.min(before.length, after.length);
+        boolean counted = measure.unit() == Measure.Unit.COUNT
+                && both(before, after).allMatch(value -> value == Math.rint(value));
+        this.plain = counted && student.error() == 0 && student.value() != 0
+                ? new Student(student.value(), Math.sqrt(ROUNDING / samples), student.freedom())
+                : student;
+        this.ratio = counted ? Optional.empty() : Ratio.of(before, after, paired);
+        // A share of lost requests that is 0 or 1 rests on many requests, not on one event.
+        if (!measure.is(Traits.Kind.LOSS) && both(before, after).allMatch(value -> value == 0 || value == 1)) {
+            double ranks =
+                    paired ? PairedDifference.of(after, before, 0.95).signedRank() : RankSum.pValue(before, after);
+            this.pValue = Math.max(plain.pValue(), ranks);
+        } else {
+            this.pValue = Math.min(
+                    plain.pValue(), ratio.map(far -> far.logarithm().pValue()).orElse(1.0));
+        }
+    }
+
+    /** Compares at least two pairs by the paired t test. */
+    public static MeanDifference paired(Measure measure, double[] before, double[] after) {
+        return new MeanDifference(measure, before, after, true);
+    }
+
+    /** Compares independent samples of at least two values by Welch's t test, which does not assume equal variances. */
+    public static MeanDifference unpaired(Measure measure, double[] before, double[] after) {
+        return new MeanDifference(measure, before, after, false);
+    }
+
+    private static DoubleStream both(double[] before, double[] after) {
+        return DoubleStream.concat(Arrays.stream(before), Arrays.stream(after));
+    }
+
+    private static boolean vary(double[] values) {
+        return StatUtils.min(values) < StatUtils.max(values);
+    }
+
+    /** Returns the two-sided p-value. */
+    public double pValue() {
+        return pValue;
     }
 
     /** Returns true if the samples are equal, pair by pair, or all have one value. Such a difference needs no test. */
     public boolean isNone() {
-        return value == 0 && error == 0;
+        return plain.value() == 0 && plain.error() == 0;
     }
 
     /**
      * Corrects differences for their number by Holm's method. Each interval has the level at which its test was decided, so
-     * that the interval of a t test excludes 0 exactly if the difference is significant.
+     * that it excludes 0 exactly if the difference is significant.
      */
     public static List<Corrected> corrected(List<MeanDifference> all, double confidence) {
         List<Double> tested = all.stream()
@@ -99,9 +189,21 @@ public record MeanDifference(double value, double error, double freedom, int sam
         return corrected;
     }
 
-    private Estimate at(double level) {
-        double half =
-                error == 0 ? 0 : error * new TDistribution(null, freedom).inverseCumulativeProbability(1 - level / 2);
-        return new Estimate(value, value - half, value + half, 1 - level, samples);
+    /**
+     * Returns after minus before, with Student's interval at a significance level such as 0.05. If another test decides
+     * otherwise than Student's, that one gives the end that is nearer to 0.
+     */
+    public Estimate at(double level) {
+        double value = plain.value();
+        double half = plain.halfWidth(level);
+        double near = Math.abs(value) - half;
+        if (pValue >= level) {
+            near = Math.min(near, 0);
+        } else if (near <= 0 && ratio.isPresent()) {
+            near = Math.min(Math.abs(value), ratio.get().leastDifference(level));
+        }
+        return value < 0
+                ? new Estimate(value, value - half, -near, 1 - level, samples)
+                : new Estimate(value, near, value + half, 1 - level, samples);
     }
 }

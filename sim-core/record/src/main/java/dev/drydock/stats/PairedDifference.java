@@ -2,7 +2,6 @@ package dev.drydock.stats;
 
 import dev.drydock.record.Estimate;
 import java.util.OptionalLong;
-import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
@@ -62,8 +61,7 @@ public record PairedDifference(Estimate mean, double deviation, double tTest, do
 
     /**
      * Returns the total number of trials that a paired t test needs to detect the difference, if its real size and
-     * variance are as they currently appear, by Guenther, "Sample Size Formulas for Normal Theory t Tests" (The
-     * American Statistician 35, 1981). Empty if there is no visible difference, or if a single trial does not show how
+     * variance are as they currently appear. Empty if there is no visible difference, or if a single trial does not show how
      * much it varies.
      *
      * @param level the two-sided significance level, such as 0.05
@@ -73,9 +71,6 @@ public record PairedDifference(Estimate mean, double deviation, double tTest, do
         if (mean.value() == 0 || trials() == 1) {
             return OptionalLong.empty();
         }
-        NormalDistribution normal = new NormalDistribution(null, 0, 1);
-        double quantile = normal.inverseCumulativeProbability(1 - level / 2);
-        double effect = (quantile + normal.inverseCumulativeProbability(power)) * deviation / mean.value();
-        return OptionalLong.of(Math.max(2, (long) Math.ceil(effect * effect + quantile * quantile / 2)));
+        return OptionalLong.of(TrialsNeeded.of(deviation, mean.value(), level, power));
     }
 }

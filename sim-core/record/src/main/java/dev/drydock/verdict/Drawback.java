@@ -1,6 +1,7 @@
 package dev.drydock.verdict;
 
 import dev.drydock.record.Measure;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import java.util.List;
 
@@ -10,20 +11,43 @@ public enum Drawback {
     /** Its backlog kept growing. */
     NO_STEADY_STATE,
     /** It loses more requests than another variant. */
-    LOSES_MORE;
+    LOSES_MORE,
+    /** It failed a check, even if the scenario expects that. */
+    FAILED_CHECK;
 
     /**
      * Returns the drawback of each variant.
      *
-     * @param rivals those that set the standard for losses; at least one
+     * @param rivals those that set the standard, unless they failed a check: a store that answers with stale values loses
+     *     fewer requests than a correct one can; at least one
      */
     public static List<Drawback> of(Measure measure, List<VariantRecord> variants, List<VariantRecord> rivals) {
-        Losses losses = new Losses(measure);
-        VariantRecord least = losses.least(rivals);
-        return variants.stream()
-                .map(variant -> losses.isMore(variant, least)
-                        ? LOSES_MORE
-                        : Overload.affects(measure, variant) ? NO_STEADY_STATE : NONE)
+        List<VariantRecord> correct = rivals.stream()
+                .filter(rival -> Variants.failedChecks(rival).isEmpty())
                 .toList();
+        List<VariantRecord> standard = correct.isEmpty() ? rivals : correct;
+        Losses losses = new Losses(measure);
+        VariantRecord least = losses.least(standard);
+        // Variants that are all overloaded can still be compared by their capacity, but not by what they lose: a
+        // growing backlog only puts that off.
+        boolean backlogCounts =
+                measure.is(Traits.Kind.LOSS) || !standard.stream().allMatch(Drawback::hasBacklog);
+        return variants.stream()
+                .map(variant -> {
+                    if (!Variants.failedChecks(variant).isEmpty()) {
+                        return FAILED_CHECK;
+                    } else if (losses.isMore(variant, least)) {
+                        return LOSES_MORE;
+                    }
+                    return Overload.affects(measure, variant) || (backlogCounts && hasBacklog(variant))
+                            ? NO_STEADY_STATE
+                            : NONE;
+                })
+                .toList();
+    }
+
+    private static boolean hasBacklog(VariantRecord variant) {
+        return Overload.of(variant)
+                || variant.summary().stream().anyMatch(each -> Overload.affects(each.measure(), variant));
     }
 }

@@ -59,7 +59,8 @@ public record Losses(Measure measure) {
         return more > PLAIN
                 || of(other)
                         .filter(theirs -> Pairs.exist(one, ours, other, theirs))
-                        .map(theirs -> Pairs.difference(ours, theirs).mean().low() > 0)
+                        .map(theirs -> Pairs.paired(theirs, ours).pValue()
+                                < 1 - ours.mean().confidence())
                         .orElse(true);
     }
 }

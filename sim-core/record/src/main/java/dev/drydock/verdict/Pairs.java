@@ -2,7 +2,7 @@ package dev.drydock.verdict;
 
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.stats.PairedDifference;
+import dev.drydock.stats.MeanDifference;
 
 /** Pairs the values of two variants by the number of their trial, as far as both have run. */
 public final class Pairs {
@@ -16,11 +16,18 @@ public final class Pairs {
                 && (first == second || (first == one.trialsDone() && second == other.trialsDone()));
     }
 
-    /** Returns the difference of two summaries for which pairs {@link #exist}. */
-    public static PairedDifference difference(MeasureSummary left, MeasureSummary right) {
-        int count = Math.min(left.samples().size(), right.samples().size());
-        return PairedDifference.of(
-                first(count, left), first(count, right), left.mean().confidence());
+    /** Returns the second summary minus the first; pairs must {@link #exist}. */
+    static MeanDifference paired(MeasureSummary before, MeasureSummary after) {
+        int count = Math.min(before.samples().size(), after.samples().size());
+        return MeanDifference.paired(before.measure(), first(count, before), first(count, after));
+    }
+
+    /** Returns the second summary minus the first, as if their trials were independent; both must have several values. */
+    static MeanDifference unpaired(MeasureSummary before, MeasureSummary after) {
+        return MeanDifference.unpaired(
+                before.measure(),
+                first(before.samples().size(), before),
+                first(after.samples().size(), after));
     }
 
     private static double[] first(int count, MeasureSummary summary) {

@@ -1,7 +1,10 @@
 package dev.drydock.verdict;
 
+import dev.drydock.record.Comparing;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure.Better;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Finding;
@@ -11,17 +14,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Orders compared variants: by their {@link Drawback}, then by their means. Variants are identified by their position. */
 public final class Ranking {
-    /** A variant is about as good as the best if it cannot be worse by more than this fraction. */
-    private static final double CLOSE = 0.1;
-
     private final Comparison comparison;
     private final List<VariantRecord> variants;
-    private final IntPredicate isReference;
+    private final Comparing terms;
     private final Losses losses;
     private final List<Drawback> drawbacks;
     private final List<Place> places;
@@ -39,19 +41,15 @@ public final class Ranking {
         }
     }
 
-    /**
-     * Ranks the variants of a comparison.
-     *
-     * @param isReference accepts the variants that are shown for orientation only, and set no standard for the others
-     */
-    public Ranking(Comparison comparison, List<VariantRecord> variants, IntPredicate isReference) {
+    /** Ranks the variants of a comparison. References are shown for orientation only, and set no standard for the others. */
+    public Ranking(Comparison comparison, List<VariantRecord> variants, Comparing terms) {
         this.comparison = comparison;
         this.variants = variants;
-        this.isReference = isReference;
+        this.terms = terms;
         this.losses = new Losses(comparison.measure());
         List<VariantRecord> ranked = comparison.ranking().stream()
                 .map(Standing::variant)
-                .filter(at -> !isReference.test(at))
+                .filter(at -> !isReference(at))
                 .map(variants::get)
                 .toList();
         this.drawbacks = Drawback.of(comparison.measure(), variants, ranked.isEmpty() ? variants : ranked);
@@ -70,7 +68,7 @@ public final class Ranking {
         int rank = 0;
         for (Standing standing : standings) {
             int at = standing.variant();
-            if (!isReference.test(at)) {
+            if (!isReference(at)) {
                 ranked++;
                 boolean tied = before != null
                         && before.rank() == standing.rank()
@@ -78,9 +76,25 @@ public final class Ranking {
                 rank = tied ? rank : ranked;
                 before = standing;
             }
-            all.add(new Place(at, isReference.test(at) ? 0 : rank, standing.mean(), lost(at), drawbacks.get(at)));
+            all.add(new Place(at, isReference(at) ? 0 : rank, standing.mean(), lost(at), drawbacks.get(at)));
         }
         return List.copyOf(all);
+    }
+
+    /** Returns the settings that a variant shares with those that it is compared with. */
+    public static SortedMap<String, String> sharedSettings(Comparing terms, VariantRecord variant) {
+        SortedMap<String, String> shared = new TreeMap<>(variant.settings());
+        shared.keySet().removeAll(terms.keys());
+        return shared;
+    }
+
+    static boolean isReference(Comparing terms, VariantRecord variant) {
+        String name = VariantNames.shown(Comparing.contender(terms.keys(), variant.settings()));
+        return terms.references().stream().map(VariantNames::shown).anyMatch(name::equals);
+    }
+
+    private boolean isReference(int variant) {
+        return isReference(terms, variants.get(variant));
     }
 
     private double lost(int variant) {
@@ -111,34 +125,70 @@ public final class Ranking {
         boolean wins = ranked.stream()
                 .skip(1)
                 .filter(place -> alone || place.competes())
-                .allMatch(place -> comparison
-                                .pair(first.variant(), place.variant())
-                                .orElseThrow()
-                                .finding()
-                        == Finding.BETTER);
-        boolean ended = !Variants.summary(
-                        variants.get(first.variant()), comparison.measure().name())
-                .orElseThrow()
-                .hasLowerBounds();
-        return wins && ended ? Optional.of(first) : Optional.empty();
+                .map(place -> comparison.pair(first.variant(), place.variant()).orElseThrow())
+                .allMatch(pair -> byValue(pair) == Relation.BETTER);
+        return wins ? Optional.of(first) : Optional.empty();
     }
 
-    /** Returns the pairs of ranked variants that the trials do not distinguish, the best first. */
+    /** Returns how the left variant of a pair compares with the right one. */
+    public Relation relation(Pair pair) {
+        return drawbacks.get(pair.left()) == Drawback.NONE && drawbacks.get(pair.right()) == Drawback.NONE
+                ? byValue(pair)
+                : Relation.NOT_COMPARED;
+    }
+
+    private Relation byValue(Pair pair) {
+        boolean leftOpen = summary(pair.left()).hasLowerBounds();
+        boolean rightOpen = summary(pair.right()).hasLowerBounds();
+        if (pair.finding() == Finding.BETTER) {
+            return leftOpen ? Relation.TOO_SHORT_TRIALS : Relation.BETTER;
+        } else if (pair.finding() == Finding.WORSE) {
+            return rightOpen ? Relation.TOO_SHORT_TRIALS : Relation.WORSE;
+        } else if (leftOpen || rightOpen) {
+            return Relation.TOO_SHORT_TRIALS;
+        }
+        return margin(pair).contains(pair.interval()) ? Relation.EQUAL : Relation.TOO_FEW_TRIALS;
+    }
+
+    private MeasureSummary summary(int variant) {
+        return Variants.summary(variants.get(variant), comparison.measure().name())
+                .orElseThrow();
+    }
+
+    private Margin margin(Pair pair) {
+        return Margin.between(
+                comparison.measure(),
+                summary(pair.left()).mean().value(),
+                summary(pair.right()).mean().value());
+    }
+
+    /** Returns the pairs of ranked variants that are undecided, then those that are equal; of each, the best first. */
     public List<Pair> ties() {
         return comparison.pairs().stream()
-                .filter(pair ->
-                        drawbacks.get(pair.left()) == Drawback.NONE && drawbacks.get(pair.right()) == Drawback.NONE)
-                .filter(pair -> pair.finding() == Finding.CANNOT_TELL)
-                .filter(pair -> !isReference.test(pair.left()) && !isReference.test(pair.right()))
+                .filter(pair -> !isReference(pair.left()) && !isReference(pair.right()))
+                .filter(pair -> relation(pair).isUndecided() || relation(pair) == Relation.EQUAL)
+                .sorted(Comparator.comparing(pair -> relation(pair) == Relation.EQUAL))
                 .toList();
     }
 
-    /** Returns true if the interval of the difference between a mean and the best one is wide. */
-    public static boolean mayBeFar(Estimate mean, Pair againstBest) {
-        Estimate more = againstBest.difference().mean();
-        return more.samples() < 2
-                ? more.value() != 0
-                : Math.max(more.high(), -more.low()) > CLOSE * (mean.value() - more.value());
+    /** Returns the total number of trials that should decide a pair with {@linkplain Relation#TOO_FEW_TRIALS too few}. */
+    public long trialsToDecide(Pair pair) {
+        return margin(pair).trialsToDecide(pair.interval());
+    }
+
+    /**
+     * Returns the total number of trials that should decide which variant is the best, or if that is known, the order of the
+     * others; empty if no pair needs more.
+     */
+    public OptionalLong trialsToDecide() {
+        List<Pair> open = ties().stream()
+                .filter(pair -> relation(pair) == Relation.TOO_FEW_TRIALS)
+                .toList();
+        List<Pair> withLeader = open.stream()
+                .filter(pair -> pair.left() == leader().orElseThrow().variant())
+                .toList();
+        return (withLeader.isEmpty() ? open : withLeader)
+                .stream().mapToLong(this::trialsToDecide).max();
     }
 
     /** Returns the share of the gap between two references that a variant closes; empty if they are no fair yardstick. */

@@ -1,18 +1,16 @@
 package dev.drydock.verdict;
 
-import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
-import java.util.ArrayList;
+import dev.drydock.record.Verdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /** Queries on the variants of a run. */
@@ -56,50 +54,12 @@ public final class Variants {
         return List.copyOf(byName.values());
     }
 
-    /**
-     * Finds the variant whose mean is significantly the best: its interval lies on the better side of every other
-     * interval. Empty if intervals overlap, if a variant lacks the measure in some trial or has only one trial, if
-     * neither direction is better, if the best value is not earned, or unless the variants {@link #areRivals}.
-     */
-    public static OptionalInt best(RunRecord run, Measure measure) {
-        List<Estimate> means = new ArrayList<>();
-        for (VariantRecord variant : run.variants()) {
-            Optional<Estimate> mean = summary(variant, measure.name()).map(MeasureSummary::mean);
-            if (mean.isEmpty() || mean.get().samples() < 2 || mean.get().samples() < variant.trialsDone()) {
-                return OptionalInt.empty();
-            }
-            means.add(mean.get());
-        }
-        for (int i = 0; i < means.size() && means.size() > 1; i++) {
-            if (beatsAll(i, means, measure.better())) {
-                return areRivals(run) && isEarned(run, run.variants().get(i), measure)
-                        ? OptionalInt.of(i)
-                        : OptionalInt.empty();
-            }
-        }
-        return OptionalInt.empty();
-    }
-
-    /** A value is not earned by losing more requests, nor if it would have grown in a longer run. */
-    private static boolean isEarned(RunRecord run, VariantRecord variant, Measure measure) {
-        return Drawback.of(measure, List.of(variant), run.variants()).getFirst() == Drawback.NONE
-                && !summary(variant, measure.name()).orElseThrow().hasLowerBounds();
-    }
-
-    private static boolean beatsAll(int candidate, List<Estimate> means, Measure.Better better) {
-        Estimate mine = means.get(candidate);
-        for (int i = 0; i < means.size(); i++) {
-            Estimate other = means.get(i);
-            boolean beats = switch (better) {
-                case LOWER -> mine.high() < other.low();
-                case HIGHER -> mine.low() > other.high();
-                case NEITHER -> false;
-            };
-            if (i != candidate && !beats) {
-                return false;
-            }
-        }
-        return true;
+    /** Returns the names of the checks that a variant failed, with those that it was expected to fail. */
+    public static List<String> failedChecks(VariantRecord variant) {
+        return variant.verdicts().stream()
+                .filter(verdict -> verdict.status() == Verdict.Status.BROKEN || verdict.failedAsExpected())
+                .map(Verdict::name)
+                .toList();
     }
 
     /** Confidence level of the intervals; 0.95 if there are none. */

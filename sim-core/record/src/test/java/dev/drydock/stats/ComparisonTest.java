@@ -13,11 +13,15 @@ import dev.drydock.stats.Comparison.Finding;
 import dev.drydock.stats.Comparison.Pair;
 import dev.drydock.stats.Comparison.Standing;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Ranks artificial variants with known means. */
@@ -64,6 +68,80 @@ class ComparisonTest {
             wrong += comparison.pairs().stream().anyMatch(pair -> pair.finding() != Finding.CANNOT_TELL) ? 1 : 0;
         }
         assertThat((double) wrong / experiments).isBetween(0.01, 0.065);
+    }
+
+    @Test
+    void aTenfoldDifferenceIsFoundWithThreeTrialsAmongManyVariants() {
+        List<VariantRecord> variants = new ArrayList<>(List.of(variant(WAIT, 3, 20.1, 20.0, 19.9)));
+        variants.add(variant(WAIT, 3, 180, 200, 222));
+        variants.addAll(sharingLuck(new Random(7), 3, 60, 60, 60, 60, 60, 60, 60));
+
+        Pair pair = compare(variants, WAIT).pair(1, 0).orElseThrow();
+
+        assertThat(pair.finding()).isEqualTo(Finding.WORSE);
+        assertThat(pair.interval().low()).isBetween(1.0, 160.0);
+    }
+
+    @Test
+    void anIntervalExcludesZeroExactlyIfItsDifferenceIsSignificant() {
+        Random random = new Random(8);
+        Set<Finding> seen = EnumSet.noneOf(Finding.class);
+        for (int i = 0; i < 150; i++) {
+            int trials = 2 + i % 4;
+            boolean events = i % 5 == 0;
+            List<VariantRecord> variants = new ArrayList<>();
+            for (int variant = 0; variant < 5; variant++) {
+                double mean = Math.exp(2 * random.nextGaussian());
+                DoubleSupplier value = () -> events ? (mean > 1 ? 1 : 0) : mean * Math.exp(0.1 * random.nextGaussian());
+                variants.add(variant(
+                        WAIT, trials, DoubleStream.generate(value).limit(trials).toArray()));
+            }
+            for (Pair pair : compare(variants, WAIT).pairs()) {
+                seen.add(pair.finding());
+                assertThat(pair.interval().low() > 0 || pair.interval().high() < 0)
+                        .as("%s", pair)
+                        .isEqualTo(pair.finding() != Finding.CANNOT_TELL);
+            }
+        }
+        assertThat(seen).contains(Finding.BETTER, Finding.CANNOT_TELL);
+    }
+
+    @Test
+    void falseAlarmsStayNearTheLevelWithFewTrialsOfAnyKind() {
+        Random random = new Random(9);
+        Measure count = new Measure("elections", Unit.COUNT, Better.LOWER, "Elections.");
+        for (int trials : new int[] {2, 3}) {
+            assertThat(falseAlarms(WAIT, trials, () -> Math.exp(random.nextGaussian())))
+                    .as("skewed")
+                    .isLessThan(0.08);
+            assertThat(falseAlarms(WAIT, trials, random::nextDouble))
+                    .as("down to 0")
+                    .isLessThan(0.08);
+            assertThat(falseAlarms(count, trials, () -> random.nextInt(2)))
+                    .as("events")
+                    .isLessThan(0.08);
+            assertThat(falseAlarms(count, trials, () -> 1 + random.nextInt(3)))
+                    .as("counts")
+                    .isLessThan(0.08);
+        }
+    }
+
+    /** Returns how often any of three variants with the same distribution is found to differ from another. */
+    private static double falseAlarms(Measure measure, int trials, DoubleSupplier value) {
+        int experiments = 600;
+        int wrong = 0;
+        for (int i = 0; i < experiments; i++) {
+            List<VariantRecord> variants = Stream.generate(() -> variant(
+                            measure,
+                            trials,
+                            DoubleStream.generate(value).limit(trials).toArray()))
+                    .limit(3)
+                    .toList();
+            Comparison comparison =
+                    Comparison.of(variants, measure.name(), 0.95).orElseThrow();
+            wrong += comparison.pairs().stream().anyMatch(pair -> pair.finding() != Finding.CANNOT_TELL) ? 1 : 0;
+        }
+        return (double) wrong / experiments;
     }
 
     @Test

@@ -3,6 +3,10 @@ package dev.drydock.stats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Better;
+import dev.drydock.record.Measure.Unit;
+import dev.drydock.record.Measures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +14,7 @@ import org.apache.commons.math3.stat.inference.TTest;
 import org.junit.jupiter.api.Test;
 
 class MeanDifferenceTest {
+    private static final Measure WAIT = new Measure("wait", Unit.NANOSECONDS, Better.LOWER, "");
     private static final double[] LEFT = {10, 12, 11, 15, 9};
     private static final double[] RIGHT = {12, 13, 14, 16, 10};
 
@@ -17,19 +22,19 @@ class MeanDifferenceTest {
     void pValuesAreThoseOfCommonsMath() {
         double[] more = {12, 19, 14, 26, 10, 17, 21};
 
-        assertThat(MeanDifference.unpaired(LEFT, more).pValue())
+        assertThat(MeanDifference.unpaired(WAIT, LEFT, more).pValue())
                 .isCloseTo(new TTest().tTest(LEFT, more), within(1e-12));
-        assertThat(MeanDifference.paired(LEFT, RIGHT).pValue())
+        assertThat(MeanDifference.paired(WAIT, LEFT, RIGHT).pValue())
                 .isCloseTo(new TTest().pairedTTest(LEFT, RIGHT), within(1e-12));
     }
 
     @Test
     void aDifferenceThatIsSignificantAloneIsNotAmongMany() {
-        MeanDifference clear = MeanDifference.paired(LEFT, RIGHT);
+        MeanDifference clear = MeanDifference.paired(WAIT, LEFT, RIGHT);
         List<MeanDifference> all = new ArrayList<>(List.of(clear));
-        all.addAll(Collections.nCopies(9, MeanDifference.paired(LEFT, LEFT)));
+        all.addAll(Collections.nCopies(9, MeanDifference.paired(WAIT, LEFT, LEFT)));
         MeanDifference.Corrected alone = MeanDifference.corrected(all, 0.95).getFirst();
-        all.addAll(Collections.nCopies(9, MeanDifference.unpaired(LEFT, RIGHT)));
+        all.addAll(Collections.nCopies(9, MeanDifference.unpaired(WAIT, LEFT, RIGHT)));
         MeanDifference.Corrected among = MeanDifference.corrected(all, 0.95).getFirst();
 
         assertThat(alone.pValue())
@@ -46,7 +51,16 @@ class MeanDifferenceTest {
         double[] never = {0, 0};
         double[] always = {1, 1};
 
-        assertThat(MeanDifference.paired(never, always).pValue()).isGreaterThan(0.05);
-        assertThat(MeanDifference.unpaired(never, always).pValue()).isGreaterThan(0.05);
+        assertThat(MeanDifference.paired(WAIT, never, always).pValue()).isGreaterThan(0.05);
+        assertThat(MeanDifference.unpaired(WAIT, never, always).pValue()).isGreaterThan(0.05);
+    }
+
+    @Test
+    void losingEveryRequestInsteadOfNoneIsSignificant() {
+        Measure lost = Measures.named(Measures.LOST_OPERATIONS).orElseThrow();
+
+        assertThat(MeanDifference.paired(lost, new double[] {0, 0, 0}, new double[] {1, 1, 1})
+                        .pValue())
+                .isLessThan(0.05);
     }
 }

@@ -6,6 +6,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.json.EstimateJson;
 import dev.drydock.stats.MeanDifference;
+import dev.drydock.verdict.Margin;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
 import java.util.Arrays;
@@ -67,7 +68,17 @@ final class MeasurePair {
 
             @Json(value = "Why the means may mislead.", omitEmpty = true)
             String caveat) {
-        /** Returns it as a difference that makes neither run the worse one. */
+        /** Returns the total number of trials that should decide it; 0 if it is decided, or more trials would not help. */
+        long trialsToDecide(double margin) {
+            return difference
+                    .filter(any -> result == Result.UNDECIDED)
+                    .map(each -> new Estimate(each.value(), each.low(), each.high(), each.confidence(), trials))
+                    .filter(estimate -> !new Margin(margin * a).contains(estimate))
+                    .map(new Margin(margin * a)::trialsToDecide)
+                    .orElse(0L);
+        }
+
+        /** Returns it as a difference that makes neither run the better one. */
         Judged excused(String why) {
             return new Judged(measure, unit, a, b, paired, trials, difference, p, Result.DIFFERENT, why);
         }
@@ -92,7 +103,10 @@ final class MeasurePair {
         trials = Math.min(left.length, right.length);
         difference = trials < 2
                 ? Optional.empty()
-                : Optional.of(paired ? MeanDifference.paired(left, right) : MeanDifference.unpaired(left, right));
+                : Optional.of(
+                        paired
+                                ? MeanDifference.paired(measure, left, right)
+                                : MeanDifference.unpaired(measure, left, right));
     }
 
     /** Returns the values of the trials in which both runs have one. */
@@ -126,10 +140,19 @@ final class MeasurePair {
      *
      * @param margin share of the first run's mean within which a difference does not matter
      * @param losesMore true if the second run loses more requests, which the measure leaves out
+     * @param identical true if the trials that both runs have are the same in every event
      */
-    Judged judged(Optional<MeanDifference.Corrected> corrected, double confidence, double margin, boolean losesMore) {
-        String caveat = caveat(losesMore);
-        Result result = corrected.map(each -> result(each, confidence, margin)).orElse(Result.NOT_CHECKED);
+    Judged judged(
+            Optional<MeanDifference.Corrected> corrected,
+            double confidence,
+            double margin,
+            boolean losesMore,
+            boolean identical) {
+        boolean same = identical && paired;
+        String caveat = same ? "" : caveat(losesMore);
+        Result result = corrected
+                .map(each -> result(each, confidence, margin))
+                .orElse(same ? Result.EQUAL : Result.NOT_CHECKED);
         if (!caveat.isEmpty()) {
             result = switch (result) {
                 case BETTER -> Result.DIFFERENT;
@@ -155,7 +178,7 @@ final class MeasurePair {
         if (difference.orElseThrow().isNone()) {
             return Result.EQUAL;
         }
-        if (Math.max(-estimate.low(), estimate.high()) <= margin * meanA) {
+        if (new Margin(margin * meanA).contains(estimate)) {
             return Result.WITHIN_MARGIN;
         }
         if (corrected.pValue() >= 1 - confidence) {

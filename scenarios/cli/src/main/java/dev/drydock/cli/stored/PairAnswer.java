@@ -3,6 +3,7 @@ package dev.drydock.cli.stored;
 import dev.drydock.cli.stored.MeasurePair.Result;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
+import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
@@ -61,7 +62,9 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
             case NO_DIFFERENCE ->
                 "No difference" + common + ": "
                         + (variants.stream().allMatch(VariantPair.Judged::identical)
-                                ? "all " + Quantities.count(trials) + " pairs of trials are identical."
+                                ? trials == 1
+                                        ? "the only pair of trials is identical."
+                                        : "all " + Quantities.count(trials) + " pairs of trials are identical."
                                 : "in " + CountText.grouped(trials, "trial") + ", each of "
                                         + CountText.grouped(all, "comparison") + " is equal or " + within + ".");
             case UNDECIDED -> {
@@ -71,7 +74,7 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
                         : "Undecided: no difference is significant, but " + Quantities.count(open) + " of "
                                 + CountText.grouped(all, "comparison") + " " + CountText.form(open, "is", "are")
                                 + " not shown to be "
-                                + within + ". Run more trials, or choose measures with --measure.";
+                                + within + ". " + advice();
             }
             case NOT_CHECKED ->
                 "Not checked: "
@@ -81,6 +84,17 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
                                         ? "one trial does not show how much the results vary; run both with --trials 10."
                                         : "no compared measure has values from two trials in both runs.");
         };
+    }
+
+    private String advice() {
+        long trials = variants.stream()
+                .flatMap(variant -> variant.measures().stream())
+                .mapToLong(measure -> measure.trialsToDecide(margin))
+                .max()
+                .orElse(0);
+        return trials == 0
+                ? "Some values are missing or may mislead; choose other measures with --measure."
+                : "To decide, run both with " + MoreTrialsWords.option(trials) + ", or choose measures with --measure.";
     }
 
     private long count(Predicate<Result> wanted) {

@@ -57,12 +57,19 @@ record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
                         .mapToLong(each -> each.measures().size())
                         .sum()
                 - variants.stream().mapToLong(each -> rows(each).size()).sum();
-        if (!variants.isEmpty()) {
-            blocks.add(new Block.Sentence("± is the " + Quantities.percent(pair.confidence())
-                    + " confidence interval, widened for the number of comparisons by Holm's method."
-                    + (hidden == 0
-                            ? ""
-                            : " --json and the page of --out have " + Quantities.count(hidden) + " more.")));
+        List<String> notes = new ArrayList<>();
+        if (variants.stream()
+                .flatMap(variant -> rows(variant).stream())
+                .flatMap(row -> row.difference().stream())
+                .anyMatch(difference -> difference.low() < difference.high())) {
+            notes.add("± is the " + Quantities.percent(pair.confidence())
+                    + " confidence interval, widened for the number of comparisons by Holm's method.");
+        }
+        if (hidden > 0) {
+            notes.add("--json and the page of --out have " + CountText.grouped(hidden, "more comparison") + ".");
+        }
+        if (!notes.isEmpty()) {
+            blocks.add(new Block.Sentence(String.join(" ", notes)));
         }
         return blocks;
     }

@@ -198,7 +198,7 @@ public record RunPair(
         // A measure that the second run has lost, such as the latency of reads that all fail, is no sign of equality.
         boolean shown = a.ownMeasures().isEmpty()
                 && variants.stream()
-                        .allMatch(variant -> (variant.identical() && Math.min(variant.trialsA(), variant.trialsB()) > 1)
+                        .allMatch(variant -> variant.identical()
                                 || variant.measures().stream()
                                         .allMatch(each -> each.result() == Result.EQUAL
                                                 || each.result() == Result.WITHIN_MARGIN));

@@ -7,6 +7,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.MeanDifference;
+import dev.drydock.verdict.Drawback;
 import dev.drydock.verdict.Losses;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -117,18 +118,39 @@ final class VariantPair {
                 && LOSSES.stream().map(latency::sibling).anyMatch(loss.measure()::equals);
     }
 
+    /** As in a ranking, a run with a drawback is not the better one, nor is a run worse than one that failed a check. */
+    private static MeasurePair.Judged earned(
+            MeasurePair.Judged judged, Measure measure, VariantRecord before, VariantRecord after) {
+        if (judged.result() == MeasurePair.Result.WORSE
+                && !Variants.failedChecks(before).isEmpty()
+                && Variants.failedChecks(after).isEmpty()) {
+            return judged.excused("A failed a check");
+        } else if (judged.result() != MeasurePair.Result.BETTER) {
+            return judged;
+        }
+        return switch (Drawback.of(measure, List.of(after), List.of(before, after))
+                .getFirst()) {
+            case NONE -> judged;
+            case NO_STEADY_STATE -> judged.excused("the backlog of B kept growing");
+            case LOSES_MORE -> judged.excused("B lost more requests in these trials");
+            case FAILED_CHECK -> judged.excused("B failed a check");
+        };
+    }
+
     /** @param corrected from which it takes one for each of its {@link #differences} */
     Judged judged(Iterator<MeanDifference.Corrected> corrected, double confidence, double margin) {
         VariantRecord before = shared(a(), b());
         VariantRecord after = shared(b(), a());
+        boolean identical = sameSeeds && new TrialMatch(a, b).isSame();
         List<MeasurePair.Judged> judged = new ArrayList<>();
         List<Loss> losses = new ArrayList<>();
         for (MeasurePair pair : measures) {
             // A loss need not be significant to discredit a lower latency, but it must be to make the run worse.
             boolean losesMore =
                     pair.measure().is(Traits.Kind.LATENCY) && new Losses(pair.measure()).isMore(after, before);
-            MeasurePair.Judged one =
-                    pair.judged(pair.difference().map(any -> corrected.next()), confidence, margin, losesMore);
+            MeasurePair.Judged one = pair.judged(
+                    pair.difference().map(any -> corrected.next()), confidence, margin, losesMore, identical);
+            one = earned(one, pair.measure(), before, after);
             // The losses come first, so it is known by now whether the first run had significantly more.
             if (pair.measure().is(Traits.Kind.LATENCY)
                     && one.result() == MeasurePair.Result.WORSE
@@ -146,7 +168,7 @@ final class VariantPair {
                 a.size(),
                 b.size(),
                 sameSeeds,
-                sameSeeds && new TrialMatch(a, b).isSame(),
+                identical,
                 VerdictPair.of(a(), b()),
                 losses.stream().findFirst(),
                 judged);

@@ -130,17 +130,57 @@ class PairedRunsTest {
                 .startsWith("B is worse");
         assertThat(flat(drydock("compare", run, seeded).out()))
                 .startsWith("Undecided")
-                .contains("The seeds differ");
+                .contains("The seeds differ")
+                .containsPattern("To decide, run both with --trials \\d+");
+    }
+
+    @Test
+    void singleTrialsThatAreIdenticalDoNotDiffer() throws IOException {
+        Done done = drydock(
+                "compare", lab.run("one", Even.class, "--trials", 1), lab.run("again", Even.class, "--trials", 1));
+
+        assertThat(done.out())
+                .startsWith("No difference: the only pair of trials is identical.")
+                .doesNotContain("±", "not checked");
+        assertThat(done.status()).isZero();
+    }
+
+    @Test
+    void aRunThatFailedACheckIsNotTheBetterOne() throws IOException {
+        Path correct = folder.resolve("correct");
+        Path wiped = folder.resolve("wiped");
+        String group = """
+                scenario: A group
+                duration: 8s
+                measure: { trials: 3, warmup: 1s }
+                nodes: { group: { protocol: raft, count: 1 } }
+                workload: { arrivals: { poisson: %s }, keys: { uniform: 20 } }
+                """;
+        String loss =
+                "faults: [ { at: 3s, crash: n1, wipe: true, for: 10ms } ]\nexpect: [not linearizable, not invariants]";
+        Path slow = Files.writeString(folder.resolve("slow.yaml"), group.formatted("50/s"));
+        Path fast = Files.writeString(folder.resolve("fast.yaml"), group.formatted("200/s") + loss);
+        drydock("run", slow, "--no-report", "--out", correct);
+        drydock("run", fast, "--no-report", "--out", wiped);
+
+        Done broken = drydock("compare", correct, wiped, "--json", "--measure", "throughput");
+        Done mended = drydock("compare", wiped, correct, "--json", "--measure", "throughput");
+
+        assertThat(measure(broken, "throughput").path("caveat").asString()).isEqualTo("B failed a check");
+        assertThat(measure(mended, "throughput").path("caveat").asString()).isEqualTo("A failed a check");
+        assertThat(measure(broken, "throughput").path("result").asString()).isEqualTo("different");
+        assertThat(mended.status()).isZero();
     }
 
     @Test
     void oneTrialOrNothingInCommonIsNotChecked() throws IOException {
         Path one = lab.run("one", Even.class, "--trials", 1);
+        Path other = lab.run("other", Lopsided.class, "--trials", 1);
         Path low = lab.run("low", Even.class, "--trials", 2, "--set", "sweep={services.api.servers.count: [2, 3]}");
         Path high = lab.run("high", Even.class, "--trials", 2, "--set", "sweep={services.api.servers.count: [4, 3]}");
 
-        for (Done done : List.of(drydock("compare", one, one), drydock("compare", one, low))) {
-            assertThat(done.out()).startsWith("Not checked");
+        for (Done done : List.of(drydock("compare", one, other), drydock("compare", one, low))) {
+            assertThat(done.out()).startsWith("Not checked").doesNotContain("±");
             assertThat(done.status()).isEqualTo(1);
         }
         assertThat(flat(drydock("compare", low, high).out()))

@@ -1,0 +1,80 @@
+package dev.drydock.verdict;
+
+import dev.drydock.record.Comparing;
+import dev.drydock.record.Estimate;
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.stats.Comparison;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * Awards the stars in a table of all variants. The same variants can win as in a {@link Ranking}, but a table shows many
+ * measures at once, so it asks for more evidence: an interval that is better than every other, even those
+ * of variants with a {@link Drawback}.
+ */
+public final class Stars {
+    private Stars() {}
+
+    /**
+     * Returns the position of the variant that has the best value of a measure. Empty if there is no clear winner, if a
+     * variant lacks the measure in some trial or has only one trial, or unless the variants {@linkplain
+     * Variants#areRivals are rivals}.
+     */
+    public static OptionalInt best(RunRecord run, Measure measure) {
+        Comparing terms = run.comparing();
+        List<VariantRecord> rivals = run.variants().stream()
+                .filter(variant -> terms == null || !Ranking.isReference(terms, variant))
+                .toList();
+        if (rivals.size() < 2
+                || !Variants.areRivals(run)
+                || !rivals.stream().allMatch(variant -> hasInterval(variant, measure))) {
+            return OptionalInt.empty();
+        }
+        List<MeasureSummary> values = rivals.stream()
+                .map(variant -> Variants.summary(variant, measure.name()).orElseThrow())
+                .toList();
+        List<Drawback> drawbacks = Drawback.of(measure, rivals, rivals);
+        return IntStream.range(0, rivals.size())
+                .filter(one -> drawbacks.get(one) == Drawback.NONE
+                        && IntStream.range(0, rivals.size())
+                                .allMatch(other -> other == one || beats(values.get(one), values.get(other))))
+                .mapToObj(rivals::get)
+                .filter(best -> terms == null || !terms.measure().equals(measure.name()) || winsItsRanking(run, best))
+                .mapToInt(run.variants()::indexOf)
+                .findFirst();
+    }
+
+    private static boolean hasInterval(VariantRecord variant, Measure measure) {
+        return Variants.summary(variant, measure.name())
+                .filter(summary -> summary.mean().samples() >= Math.max(2, variant.trialsDone()))
+                .isPresent();
+    }
+
+    private static boolean beats(MeasureSummary one, MeasureSummary other) {
+        Estimate ours = one.mean();
+        Estimate theirs = other.mean();
+        return !one.hasLowerBounds()
+                && switch (one.measure().better()) {
+                    case LOWER -> ours.high() < theirs.low();
+                    case HIGHER -> ours.low() > theirs.high();
+                    case NEITHER -> false;
+                };
+    }
+
+    /** A table must not have a star that the ranking above it withholds. */
+    private static boolean winsItsRanking(RunRecord run, VariantRecord best) {
+        Comparing terms = run.comparing();
+        List<VariantRecord> compared = run.variants().stream()
+                .filter(variant -> variant.trialsDone() > 0
+                        && Ranking.sharedSettings(terms, variant).equals(Ranking.sharedSettings(terms, best)))
+                .toList();
+        return Comparison.of(compared, terms.measure(), Variants.confidence(run))
+                .flatMap(comparison -> new Ranking(comparison, compared, terms).winner())
+                .filter(winner -> compared.get(winner.variant()).equals(best))
+                .isPresent();
+    }
+}
