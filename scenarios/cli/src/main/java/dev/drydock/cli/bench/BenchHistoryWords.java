@@ -25,6 +25,9 @@ final class BenchHistoryWords {
     }
 
     private static String change(Curve curve, Step step) {
+        if (curve.isTime() && BenchWords.isManyTimes(step.change())) {
+            return part(curve) + BenchWords.byFactor(step.change() > 0 ? "slower" : "faster", step.change());
+        }
         if (curve.isTime()) {
             double change = 100 * Math.abs(step.change());
             String size = String.format(Locale.ROOT, change < 9.95 ? "%.1f" : "%.0f", change);

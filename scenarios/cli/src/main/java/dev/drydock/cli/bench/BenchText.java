@@ -182,8 +182,9 @@ final class BenchText {
     }
 
     private static String refuted(Change first) {
-        return "the first " + first.pairs().size() + " pairs seemed " + BenchWords.change(first, 0)
-                + "; further ones did not confirm it";
+        return "the first "
+                + (first.pairs().size() == 1 ? "pair" : first.pairs().size() + " pairs") + " seemed "
+                + BenchWords.change(first, 0) + "; further ones did not confirm it";
     }
 
     private String indented(String line) {

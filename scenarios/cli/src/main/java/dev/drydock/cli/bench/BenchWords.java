@@ -1,15 +1,21 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.text.Visible;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Locale;
 
 /** Wording of differences between two builds. */
 final class BenchWords {
     private static final int MINUTE = 60;
     private static final int HOUR = 3600;
+
+    /** From this factor on, a percentage is hard to read. */
+    private static final double MANY_TIMES = 10;
 
     private BenchWords() {}
 
@@ -21,8 +27,8 @@ final class BenchWords {
     static String change(Change change, double pairSeconds) {
         return switch (change.verdict()) {
             case NO_DIFFERENCE -> "no difference (within " + Quantities.percent(change.margin()) + ")";
-            case SLOWER -> "slower by " + size(change) + " " + interval(change);
-            case FASTER -> "faster by " + size(change) + " " + interval(change);
+            case SLOWER -> decided("slower", change);
+            case FASTER -> decided("faster", change);
             default -> {
                 int forks = 2 * change.morePairs();
                 yield "unclear: " + estimate(change) + ", about " + Quantities.count((long) forks) + " more forks ("
@@ -31,8 +37,44 @@ final class BenchWords {
         };
     }
 
+    private static String decided(String word, Change change) {
+        if (isManyTimes(change.value())) {
+            double one = factor(change.low(), change);
+            double other = factor(change.high(), change);
+            return byFactor(word, change.value())
+                    + (change.pairs().size() == 1
+                            ? ""
+                            : " (" + rounded(Math.min(one, other)) + " to " + rounded(Math.max(one, other)) + ")");
+        }
+        return word + " by " + size(change) + " " + interval(change);
+    }
+
+    /** Returns true if a change is so large that it is given as a factor. */
+    static boolean isManyTimes(double change) {
+        return 1 + change >= MANY_TIMES || 1 + change <= 1 / MANY_TIMES;
+    }
+
+    /** Describes a large change, such as {@code slower by a factor of 950}. */
+    static String byFactor(String word, double change) {
+        return word + " by a factor of " + rounded(Math.max(1 + change, 1 / (1 + change)));
+    }
+
+    /** Returns an end of an interval as a factor in the direction of the change. */
+    private static double factor(double end, Change change) {
+        return change.value() > 0 ? 1 + end : 1 / (1 + end);
+    }
+
+    /** Rounds a factor to two digits. */
+    private static String rounded(double factor) {
+        return String.format(
+                Locale.ROOT, factor < MANY_TIMES ? "%.1f" : "%,.0f", new BigDecimal(factor).round(new MathContext(2)));
+    }
+
     /** Describes an estimate before a decision, such as {@code 3 % slower (-3 to 11 %)}. */
     static String estimate(Change change) {
+        if (isManyTimes(change.value())) {
+            return byFactor(change.value() > 0 ? "slower" : "faster", change.value()) + " so far";
+        }
         String size = size(change);
         String words = size.matches("[0.]+ %") ? "about the same" : size + (change.value() > 0 ? " slower" : " faster");
         // An interval this wide only shows that there are too few pairs.
@@ -70,10 +112,15 @@ final class BenchWords {
                 + " now";
     }
 
-    /** Two amounts of allocated bytes, such as {@code allocates 21 % more: 216 bytes before, 262 now}. */
+    /**
+     * Two amounts of allocated bytes, such as {@code allocates 21 % more: 216 bytes before, 262 now}. A rise from
+     * almost nothing has no percentage.
+     */
     static String bytes(Count bytes) {
         double change = bytes.after() / bytes.before() - 1;
-        String size = Double.isInfinite(change) ? "" : number(Math.abs(change), Math.abs(change) < 0.1 ? 1 : 0) + " % ";
+        String size = change > 0 && (bytes.before() < AllocatedBytes.LEAST || isManyTimes(change))
+                ? ""
+                : number(Math.abs(change), Math.abs(change) < 0.1 ? 1 : 0) + " % ";
         return "allocates " + size + (change > 0 ? "more: " : "less: ") + count("bytes", bytes);
     }
 

@@ -141,6 +141,22 @@ class BenchTextTest {
     }
 
     @Test
+    void largeChangesAreNoPercentages() {
+        assertThat(text(
+                        compared(benchmark("A.a"), change(BuildVerdict.SLOWER, 119_240, 119_240, 119_240, 1, 0)),
+                        compared(benchmark("B.b"), change(BuildVerdict.FASTER, -96, -97.5, -87.5, 2, 0)),
+                        compared(benchmark("C.c"), change(BuildVerdict.UNCLEAR, 1_400, 1_400, 1_400, 1, 5))))
+                .isEqualTo("""
+                        A.a  slower by a factor of 1,200                 1 pair, 10 s
+                        B.b  faster by a factor of 25 (8.0 to 40)        2 pairs, 19 s
+                        C.c  unclear: slower by a factor of 15 so far, about 10 more forks (48 s)
+                        """);
+        assertThat(BenchWords.bytes(new Count(0.5, 4))).startsWith("allocates more: ");
+        assertThat(BenchWords.bytes(new Count(2, 4_000))).isEqualTo("allocates more: 2 bytes before, 4,000 now");
+        assertThat(BenchWords.bytes(new Count(4_000, 200))).startsWith("allocates 95 % less");
+    }
+
+    @Test
     void longNamesHaveLinesOfTheirOwn() {
         assertThat(text(
                         compared(
