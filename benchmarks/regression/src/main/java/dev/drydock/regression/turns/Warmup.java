@@ -48,7 +48,7 @@ final class Warmup {
     }
 
     /**
-     * Returns true if the last warm-up iteration allocated less than the previous one, and the measured ones allocated
+     * Returns true if the last warm-up iteration allocated less than the two before it, and the measured ones allocated
      * no more.
      */
     private static boolean stillDecreased(List<ProcessTurn> turns, int side) {
@@ -58,7 +58,8 @@ final class Warmup {
             return false; // A single shot has no warm-up that we decide on.
         }
         Arrays.sort(measured);
-        double before = warmup[warmup.length - 2];
+        // A single turn that allocates more shows a rare cost.
+        double before = Math.min(warmup[warmup.length - 3], warmup[warmup.length - 2]);
         double later = Math.max(warmup[warmup.length - 1], measured[measured.length / 2]);
         return before > FALL * later && before - later >= 1;
     }

@@ -58,6 +58,13 @@ class WarmupTest {
     }
 
     @Test
+    void staysIfOneTurnHadARareCost() {
+        Warmup warmup = new Warmup(false);
+        warmup.update(BENCHMARK, turns(90_000, 500, 500));
+        assertThat(warmup.notes()).isEmpty();
+    }
+
+    @Test
     void staysAsTheUserWantsIt() {
         Warmup warmup = new Warmup(true);
         warmup.update(BENCHMARK, turns(258, 216, 216));
