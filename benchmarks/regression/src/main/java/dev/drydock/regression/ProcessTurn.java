@@ -57,6 +57,11 @@ public record ProcessTurn(
         return sum / operations;
     }
 
+    /** Returns the time of all its operations. */
+    public double seconds() {
+        return wallNanos * (double) operations / 1e9;
+    }
+
     /** Creates a turn without a count of page faults. */
     public ProcessTurn(
             int side,

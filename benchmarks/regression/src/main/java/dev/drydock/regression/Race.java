@@ -1,6 +1,7 @@
 package dev.drydock.regression;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Several builds that are measured side by side. Closing it ends their processes. */
 public interface Race extends AutoCloseable {
@@ -23,6 +24,16 @@ public interface Race extends AutoCloseable {
      * @throws BrokenBenchmark if a side fails or takes too long
      */
     List<ProcessTurn> round(Benchmark benchmark);
+
+    /** Measures a round that the watch may cut short. */
+    default Round round(Benchmark benchmark, RoundWatch watch) {
+        return new Round(round(benchmark), Optional.empty());
+    }
+
+    /** Returns true if the user asked for output that only processes that run to their end provide. */
+    default boolean needsWholeRounds() {
+        return false;
+    }
 
     @Override
     void close();

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
@@ -24,6 +25,7 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.TimeValue;
 
 /** Benchmarks selected by a command line, and the results of their forks so far. */
 final class JmhBenchmarks {
@@ -86,10 +88,16 @@ final class JmhBenchmarks {
                 options.getOutput().orElse(""),
                 resultFile(),
                 Boolean.toString(options.getWarmupIterations().hasValue()),
-                String.join(" ", options.getIncludes()));
+                String.join(" ", options.getIncludes()),
+                Long.toString(
+                        options.getMeasurementTime().orElse(TimeValue.NONE).convertTo(TimeUnit.MILLISECONDS)));
         for (BenchmarkListEntry entry : entries) {
-            List<String> words = new ArrayList<>(
-                    List.of("benchmark", entry.getUsername(), entry.getMode().shortLabel(), entry.generatedTarget()));
+            List<String> words = new ArrayList<>(List.of(
+                    "benchmark",
+                    entry.getUsername(),
+                    entry.getMode().shortLabel(),
+                    entry.generatedTarget(),
+                    Long.toString(OneBenchmark.iterationMillis(options, entry))));
             for (String param : entry.getWorkloadParams().keys()) {
                 words.add(param);
                 words.add(entry.getWorkloadParams().get(param));
@@ -114,13 +122,17 @@ final class JmhBenchmarks {
     /**
      * Runs one fork.
      *
-     * @param request index of the benchmark, number of warm-up iterations, whether to keep the results, and additional
-     *     JVM options
+     * @param request index of the benchmark, number of warm-up iterations, whether to keep the results, milliseconds
+     *     between the fixtures of an iteration, and additional JVM options
      */
     void run(List<String> request) throws RunnerException {
         int index = Integer.parseInt(request.get(0));
         OneBenchmark one = new OneBenchmark(
-                options, entries.get(index), Integer.parseInt(request.get(1)), request.subList(3, request.size()));
+                options,
+                entries.get(index),
+                Integer.parseInt(request.get(1)),
+                Long.parseLong(request.get(3)),
+                request.subList(4, request.size()));
         Collection<RunResult> run = new Runner(one, withoutSummary(out)).run();
         if (run.isEmpty()) {
             throw new RunnerException("JMH has no result");

@@ -4,10 +4,12 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
@@ -25,12 +27,18 @@ final class OneBenchmark extends OptionsBuilder {
 
     /**
      * @param warmup number of warm-up iterations, unless the command line sets it
+     * @param iterationMillis working time after which fixtures of an iteration run again; 0 for each turn
      * @param jvmArguments added to those of the benchmark
      */
-    OneBenchmark(Options commandLine, BenchmarkListEntry benchmark, int warmup, List<String> jvmArguments) {
+    OneBenchmark(
+            Options commandLine,
+            BenchmarkListEntry benchmark,
+            int warmup,
+            long iterationMillis,
+            List<String> jvmArguments) {
         this.name = benchmark.getUsername();
         parent(commandLine);
-        addProfiler(TurnProfiler.class);
+        addProfiler(TurnProfiler.class, Long.toString(iterationMillis));
         mode(benchmark.getMode());
         for (String param : benchmark.getWorkloadParams().keys()) {
             param(param, benchmark.getWorkloadParams().get(param));
@@ -54,6 +62,17 @@ final class OneBenchmark extends OptionsBuilder {
                     .orElse(benchmark.getJvmArgsAppend().orElse(Collections.emptyList()));
             jvmArgsAppend(concat(given, jvmArguments));
         }
+    }
+
+    /** Returns the length of the benchmark's own iterations; 0 if each turn is one, as with {@code -r} or single shots. */
+    static long iterationMillis(Options commandLine, BenchmarkListEntry benchmark) {
+        return benchmark.getMode() == Mode.SingleShotTime
+                        || commandLine.getMeasurementTime().hasValue()
+                ? 0
+                : benchmark
+                        .getMeasurementTime()
+                        .orElse(Defaults.MEASUREMENT_TIME)
+                        .convertTo(TimeUnit.MILLISECONDS);
     }
 
     private static String[] concat(Collection<String> first, Collection<String> second) {

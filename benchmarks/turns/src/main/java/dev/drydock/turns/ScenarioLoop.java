@@ -53,7 +53,7 @@ public final class ScenarioLoop {
         ScenarioLoop loop = new ScenarioLoop(Arrays.copyOfRange(words, ScenarioPlan.WORDS, words.length));
         try (Turns turns = Turns.join()) {
             while (!plan.isDone()) {
-                turns.await(plan.limit());
+                turns.await(plan.limit(), plan.turn(), plan.turnsLeft());
                 Measured measured = loop.measure(plan.isWarmup(), plan.turn().toNanos());
                 plan.add(measured.warmup, measured.cpuNanos * measured.operations);
                 turns.report(measured);

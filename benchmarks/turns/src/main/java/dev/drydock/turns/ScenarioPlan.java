@@ -74,6 +74,13 @@ public final class ScenarioPlan {
         return measured >= turns || (measured >= MIN_TURNS && cpuNanos >= budget.toNanos());
     }
 
+    /** Estimates the number of turns to come, from the processor time of those so far. */
+    int turnsLeft() {
+        int most = turns - measured + (isWarmup() ? warmupTurns - warmedUp : 0);
+        double fitting = cpuNanos > 0 ? (budget.toNanos() / cpuNanos - 1) * (warmedUp + measured) : most;
+        return (int) Math.min(most, Math.max(Math.max(1, MIN_TURNS - measured), Math.ceil(fitting)));
+    }
+
     /** Records a turn. */
     void add(boolean warmup, double nanos) {
         if (warmup) {

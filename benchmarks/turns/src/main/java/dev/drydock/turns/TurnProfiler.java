@@ -31,6 +31,13 @@ public final class TurnProfiler implements InternalProfiler {
     private long began;
     private long faultsBefore;
     private int measured;
+    private int warmedUp;
+    private final long iterationNanos;
+
+    /** @param iterationMillis working time after which fixtures of an iteration run again; 0 for each turn */
+    public TurnProfiler(String iterationMillis) {
+        this.iterationNanos = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(iterationMillis));
+    }
 
     @Override
     public String getDescription() {
@@ -39,14 +46,20 @@ public final class TurnProfiler implements InternalProfiler {
 
     @Override
     public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
+        boolean warmup = iteration.getType() == IterationType.WARMUP;
+        int left = iteration.getCount() - (warmup ? warmedUp++ : measured);
         try {
             if (turns == null) {
                 turns = Turns.join();
             }
-            turns.await(limit(benchmark, iteration));
+            turns.await(
+                    limit(benchmark, iteration),
+                    Duration.ofMillis(millis(iteration.getTime())),
+                    left + (warmup ? benchmark.getMeasurement().getCount() : 0));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        OwnIterations.beginTurn(iterationNanos, left <= 1);
         Fixtures.reset(benchmark.getThreads());
         faultsBefore = PageFaults.count();
         queue.start();
@@ -69,6 +82,7 @@ public final class TurnProfiler implements InternalProfiler {
         double elapsed = (double) (System.nanoTime() - began);
         costs.stop();
         queue.stop();
+        OwnIterations.endsNow(); // No thread has asked if there is no teardown.
         long faults = PageFaults.count() - faultsBefore;
         long operations = result.getMetadata().getAllOps();
         if (result.getRawPrimaryResults().isEmpty() || operations == 0) {

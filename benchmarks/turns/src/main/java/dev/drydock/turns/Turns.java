@@ -14,9 +14,9 @@ import java.util.concurrent.Semaphore;
  * <pre>{@code
  * try (Turns turns = Turns.join()) {
  *     for (int i = 0; i < 100; i++) {
- *         turns.await(Duration.ofMinutes(10)); // returns when it is this process's turn
- *         ...                                  // work and measure it
- *         turns.report(new Measured(...));     // ends the turn
+ *         turns.await(limit, planned, 100 - i); // returns when it is this process's turn
+ *         ...                                   // work and measure it
+ *         turns.report(new Measured(...));      // ends the turn
  *     }
  * }
  * }</pre>
@@ -60,9 +60,15 @@ public final class Turns implements Closeable {
      * Waits until it is this process's turn.
      *
      * @param limit maximum duration of the turn; a process that exceeds it is ended
+     * @param planned duration of the turn if operations are short
+     * @param turnsLeft estimated number of turns to come, including this one
      */
-    public void await(Duration limit) throws IOException {
-        connection.send("ready", Long.toString(limit.toMillis()));
+    public void await(Duration limit, Duration planned, int turnsLeft) throws IOException {
+        connection.send(
+                "ready",
+                Long.toString(limit.toMillis()),
+                Long.toString(planned.toMillis()),
+                Integer.toString(turnsLeft));
         granted.acquireUninterruptibly();
     }
 

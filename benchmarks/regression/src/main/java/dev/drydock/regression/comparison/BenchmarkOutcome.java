@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Result of one benchmark. */
 public sealed interface BenchmarkOutcome {
@@ -23,17 +24,29 @@ public sealed interface BenchmarkOutcome {
      * @param pairs total number of pairs of processes
      * @param refuted estimate of the first pairs, if fresh pairs did not confirm that the new build is slower
      * @param reasons lines for the user that explain why it is slower or allocates more; often empty
+     * @param pairSeconds duration of a pair that runs to its end
      */
     record Compared(
             ComparedBenchmark result,
             SortedMap<String, Count> changed,
             int pairs,
             Optional<Change> refuted,
-            List<String> reasons)
+            List<String> reasons,
+            double pairSeconds)
             implements BenchmarkOutcome {
         public Compared {
             changed = Collections.unmodifiableSortedMap(new TreeMap<>(changed));
             reasons = List.copyOf(reasons);
+        }
+
+        /** Creates the result of pairs that all ran to their end. */
+        public Compared(
+                ComparedBenchmark result,
+                SortedMap<String, Count> changed,
+                int pairs,
+                Optional<Change> refuted,
+                List<String> reasons) {
+            this(result, changed, pairs, refuted, reasons, result.seconds() / pairs);
         }
 
         @Override
@@ -41,9 +54,15 @@ public sealed interface BenchmarkOutcome {
             return result.benchmark();
         }
 
-        /** Average duration of a pair. */
-        public double pairSeconds() {
-            return result.seconds() / pairs;
+        /** Returns this result with further lines below it. */
+        Compared with(List<String> more) {
+            return new Compared(
+                    result,
+                    changed,
+                    pairs,
+                    refuted,
+                    Stream.concat(reasons.stream(), more.stream()).toList(),
+                    pairSeconds);
         }
 
         /** Returns true if the new build does different work or allocates more. */

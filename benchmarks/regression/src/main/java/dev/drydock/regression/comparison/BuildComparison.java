@@ -36,6 +36,9 @@ public final class BuildComparison {
     /** The search for the reason of a slowdown takes about as long as this many pairs. */
     private static final int PROFILED_PAIRS = 6;
 
+    /** A benchmark whose pairs were cut short is not profiled if a whole pair takes more seconds than this. */
+    private static final double LONGEST_PROFILED = 60;
+
     private final Race race;
     private final List<Benchmark> benchmarks;
     private final List<Benchmark> unmatched;
@@ -132,14 +135,14 @@ public final class BuildComparison {
             outcomes.add(outcome);
             progress.done(outcome);
         };
-        long began = budget.nanoTime();
-        for (int rounds = 0; !isStopped(); rounds++) {
-            double usualSeconds = rounds == 0 ? 0 : (double) (budget.nanoTime() - began) / 1e9 / rounds;
-            Optional<Measurement> next = budget.next(open.keySet(), usualSeconds);
+        List<RoundTimes> times = open.keySet().stream().map(Measurement::times).toList();
+        while (!isStopped()) {
+            Optional<Measurement> next = budget.next(open.keySet(), usualSeconds(times));
             if (next.isEmpty()) {
                 break;
             }
-            advance(next.get(), open.get(next.get()), progress, budget).ifPresent(outcome -> {
+            RoundLimit limit = budget.limit(next.get().times(), open.size(), race.needsWholeRounds());
+            advance(next.get(), open.get(next.get()), limit, progress, budget).ifPresent(outcome -> {
                 open.remove(next.get());
                 done.accept(outcome);
             });
@@ -149,9 +152,16 @@ public final class BuildComparison {
                 .map(BenchmarkOutcome.class::cast)
                 .or(() -> isStopped()
                         ? Optional.empty()
-                        : Optional.of(new NotChecked(benchmark, "the budget was used up")))
+                        : Optional.of(new NotChecked(benchmark, measurement.whyNotChecked())))
                 .ifPresent(done));
         return outcomes;
+    }
+
+    /** Mean duration of a round, without benchmarks that are so slow that they were cut short. */
+    private static double usualSeconds(List<RoundTimes> all) {
+        List<RoundTimes> usual = all.stream().filter(times -> !times.wasCut()).toList();
+        return usual.stream().mapToDouble(RoundTimes::seconds).sum()
+                / Math.max(1, usual.stream().mapToInt(RoundTimes::rounds).sum());
     }
 
     /** Ends the measured processes and keeps the measurements so far. Can be called from any thread. */
@@ -166,9 +176,13 @@ public final class BuildComparison {
 
     /** Measures one round, and returns the outcome if that was the last. */
     private Optional<BenchmarkOutcome> advance(
-            Measurement measurement, Benchmark benchmark, ComparisonProgress progress, TimeBudget budget) {
+            Measurement measurement,
+            Benchmark benchmark,
+            RoundLimit limit,
+            ComparisonProgress progress,
+            TimeBudget budget) {
         try {
-            measurement.measure();
+            measurement.measure(limit);
         } catch (BrokenBenchmark e) {
             return isStoppedSoon() ? Optional.empty() : Optional.of(new Broken(benchmark, e.getMessage()));
         }
@@ -177,6 +191,7 @@ public final class BuildComparison {
                 : measurement
                         .outcome(origin)
                         .map(compared -> budget.allows(PROFILED_PAIRS * compared.pairSeconds())
+                                        && !(measurement.times().wasCut() && compared.pairSeconds() > LONGEST_PROFILED)
                                 ? explained(compared, progress)
                                 : compared);
     }
@@ -201,8 +216,6 @@ public final class BuildComparison {
         progress.lookingForReasons(result.benchmark());
         List<String> why = reasons.apply(result);
         // An interrupted search has no useful result.
-        return isStoppedSoon()
-                ? compared
-                : new Compared(result, compared.changed(), compared.pairs(), compared.refuted(), why);
+        return isStoppedSoon() ? compared : compared.with(why);
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.Race;
+import dev.drydock.regression.Round;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,7 @@ final class CountMeasurement implements Measurement {
     private final int number;
     private final ComparisonProgress progress;
     private final ExactCounts counts;
-    private long nanos;
-    private int rounds;
+    private final RoundTimes times = new RoundTimes();
 
     /**
      * @param race with one side, the new build
@@ -39,31 +39,28 @@ final class CountMeasurement implements Measurement {
 
     @Override
     public boolean isOpen() {
-        return rounds == 0 || (rounds < PROCESSES && isSuspect());
+        return times.counted() == 0 || (times.counted() < PROCESSES && isSuspect());
     }
 
     @Override
-    public void measure() {
-        progress.pair(benchmark, number, rounds + 1, Optional.empty());
+    public void measure(RoundLimit limit) {
+        progress.pair(benchmark, number, times.counted() + 1, Optional.empty());
         long began = System.nanoTime();
-        counts.add(race.round(benchmark), 1);
-        nanos += System.nanoTime() - began;
-        rounds++;
+        Round round = race.round(benchmark, limit);
+        times.add(round, (double) (System.nanoTime() - began) / 1e9, round.cut().isEmpty());
+        if (round.cut().isEmpty()) {
+            counts.add(round.turns(), 1);
+        }
     }
 
     @Override
-    public int rounds() {
-        return rounds;
-    }
-
-    @Override
-    public double seconds() {
-        return (double) nanos / 1e9;
+    public RoundTimes times() {
+        return times;
     }
 
     @Override
     public int roundsLeft() {
-        return PROCESSES - rounds;
+        return PROCESSES - times.counted();
     }
 
     @Override
@@ -74,7 +71,7 @@ final class CountMeasurement implements Measurement {
     @Override
     public Optional<Compared> outcome(ComparisonOrigin origin) {
         SortedMap<String, Count> changed = counts.changed();
-        return rounds == 0
+        return times.counted() == 0
                 ? Optional.empty()
                 : Optional.of(new Compared(
                         origin.untimed(
@@ -83,9 +80,9 @@ final class CountMeasurement implements Measurement {
                                         ? BuildVerdict.OTHER_WORK
                                         : BuildVerdict.NOT_CHECKED,
                                 counts.all(),
-                                seconds()),
+                                times.seconds()),
                         changed,
-                        rounds,
+                        times.counted(),
                         Optional.empty(),
                         List.of()));
     }

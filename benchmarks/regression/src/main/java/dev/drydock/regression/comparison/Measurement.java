@@ -9,13 +9,10 @@ interface Measurement {
     boolean isOpen();
 
     /** Measures one round. */
-    void measure();
+    void measure(RoundLimit limit);
 
-    /** Returns the number of rounds so far. */
-    int rounds();
-
-    /** Returns the duration of the rounds so far. */
-    double seconds();
+    /** Returns the durations of the rounds so far. */
+    RoundTimes times();
 
     /** Estimates how many more rounds are needed. */
     int roundsLeft();
@@ -25,4 +22,9 @@ interface Measurement {
 
     /** Result so far; empty if nothing was measured. */
     Optional<Compared> outcome(ComparisonOrigin origin);
+
+    /** Explains to the user why there is no result. */
+    default String whyNotChecked() {
+        return times().rounds() == 0 ? "the budget was used up" : "its turns take longer than the budget allows";
+    }
 }

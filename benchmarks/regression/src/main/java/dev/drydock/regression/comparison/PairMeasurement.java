@@ -1,16 +1,23 @@
 package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Race;
+import dev.drydock.regression.Round;
+import dev.drydock.regression.RoundState;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
+import dev.drydock.regression.decision.Clock;
 import dev.drydock.regression.decision.DecisionRule;
+import dev.drydock.regression.decision.Pairs;
 import dev.drydock.regression.decision.Series;
 import dev.drydock.regression.decision.Series.Answer;
+import dev.drydock.regression.decision.ShortPair;
+import dev.drydock.regression.decision.TurnRatios;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +25,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** Measures one benchmark in two builds: times and exact counts. Fresh pairs must confirm a slowdown. */
+/**
+ * Measures one benchmark in two builds: times and exact counts. Fresh pairs must confirm a slowdown, and any
+ * answer that rests on few pairs.
+ */
 final class PairMeasurement implements Measurement {
     private static final double NANOS = 1e9;
 
@@ -36,12 +46,17 @@ final class PairMeasurement implements Measurement {
     /** The rounds that the answer is based on: the first ones, or the fresh ones. */
     private final List<List<ProcessTurn>> measured = new ArrayList<>();
 
+    private final RoundTimes times = new RoundTimes();
     private Series series;
-    private long nanos;
-    private int rounds;
     private boolean perEvent;
     private Optional<Answer> suspected = Optional.empty();
     private Optional<Answer> answer = Optional.empty();
+
+    /** What a pair that did not count suggests; it is shown as long as no pair has counted. */
+    private Optional<Answer> glimpse = Optional.empty();
+
+    private Optional<String> oldBuildHangs = Optional.empty();
+    private boolean cutInWarmup;
 
     /** @param clock in nanoseconds */
     PairMeasurement(
@@ -67,24 +82,59 @@ final class PairMeasurement implements Measurement {
 
     @Override
     public boolean isOpen() {
-        return answer.map(now -> now.needsMore(rule) && (isComparable() || rounds < 2))
+        return answer.map(now -> now.needsMore(rule) && (isComparable() || times.counted() < 2))
                 .orElse(true);
     }
 
     @Override
-    public void measure() {
+    public void measure(RoundLimit limit) {
         progress.pair(benchmark, number, measured.size() + 1, answer.map(Answer::deciding));
         long began = clock.getAsLong();
-        List<ProcessTurn> round = race.round(benchmark);
-        nanos += clock.getAsLong() - began;
-        rounds++;
+        Round round = race.round(benchmark, limit);
+        Optional<List<ProcessTurn>> counted =
+                round.cut().isEmpty() ? Optional.of(round.turns()) : ofShortPair(round, limit);
+        times.add(round, (double) (clock.getAsLong() - began) / NANOS, counted.isPresent());
+        counted.ifPresent(this::add);
+    }
+
+    /**
+     * Returns the turns of a pair that was cut short, if it counts.
+     *
+     * @throws BrokenBenchmark if the new build hangs
+     */
+    private Optional<List<ProcessTurn>> ofShortPair(Round round, RoundLimit limit) {
+        RoundState state = round.cut().orElseThrow();
+        ShortPair pair = ShortPair.of(round.turns());
+        if (limit.hangs(state, 1) && !(pair.counts() && pair.isFarSlower(1))) {
+            throw new BrokenBenchmark(RoundLimit.hanging(state, 1) + ".\nIt hangs, or is far slower."
+                    + (state.sides().get(1).turns() == 0
+                            ? " If its setup needs that long, give a larger --budget."
+                            : ""));
+        }
+        if (pair.counts()) {
+            cutInWarmup |= !pair.warm();
+            return Optional.of(pair.turns());
+        }
+        if (limit.hangs(state, 0)) {
+            oldBuildHangs = Optional.of(RoundLimit.hanging(state, 0));
+        } else {
+            TurnRatios.median(pair.turns(), 0, 1, Clock.WALL)
+                    .ifPresent(ratio -> glimpse = Optional.of(new Answer(
+                            new Pairs.Answer(
+                                    rule.judge(Clock.WALL, List.of(ratio)), Optional.empty(), Optional.empty()),
+                            new TreeMap<>())));
+        }
+        return Optional.empty();
+    }
+
+    private void add(List<ProcessTurn> round) {
         if (count(round)) {
             series = noRounds();
             measured.forEach(earlier -> series.add(comparable(earlier)));
         }
         measured.add(round);
         answer = Optional.of(series.add(comparable(round)));
-        if (suspected.isEmpty() && isSlower(answer.get())) {
+        if (needsFreshPairs(answer.get())) {
             suspected = answer;
             answer = Optional.empty();
             measured.clear();
@@ -93,11 +143,17 @@ final class PairMeasurement implements Measurement {
         }
     }
 
+    private boolean needsFreshPairs(Answer found) {
+        return isSlower(found)
+                ? suspected.filter(this::isSlower).isEmpty()
+                : suspected.isEmpty() && isComparable() && DecisionRule.isOverwhelming(found.deciding());
+    }
+
     /** Adds the exact counts of a round. Returns true if times must be compared in another way from now on. */
     private boolean count(List<ProcessTurn> round) {
         counts.add(round, 0);
         Map<String, Count> changed = counts.changed();
-        if (rounds == 1 && !changed.isEmpty()) {
+        if (times.counted() == 1 && !changed.isEmpty()) {
             progress.countsChanged(benchmark, changed);
         }
         boolean before = perEvent;
@@ -132,13 +188,13 @@ final class PairMeasurement implements Measurement {
     }
 
     @Override
-    public int rounds() {
-        return rounds;
+    public RoundTimes times() {
+        return times;
     }
 
     @Override
-    public double seconds() {
-        return (double) nanos / NANOS;
+    public String whyNotChecked() {
+        return oldBuildHangs.orElseGet(Measurement.super::whyNotChecked);
     }
 
     @Override
@@ -149,8 +205,9 @@ final class PairMeasurement implements Measurement {
 
     @Override
     public boolean isSuspect() {
+        int rounds = times.counted();
         int margins = rounds == 1 ? ALARMING : 1;
-        return suspected.isPresent()
+        return suspected.filter(this::isSlower).isPresent()
                 || answer.stream()
                         .flatMap(Answer::changes)
                         .anyMatch(change -> change.value() > margins * change.margin()
@@ -160,9 +217,9 @@ final class PairMeasurement implements Measurement {
     @Override
     public Optional<Compared> outcome(ComparisonOrigin origin) {
         // If the fresh pairs were cut short, they are less reliable than the first ones.
-        boolean unconfirmed = suspected.isPresent() && isOpen();
+        boolean unconfirmed = suspected.filter(this::stillStands).isPresent() && isOpen();
         boolean otherWork = ExactCounts.isDifferentWork(counts.changed());
-        return (unconfirmed ? suspected : answer)
+        return (unconfirmed ? suspected : answer.or(() -> glimpse))
                 .map(found -> new Compared(
                         new ComparedBenchmark(
                                 benchmark,
@@ -174,14 +231,39 @@ final class PairMeasurement implements Measurement {
                                 counts.all(),
                                 origin.oldBuild(),
                                 origin.newBuild(),
-                                seconds(),
+                                times.seconds(),
                                 ComparisonOrigin.now(),
                                 origin.machine(),
                                 found.score().typical().filter(any -> isComparable()),
                                 otherWork ? new TreeMap<>() : found.parts()),
                         counts.changed(),
-                        rounds,
-                        suspected.filter(any -> !isSlower(found)).map(Answer::deciding),
-                        unconfirmed ? List.of("there was no time for fresh pairs to confirm it") : List.of()));
+                        Math.max(1, times.counted()),
+                        suspected
+                                .map(Answer::deciding)
+                                .filter(first ->
+                                        first.verdict() != found.deciding().verdict()),
+                        remarks(unconfirmed),
+                        times.whole()));
+    }
+
+    /** Returns false if the first answer rests on few pairs, and the fresh ones so far show less than half of it. */
+    private boolean stillStands(Answer first) {
+        double size = Math.log1p(first.deciding().value());
+        return !DecisionRule.isOverwhelming(first.deciding())
+                || answer.isEmpty()
+                || answer.get().changes().anyMatch(fresh -> Math.log1p(fresh.value()) / size >= 0.5);
+    }
+
+    private List<String> remarks(boolean unconfirmed) {
+        List<String> remarks = new ArrayList<>();
+        if (times.counted() == 0) {
+            remarks.add("its operations are so long that the budget had no time for a whole pair");
+        } else if (cutInWarmup) {
+            remarks.add("its operations are so long that the warm-up was cut short");
+        }
+        if (unconfirmed) {
+            remarks.add("there was no time for fresh pairs to confirm it");
+        }
+        return remarks;
     }
 }

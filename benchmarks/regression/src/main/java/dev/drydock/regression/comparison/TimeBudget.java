@@ -8,11 +8,15 @@ import java.util.function.LongSupplier;
 
 /**
  * Spends a limited time where it is most likely to find something: first on benchmarks that seem worse, then on those that
- * have not run yet, and then on those that are closest to an answer. A round is begun if it will probably end in time.
+ * have not run yet, and then on those that are closest to an answer. A round is begun if it will probably end in time,
+ * and cut short if it takes far more than its share.
  */
 public final class TimeBudget {
     /** No limit: each benchmark is measured until it has its answer, and then the next. */
     public static final TimeBudget NONE = new TimeBudget(Optional.empty(), System::nanoTime);
+
+    /** The smallest share of a round in seconds, which is enough for a benchmark with short operations. */
+    private static final double LEAST_SHARE = 15;
 
     private final Optional<Duration> limit;
     private final LongSupplier clock;
@@ -50,6 +54,18 @@ public final class TimeBudget {
     }
 
     /**
+     * Returns the limits for the next round of a benchmark.
+     *
+     * @param open number of benchmarks that have no answer yet
+     * @param wanted whether the user needs a round that runs to its end; a budget overrides that
+     */
+    RoundLimit limit(RoundTimes times, int open, boolean wanted) {
+        double left = secondsLeft();
+        double share = Math.max(Math.max(LEAST_SHARE, 2 * times.next()), left / open);
+        return new RoundLimit(left, Math.min(left, share), times.usual(), wanted && limit.isEmpty());
+    }
+
+    /**
      * Chooses the measurement for the next round; empty if there is time for none.
      *
      * @param open in the order of the benchmarks
@@ -60,9 +76,11 @@ public final class TimeBudget {
             return open.stream().findFirst();
         }
         return open.stream()
-                .filter(each -> allows(each.rounds() == 0 ? usualSeconds : each.seconds() / each.rounds()))
+                .filter(each -> allows(
+                        each.times().rounds() == 0 ? usualSeconds : each.times().next()))
                 .min(Comparator.comparing((Measurement each) -> !each.isSuspect())
-                        .thenComparingDouble(
-                                each -> each.rounds() == 0 ? -1 : each.roundsLeft() * each.seconds() / each.rounds()));
+                        .thenComparingDouble(each -> each.times().rounds() == 0
+                                ? -1
+                                : each.roundsLeft() * each.times().next()));
     }
 }

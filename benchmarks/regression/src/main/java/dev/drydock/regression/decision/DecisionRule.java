@@ -3,7 +3,9 @@ package dev.drydock.regression.decision;
 import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.stats.TrimmedMean;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.apache.commons.math3.util.FastMath;
 
 /**
@@ -15,10 +17,12 @@ import org.apache.commons.math3.util.FastMath;
  *   <li>otherwise unclear, and the next pair is measured.
  * </ul>
  *
+ * <p>Fewer pairs decide if the difference is {@linkplain #overwhelming overwhelming}.
+ *
  * <p>The estimate is a 20 % trimmed mean of logarithms, because some processes deviate by over 10 % throughout.
  *
  * @param margin smaller differences are ignored; 0.03 is 3 percent
- * @param fewest minimum number of pairs for an answer other than "unclear"
+ * @param fewest minimum number of pairs for an answer other than "unclear", unless the difference is overwhelming
  * @param most maximum number of pairs
  */
 public record DecisionRule(double margin, int fewest, int most) {
@@ -33,6 +37,9 @@ public record DecisionRule(double margin, int fewest, int most) {
     private static final double NORMAL_DIFFERENT = 2.57;
 
     private static final double NORMAL_SAME = 1.95;
+
+    /** The factor by which a single pair must differ to decide; for n pairs it is the n-th root of this. */
+    private static final double OVERWHELMING = 10;
 
     /** Total number of pairs at which the estimate of further pairs ends. */
     private static final int FORECAST = 1_000;
@@ -76,6 +83,40 @@ public record DecisionRule(double margin, int fewest, int most) {
                 margin,
                 ratios.stream().map(FastMath::expm1).toList(),
                 verdict == BuildVerdict.UNCLEAR ? morePairs(mean) : 0);
+    }
+
+    /**
+     * Decides from fewer than six pairs if all of them differ by a large factor in the same direction: one pair by 10, two
+     * by 3.2, three by 2.2, four by 1.8 or five by 1.6. The interval is the range of the pairs, and its level is the
+     * probability that this contains their true median.
+     *
+     * @param ratios as for {@link #judge}
+     */
+    Optional<Change> overwhelming(Clock clock, List<Double> ratios) {
+        int pairs = ratios.size();
+        double low = Collections.min(ratios);
+        double high = Collections.max(ratios);
+        double least = Math.max(FastMath.log(OVERWHELMING) / pairs, FastMath.log1p(margin));
+        if (pairs >= DEFAULT_MIN_PAIRS || (low < least && high > -least)) {
+            return Optional.empty();
+        }
+        Change usual = judge(clock, ratios);
+        return Optional.of(new Change(
+                low > 0 ? BuildVerdict.SLOWER : BuildVerdict.FASTER,
+                usual.clock(),
+                usual.value(),
+                FastMath.expm1(low),
+                FastMath.expm1(high),
+                1 - FastMath.pow(2.0, 1 - pairs),
+                margin,
+                usual.pairs(),
+                0));
+    }
+
+    /** Returns true if a change was decided by a few pairs, as overwhelming. */
+    public static boolean isOverwhelming(Change change) {
+        return (change.verdict() == BuildVerdict.SLOWER || change.verdict() == BuildVerdict.FASTER)
+                && change.level() < SAME;
     }
 
     /** Returns true if another pair should be measured after this answer. */

@@ -1,6 +1,7 @@
 package dev.drydock.regression.decision;
 
 import dev.drydock.regression.BrokenBenchmark;
+import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ProcessTurn;
 import java.util.ArrayList;
@@ -15,10 +16,14 @@ import java.util.function.ToDoubleFunction;
  * Rounds of one benchmark, and the comparison of two of its sides. Rounds with more than two sides can be added to several instances.
  */
 public final class Pairs {
+    /** Pairs that an overwhelming difference needs if it may be a single pause, or a cost that only some processes meet. */
+    private static final int REPEATED = 3;
+
     private final DecisionRule rule;
     private final int oldSide;
     private final int newSide;
     private final boolean canWait;
+    private boolean isPart;
     private final List<List<ProcessTurn>> rounds = new ArrayList<>();
     private final Map<Clock, List<Double>> ratios = new EnumMap<>(Clock.class);
 
@@ -35,6 +40,13 @@ public final class Pairs {
         for (Clock clock : Clock.values()) {
             ratios.put(clock, new ArrayList<>());
         }
+    }
+
+    /** Returns the pairs of a time besides the score, which varies more between processes. */
+    static Pairs ofPart(DecisionRule rule) {
+        Pairs pairs = new Pairs(rule, 0, 1);
+        pairs.isPart = true;
+        return pairs;
     }
 
     /**
@@ -80,6 +92,12 @@ public final class Pairs {
         // A quantile has no totals.
         if (totals.size() == rounds.size()) {
             Change total = rule.judge(Clock.WALL, totals);
+            if (typical.verdict() == BuildVerdict.UNCLEAR || total.verdict() == BuildVerdict.UNCLEAR) {
+                Optional<Answer> early = overwhelming(clock, typical, totals);
+                if (early.isPresent()) {
+                    return early.get();
+                }
+            }
             if (Totals.overrule(typical, total)) {
                 return new Answer(total, Optional.empty(), Optional.of(typical));
             }
@@ -89,5 +107,23 @@ public final class Pairs {
                         .filter(change -> change.verdict() != typical.verdict())
                 : Optional.empty();
         return new Answer(typical, other, Optional.empty());
+    }
+
+    private boolean isLongEnough(List<ProcessTurn> round) {
+        return ShortPair.isLongEnough(
+                round.stream().filter(turn -> !turn.warmup()).toList(), oldSide, newSide);
+    }
+
+    /** Returns the answer if the totals differ overwhelmingly, and either typical turns or further pairs agree. */
+    private Optional<Answer> overwhelming(Clock clock, Change typical, List<Double> totals) {
+        boolean repeated = rounds.size() >= REPEATED;
+        boolean steady = !isPart && rounds.stream().allMatch(this::isLongEnough);
+        return rule.overwhelming(Clock.WALL, totals)
+                .filter(any -> repeated || steady)
+                .flatMap(total -> rule.overwhelming(clock, ratios.get(clock))
+                        .filter(turns -> turns.verdict() == total.verdict())
+                        .map(turns -> new Answer(turns, Optional.empty(), Optional.empty()))
+                        .or(() -> Optional.of(new Answer(total, Optional.empty(), Optional.of(typical)))
+                                .filter(any -> repeated)));
     }
 }

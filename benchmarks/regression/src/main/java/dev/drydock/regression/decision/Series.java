@@ -69,7 +69,7 @@ public final class Series {
             List<ProcessTurn> turns =
                     round.stream().flatMap(turn -> part(turn, name).stream()).toList();
             if (TurnRatios.median(turns, 0, 1, Clock.WALL).isPresent()) {
-                Pairs pairs = parts.computeIfAbsent(name, any -> new Pairs(ruleFor(turns.getLast()), 0, 1));
+                Pairs pairs = parts.computeIfAbsent(name, any -> Pairs.ofPart(ruleFor(turns.getLast())));
                 changes.put(name, pairs.add(turns).time());
             } else {
                 changes.putIfAbsent(

@@ -5,6 +5,8 @@ import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Race;
+import dev.drydock.regression.Round;
+import dev.drydock.regression.RoundWatch;
 import dev.drydock.regression.turns.JavaProcess;
 import dev.drydock.regression.turns.ProcessOutput;
 import dev.drydock.regression.turns.TemporaryFolder;
@@ -19,7 +21,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -92,7 +96,12 @@ public final class ScenarioRace implements Race {
 
     @Override
     public List<ProcessTurn> round(Benchmark benchmark) {
-        return round(benchmark, builds.stream().map(build -> List.<String>of()).toList());
+        return round(benchmark, RoundWatch.NONE).turns();
+    }
+
+    @Override
+    public Round round(Benchmark benchmark, RoundWatch watch) {
+        return round(benchmark, builds.stream().map(build -> List.<String>of()).toList(), watch);
     }
 
     /**
@@ -101,6 +110,10 @@ public final class ScenarioRace implements Race {
      * @param moreArguments one list for each side
      */
     public List<ProcessTurn> round(Benchmark benchmark, List<List<String>> moreArguments) {
+        return round(benchmark, moreArguments, RoundWatch.NONE).turns();
+    }
+
+    private Round round(Benchmark benchmark, List<List<String>> moreArguments, RoundWatch watch) {
         MeasuredScenario scenario = scenarios.stream()
                 .filter(each -> each.benchmark().equals(benchmark))
                 .findFirst()
@@ -111,15 +124,27 @@ public final class ScenarioRace implements Race {
             processes.add(process(scenario, side, moreArguments.get(side)));
         }
         running = processes;
-        List<ProcessTurn> turns = conductor.round(processes, random);
-        List<Work> work = new ArrayList<>();
-        for (int side = 0; side < builds.size(); side++) {
-            work.add(Work.in(out(side), builds.get(side).name()));
-        }
-        note(benchmark, work);
-        return turns.stream()
-                .map(turn -> counted(turn, work.get(turn.side()).events()))
+        SortedMap<Integer, Work> work = new TreeMap<>();
+        Round round = conductor.round(processes, random, state -> {
+            // A process that is ended during a run leaves no record, so it is read between two turns.
+            for (int side = 0; side < builds.size(); side++) {
+                if (state.sides().get(side).turns() > 0
+                        && state.sides().get(side).working() == 0) {
+                    work.computeIfAbsent(side, this::work);
+                }
+            }
+            return watch.next(state);
+        });
+        List<ProcessTurn> turns = round.turns().stream()
+                .map(turn -> counted(
+                        turn, work.computeIfAbsent(turn.side(), this::work).events()))
                 .toList();
+        note(benchmark, List.copyOf(work.values()));
+        return new Round(turns, round.cut());
+    }
+
+    private Work work(int side) {
+        return Work.in(out(side), builds.get(side).name());
     }
 
     private JavaProcess process(MeasuredScenario scenario, int side, List<String> moreArguments) {
@@ -146,7 +171,7 @@ public final class ScenarioRace implements Race {
     }
 
     private synchronized void note(Benchmark benchmark, List<Work> work) {
-        if (work.stream().anyMatch(work.get(0)::hasDifferentEvents)) {
+        if (work.stream().anyMatch(each -> work.getFirst().hasDifferentEvents(each))) {
             notes.add(benchmark.name() + " has the same number of events in both builds, but not the same events.");
         }
     }

@@ -4,6 +4,7 @@ import static dev.drydock.regression.turns.GeneratedClasses.VERSION_AT;
 
 import dev.drydock.regression.Build;
 import dev.drydock.turns.Fixtures;
+import dev.drydock.turns.OwnIterations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,16 +27,22 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * Copies a class that JMH generated for a benchmark, with calls of {@link Fixtures} around those of {@code @Setup} and
- * {@code @TearDown} methods. JMH has no hook for that, and its profilers see a whole iteration. The code that JMH times is
- * not changed.
+ * {@code @TearDown} methods. JMH has no hook for that, and its profilers see a whole iteration. Fixtures of an iteration
+ * are called through a {@link FixtureGate}. The code that JMH times is not changed.
  */
 final class FixtureMarks {
     private static final List<String> ANNOTATIONS =
             List.of("Lorg/openjdk/jmh/annotations/Setup;", "Lorg/openjdk/jmh/annotations/TearDown;");
+
+    private static final String CONTROL = "org/openjdk/jmh/runner/InfraControl";
+    private static final String COUNTERS = "Lorg/openjdk/jmh/annotations/AuxCounters;";
+
+    /** Arguments of a fixture that are only valid during one of JMH's iterations. */
+    private static final List<String> OF_A_TURN =
+            List.of("Lorg/openjdk/jmh/infra/Control;", "Lorg/openjdk/jmh/infra/IterationParams;");
 
     /** The most frequent last. */
     private static final List<String> LEVELS = List.of("Trial", "Iteration", "Invocation");
@@ -48,8 +55,11 @@ final class FixtureMarks {
     /** By state, and by name and descriptor of its fixtures: the level. */
     private final Map<String, Map<String, String>> fixtures = new HashMap<>();
 
-    /** The levels of the fixtures that were marked. */
-    private final Set<String> levels = new HashSet<>();
+    /** The states that are {@code @AuxCounters}. */
+    private final Set<String> counters = new HashSet<>();
+
+    private boolean marked;
+    private IterationFixtures ofIterations = IterationFixtures.NONE;
 
     private FixtureMarks(ClassLoader classes) {
         this.classes = classes;
@@ -60,9 +70,8 @@ final class FixtureMarks {
      *
      * @param generated name of the class
      * @param folder that precedes the build on the class path
-     * @return true if it has fixtures of an iteration
      */
-    static boolean write(Build build, String generated, Path folder) throws IOException {
+    static IterationFixtures write(Build build, String generated, Path folder) throws IOException {
         List<URL> urls = new ArrayList<>();
         for (Path path : build.classPath()) {
             urls.add(path.toUri().toURL());
@@ -76,7 +85,7 @@ final class FixtureMarks {
                 Files.createDirectories(file.getParent());
                 Files.write(file, copy.get());
             }
-            return marks.levels.contains("Iteration");
+            return marks.ofIterations;
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -88,7 +97,7 @@ final class FixtureMarks {
             reader(original).accept(new Marking(writer), 0);
             byte[] copy = writer.toByteArray();
             copy[VERSION_AT] = original[VERSION_AT];
-            return levels.isEmpty() ? Optional.empty() : Optional.of(copy);
+            return marked ? Optional.of(copy) : Optional.empty();
         });
     }
 
@@ -112,19 +121,29 @@ final class FixtureMarks {
         Map<String, String> found = new HashMap<>();
         for (String name = state; name != null && !name.startsWith("java/"); ) {
             Optional<ClassReader> reader = read(name).map(FixtureMarks::reader);
-            reader.ifPresent(each -> each.accept(new Finding(found), ClassReader.SKIP_CODE));
+            reader.ifPresent(each -> each.accept(new Finding(state, found), ClassReader.SKIP_CODE));
             name = reader.map(ClassReader::getSuperName).orElse(null);
         }
         return found;
     }
 
     /** Collects the fixtures of one class. */
-    private static final class Finding extends ClassVisitor {
+    private final class Finding extends ClassVisitor {
+        private final String state;
         private final Map<String, String> found;
 
-        Finding(Map<String, String> found) {
+        Finding(String state, Map<String, String> found) {
             super(Opcodes.ASM9);
+            this.state = state;
             this.found = found;
+        }
+
+        @Override
+        public AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
+            if (annotation.equals(COUNTERS)) {
+                counters.add(state);
+            }
+            return null;
         }
 
         @Override
@@ -154,29 +173,70 @@ final class FixtureMarks {
 
     /** Adds the calls. */
     private final class Marking extends ClassVisitor {
+        private final List<FixtureGate> gates = new ArrayList<>();
+        private String generated;
+
         Marking(ClassWriter writer) {
             super(Opcodes.ASM9, writer);
+        }
+
+        @Override
+        public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
+            generated = name;
+            super.visit(version, access, name, signature, parent, interfaces);
         }
 
         @Override
         public MethodVisitor visitMethod(
                 int access, String name, String descriptor, String signature, String[] thrown) {
             return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
+                // For each method of a group, JMH gets the states, sets them up, measures, and tears them down.
+                private boolean teardown;
+
                 @Override
                 public void visitMethodInsn(int opcode, String owner, String method, String type, boolean isInterface) {
+                    if (owner.equals(generated) && method.startsWith("_jmh_tryInit")) {
+                        teardown = false;
+                    } else if (owner.equals(CONTROL) && method.equals("preTearDown")) {
+                        teardown = true;
+                    } else if (owner.equals(CONTROL) && method.equals("preSetup")) {
+                        FixtureGate.call(mv, OwnIterations.class, "workBegins", "()V");
+                    }
                     Optional<String> level = level(owner, method + type);
-                    level.ifPresent(levels::add);
+                    marked |= level.isPresent();
+                    if (level.equals(Optional.of("Iteration")) && mayWait(owner, type)) {
+                        FixtureGate gate = new FixtureGate("drydock$" + gates.size(), owner, method, type, teardown);
+                        gates.add(gate);
+                        super.visitMethodInsn(Opcodes.INVOKESTATIC, generated, gate.name(), gate.descriptor(), false);
+                        return;
+                    }
                     Optional<String> kind = level.map(each -> each.equals("Invocation") ? each : "");
-                    kind.ifPresent(suffix -> call("before" + suffix));
+                    kind.ifPresent(suffix -> FixtureGate.call(mv, Fixtures.class, "before" + suffix, "()V"));
                     super.visitMethodInsn(opcode, owner, method, type, isInterface);
-                    kind.ifPresent(suffix -> call("after" + suffix));
-                }
-
-                private void call(String mark) {
-                    super.visitMethodInsn(
-                            Opcodes.INVOKESTATIC, Type.getInternalName(Fixtures.class), mark, "()V", false);
+                    kind.ifPresent(suffix -> FixtureGate.call(mv, Fixtures.class, "after" + suffix, "()V"));
                 }
             };
+        }
+
+        @Override
+        public void visitEnd() {
+            gates.forEach(gate -> gate.addTo(cv));
+            super.visitEnd();
+        }
+
+        /** Records a fixture of an iteration, and returns true if it need not run in each turn. */
+        private boolean mayWait(String state, String type) {
+            IterationFixtures kind;
+            if (counters.contains(state)) {
+                // Counters with arguments may be copied from other states, which must then be reset as often.
+                kind = type.equals("()V") ? IterationFixtures.COUNTERS : IterationFixtures.EACH_TURN;
+            } else {
+                kind = type.endsWith(")V") && OF_A_TURN.stream().noneMatch(type::contains)
+                        ? IterationFixtures.SELDOM
+                        : IterationFixtures.EACH_TURN;
+            }
+            ofIterations = ofIterations.and(kind);
+            return kind == IterationFixtures.SELDOM;
         }
 
         /** Returns the level of a method; empty if it is no fixture. */

@@ -18,16 +18,25 @@ import java.util.TreeMap;
  * @param output the file given by {@code -o}, or empty
  * @param results the file for JMH's own results, or empty if none were requested
  * @param fixedWarmup whether the user set the length of the warm-up
+ * @param longTurns whether the user made turns as long as a whole measurement usually is
  * @param patterns names requested by the user
  */
 record FoundBenchmarks(
-        Side side, Map<Benchmark, Entry> entries, String output, String results, boolean fixedWarmup, String patterns) {
+        Side side,
+        Map<Benchmark, Entry> entries,
+        String output,
+        String results,
+        boolean fixedWarmup,
+        boolean longTurns,
+        String patterns) {
+    private static final long LONG_TURN_MILLIS = 2_000;
 
     /**
      * @param index JMH's number for a benchmark
      * @param generated name of the class that JMH generated for it
+     * @param iterationMillis length of its own iterations; 0 if each turn is one
      */
-    record Entry(int index, String generated) {}
+    record Entry(int index, String generated, long iterationMillis) {}
 
     /** Asks JMH for the benchmarks. */
     static FoundBenchmarks in(JmhProcess process, JmhCommand command) {
@@ -47,6 +56,7 @@ record FoundBenchmarks(
                     options.get(1),
                     options.get(2),
                     Boolean.parseBoolean(options.get(3)),
+                    Long.parseLong(options.get(5)) >= LONG_TURN_MILLIS,
                     options.get(4));
         } catch (JmhProcess.Refusal e) {
             throw new InputException(side.name() + ": " + e.getMessage());
@@ -62,7 +72,7 @@ record FoundBenchmarks(
         for (int i = 0; i < messages.size(); i++) {
             List<String> message = messages.get(i);
             SortedMap<String, String> params = new TreeMap<>();
-            for (int j = 4; j < message.size(); j += 2) {
+            for (int j = 5; j < message.size(); j += 2) {
                 params.put(message.get(j), message.get(j + 1));
             }
             if (params.keySet().containsAll(side.params().keySet())) {
@@ -70,7 +80,7 @@ record FoundBenchmarks(
                 String method = message.get(3);
                 entries.put(
                         new Benchmark(message.get(1), message.get(2), params),
-                        new Entry(i, method.substring(0, method.lastIndexOf('.'))));
+                        new Entry(i, method.substring(0, method.lastIndexOf('.')), Long.parseLong(message.get(4))));
             }
         }
         return entries;

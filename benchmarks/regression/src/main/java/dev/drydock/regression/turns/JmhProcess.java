@@ -30,8 +30,8 @@ final class JmhProcess implements AutoCloseable {
     /** Folder for generated classes whose fixtures are marked. */
     private final Path marked;
 
-    /** For each generated class that has been marked: whether it has fixtures of an iteration. */
-    private final Map<String, Boolean> iterationFixtures = new HashMap<>();
+    /** For each generated class that has been marked: its fixtures of an iteration. */
+    private final Map<String, IterationFixtures> iterationFixtures = new HashMap<>();
 
     private final ChildProcess child;
     private final CompletableFuture<Connection> connection;
@@ -143,16 +143,12 @@ final class JmhProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * Marks the fixtures in the class that JMH generated for a benchmark, before its first fork is started.
-     *
-     * @return true if it has fixtures of an iteration
-     */
-    boolean markFixtures(String generated) {
+    /** Marks the fixtures in the class that JMH generated for a benchmark, before its first fork is started. */
+    IterationFixtures markFixtures(String generated) {
         return iterationFixtures.computeIfAbsent(generated, this::writeMarked);
     }
 
-    private boolean writeMarked(String generated) {
+    private IterationFixtures writeMarked(String generated) {
         try {
             return FixtureMarks.write(side.build(), generated, marked);
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {

@@ -6,6 +6,8 @@ import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Race;
+import dev.drydock.regression.Round;
+import dev.drydock.regression.RoundWatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -122,10 +124,21 @@ public final class JmhRace implements Race {
 
     @Override
     public List<ProcessTurn> round(Benchmark benchmark) {
+        return round(benchmark, RoundWatch.NONE).turns();
+    }
+
+    @Override
+    public Round round(Benchmark benchmark, RoundWatch watch) {
         return round(
                 benchmark,
                 true,
-                processes.stream().map(process -> List.<String>of()).toList());
+                processes.stream().map(process -> List.<String>of()).toList(),
+                watch);
+    }
+
+    @Override
+    public boolean needsWholeRounds() {
+        return !resultFiles.isEmpty();
     }
 
     /**
@@ -135,10 +148,11 @@ public final class JmhRace implements Race {
      * @param jvmArguments one list for each side
      */
     public List<ProcessTurn> round(Benchmark benchmark, List<List<String>> jvmArguments) {
-        return round(benchmark, false, jvmArguments);
+        return round(benchmark, false, jvmArguments, RoundWatch.NONE).turns();
     }
 
-    private List<ProcessTurn> round(Benchmark benchmark, boolean kept, List<List<String>> jvmArguments) {
+    private Round round(Benchmark benchmark, boolean kept, List<List<String>> jvmArguments, RoundWatch watch) {
+        long iterationMillis = markFixtures(benchmark);
         List<Participant> forks = new ArrayList<>();
         for (int i = 0; i < processes.size(); i++) {
             FoundBenchmarks.Entry entry = found.get(i).entries().get(benchmark);
@@ -146,21 +160,50 @@ public final class JmhRace implements Race {
                     "run",
                     Integer.toString(entry.index()),
                     Integer.toString(warmup.iterations(benchmark)),
-                    Boolean.toString(kept)));
+                    Boolean.toString(kept),
+                    Long.toString(iterationMillis)));
             request.addAll(freshMemory.jvmArguments(benchmark));
             request.addAll(jvmArguments.get(i));
-            if (processes.get(i).markFixtures(entry.generated())) {
-                unseen.resetsInEachTurn(benchmark);
-            }
             forks.add(processes.get(i).fork(request));
         }
-        List<ProcessTurn> turns = conductor.round(forks, random);
+        Round round = conductor.round(forks, random, watch);
+        if (round.cut().isPresent()) {
+            if (needsWholeRounds()) {
+                unseen.lacksResults(benchmark);
+            }
+            return round;
+        }
+        List<ProcessTurn> turns = round.turns();
         warmup.update(benchmark, turns);
         if (kept) {
             freshMemory.update(benchmark, turns);
         }
         unseen.update(benchmark, turns);
-        return turns;
+        return round;
+    }
+
+    /**
+     * Marks the fixtures of all sides.
+     *
+     * @return the time between fixtures of an iteration, which is the same for all sides; 0 if they run in each turn
+     */
+    private long markFixtures(Benchmark benchmark) {
+        IterationFixtures fixtures = IterationFixtures.NONE;
+        long millis = Long.MAX_VALUE;
+        for (int i = 0; i < processes.size(); i++) {
+            FoundBenchmarks.Entry entry = found.get(i).entries().get(benchmark);
+            fixtures = fixtures.and(processes.get(i).markFixtures(entry.generated()));
+            millis = Math.min(millis, entry.iterationMillis());
+        }
+        boolean inEachTurn = switch (fixtures) {
+            case NONE -> false;
+            case SELDOM -> millis == 0;
+            case COUNTERS, EACH_TURN -> true;
+        };
+        if (inEachTurn && !found.getFirst().longTurns()) {
+            unseen.resetsInEachTurn(benchmark);
+        }
+        return fixtures == IterationFixtures.EACH_TURN ? 0 : millis;
     }
 
     /**

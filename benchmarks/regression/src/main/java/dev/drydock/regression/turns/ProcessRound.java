@@ -2,6 +2,9 @@ package dev.drydock.regression.turns;
 
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.Round;
+import dev.drydock.regression.RoundState;
+import dev.drydock.regression.RoundWatch;
 import dev.drydock.turns.Connection;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,21 +20,40 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/** Runs one process of each side, from its start until all have ended. */
+/** Runs one process of each side, from its start until all have ended or the watch ends them. */
 final class ProcessRound {
     private static final Duration DEATH = Duration.ofSeconds(30);
+    private static final long WATCH_NANOS = 250_000_000;
 
     private final List<SideState> states = new ArrayList<>();
     private final BlockingQueue<Event> events;
     private final HangLimits limits;
+    private final RoundWatch watch;
     private final List<ProcessTurn> turns = new ArrayList<>();
+    private final long began = System.nanoTime();
 
-    ProcessRound(List<? extends Participant> participants, BlockingQueue<Event> events, HangLimits limits) {
+    ProcessRound(
+            List<? extends Participant> participants,
+            BlockingQueue<Event> events,
+            HangLimits limits,
+            RoundWatch watch) {
         for (Participant participant : participants) {
             states.add(new SideState(participant));
         }
         this.events = events;
         this.limits = limits;
+        this.watch = watch;
+    }
+
+    /** Thrown when the watch ends the round. */
+    private static final class Cut extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final transient RoundState state;
+
+        Cut(RoundState state) {
+            this.state = state;
+        }
     }
 
     /** State of the process of one side. */
@@ -42,7 +64,11 @@ final class ProcessRound {
         boolean ready;
         boolean working;
         boolean ended;
-        int turns;
+
+        /** True if it was given its next turn ahead of time. */
+        boolean ahead;
+
+        final TurnTimes times = new TurnTimes();
         Duration limit = Duration.ZERO;
 
         SideState(Participant participant) {
@@ -59,7 +85,7 @@ final class ProcessRound {
         }
     }
 
-    List<ProcessTurn> run(RandomGenerator random) {
+    Round run(RandomGenerator random) {
         List<SideState> order = new ArrayList<>(states);
         Collections.shuffle(order, java.util.Random.from(random));
         try {
@@ -81,46 +107,106 @@ final class ProcessRound {
             }
             for (SideState state : order) {
                 await(state, state::isGone, limits.pause(), "did not end after its last turn");
-                if (state.turns == 0) {
+                if (state.times.turns() == 0) {
                     throw broken(state, "ended without a measurement");
                 }
             }
+        } catch (Cut cut) {
+            boolean complete = cut.state.sides().stream().allMatch(side -> side.turns() > 0 && side.turnsLeft() == 0);
+            return new Round(turns, complete ? Optional.empty() : Optional.of(cut.state));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BrokenBenchmark("the measurement was interrupted");
         } finally {
             end();
         }
-        return turns;
+        return new Round(turns, Optional.empty());
     }
 
     /**
      * Lets one process work until it asks for another turn or leaves. JMH's work between iterations is part of the
      * turn.
      */
-    private void take(SideState state) throws InterruptedException {
+    private void take(SideState state) throws InterruptedException, Cut {
+        if (!state.ahead) {
+            grant(state);
+        }
+        state.ahead = false;
+        await(state, () -> !state.working, state.limit, "took too long for one iteration");
+        await(state, () -> state.ready || !state.takesPart(), limits.pause(), "neither continued nor ended");
+        // Processes that have had their last turn are left to end by themselves.
+        if (states.stream().anyMatch(SideState::takesPart)) {
+            askWatch();
+        }
+    }
+
+    private static void grant(SideState state) {
         state.ready = false;
         state.working = true;
+        state.times.begin(System.nanoTime());
         try {
             state.connection.send("go");
         } catch (IOException e) {
             // The process has ended; its event follows.
         }
-        await(state, () -> !state.working, state.limit, "took too long for one iteration");
-        await(state, () -> state.ready || !state.takesPart(), limits.pause(), "neither continued nor ended");
+    }
+
+    private void askWatch() throws Cut {
+        long now = System.nanoTime();
+        RoundState round = new RoundState(
+                (double) (now - began) / 1e9,
+                turns,
+                states.stream()
+                        .map(each -> each.times.progress(each.participant.name(), each.working, each.isGone(), now))
+                        .toList());
+        RoundWatch.Step step = watch.next(round);
+        if (step == RoundWatch.Step.END) {
+            throw new Cut(round);
+        }
+        if (step == RoundWatch.Step.START_OTHERS) {
+            startOthers();
+        }
+    }
+
+    private void startOthers() {
+        int current = states.stream()
+                .filter(state -> state.working)
+                .mapToInt(state -> state.times.turns())
+                .max()
+                .orElse(-1);
+        for (SideState state : states) {
+            if (state.ready && !state.ahead && state.times.turns() <= current) {
+                state.ahead = true;
+                grant(state);
+            }
+        }
     }
 
     /** Handles events of all processes until this one fulfils the condition. */
     private void await(SideState state, BooleanSupplier condition, Duration limit, String problem)
-            throws InterruptedException {
+            throws InterruptedException, Cut {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
-            Event event = events.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            if (event == null) {
+            Event event = poll(Math.min(WATCH_NANOS, deadline - System.nanoTime()));
+            if (event != null) {
+                handle(states.get(event.side()), event);
+            } else if (deadline - System.nanoTime() <= 0) {
                 throw broken(state, problem + " (limit: " + limit.toSeconds() + " s)");
+            } else {
+                askWatch();
             }
-            handle(states.get(event.side()), event);
         }
+    }
+
+    /** Returns the next event; null if there is none in time. */
+    private Event poll(long nanos) throws InterruptedException {
+        long before = System.nanoTime();
+        Event event = events.poll(nanos, TimeUnit.NANOSECONDS);
+        long frozen = System.nanoTime() - before - 2 * WATCH_NANOS;
+        if (frozen > 0) {
+            states.forEach(state -> state.times.skip(frozen));
+        }
+        return event;
     }
 
     private void handle(SideState state, Event event) {
@@ -149,12 +235,13 @@ final class ProcessRound {
         try {
             if (words.get(0).equals("ready")) {
                 state.limit = Duration.ofMillis(Long.parseLong(words.get(1)));
+                state.times.plan(Long.parseLong(words.get(2)) / 1e3, Integer.parseInt(words.get(3)));
                 state.ready = true;
                 return;
             }
             if (words.get(0).equals("done") && state.working) {
                 turns.add(TurnReports.turn(side, words));
-                state.turns++;
+                state.times.finish(turns.getLast(), System.nanoTime());
                 state.working = false;
                 return;
             }

@@ -2,6 +2,8 @@ package dev.drydock.regression.turns;
 
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.Round;
+import dev.drydock.regression.RoundWatch;
 import dev.drydock.turns.Connection;
 import dev.drydock.turns.JmhHost;
 import java.io.IOException;
@@ -72,9 +74,14 @@ public final class TurnTaking implements AutoCloseable {
      * @throws BrokenBenchmark if a process fails, takes too long or takes no turn; the others are then ended
      */
     public List<ProcessTurn> round(List<? extends Participant> participants, RandomGenerator random) {
+        return round(participants, random, RoundWatch.NONE).turns();
+    }
+
+    /** Runs a round that the watch may cut short; its processes are then ended. */
+    public Round round(List<? extends Participant> participants, RandomGenerator random, RoundWatch watch) {
         BlockingQueue<Event> roundEvents = new LinkedBlockingQueue<>();
         events = roundEvents;
-        return new ProcessRound(participants, roundEvents, limits).run(random);
+        return new ProcessRound(participants, roundEvents, limits, watch).run(random);
     }
 
     /** Connection to the side's {@link dev.drydock.turns.JmhHost}, once it exists. */

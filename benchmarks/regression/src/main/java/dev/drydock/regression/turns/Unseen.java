@@ -11,12 +11,18 @@ import java.util.Set;
 final class Unseen {
     private final Set<String> reset = new LinkedHashSet<>();
     private final Set<String> withoutBytes = new LinkedHashSet<>();
+    private final Set<String> withoutResults = new LinkedHashSet<>();
 
-    /** Notes that a benchmark has fixtures of an iteration. A single shot is as long as with JMH alone. */
+    /** Notes that a benchmark runs fixtures of an iteration in each turn. A single shot is as long as with JMH alone. */
     synchronized void resetsInEachTurn(Benchmark benchmark) {
         if (!benchmark.mode().equals("ss")) {
             reset.add(CommonBenchmarks.label(benchmark));
         }
+    }
+
+    /** Notes that forks were ended before JMH had their results. */
+    synchronized void lacksResults(Benchmark benchmark) {
+        withoutResults.add(CommonBenchmarks.label(benchmark));
     }
 
     /** Evaluates the turns of the last processes. */
@@ -37,6 +43,10 @@ final class Unseen {
         if (!withoutBytes.isEmpty()) {
             notes.add("Not checked for " + CommonBenchmarks.some(List.copyOf(withoutBytes))
                     + ": bytes of turns in which other threads worked for a fixture, or ended on a Java before 21");
+        }
+        if (!withoutResults.isEmpty()) {
+            notes.add("JMH's own results lack the forks that were cut short, of "
+                    + CommonBenchmarks.some(List.copyOf(withoutResults)));
         }
         return notes;
     }

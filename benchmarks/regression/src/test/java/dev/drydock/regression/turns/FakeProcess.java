@@ -44,7 +44,7 @@ final class FakeProcess implements Participant {
     }
 
     static void ready(Connection connection) throws IOException {
-        connection.send("ready", "600000");
+        connection.send("ready", "600000", "20", "100");
         connection.receive();
     }
 

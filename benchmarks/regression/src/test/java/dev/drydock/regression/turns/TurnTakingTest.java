@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.Round;
+import dev.drydock.regression.RoundState.Progress;
+import dev.drydock.regression.RoundWatch.Step;
 import dev.drydock.turns.Connection;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -102,7 +105,7 @@ class TurnTakingTest {
         CountDownLatch never = new CountDownLatch(1);
         FakeProcess partner = process(0, FakeProcess.turns(1_000_000));
         FakeProcess hanging = process(1, connection -> {
-            connection.send("ready", "50");
+            connection.send("ready", "50", "20", "100");
             connection.receive();
             awaitQuietly(never);
             return Optional.empty();
@@ -112,6 +115,34 @@ class TurnTakingTest {
                 .hasMessageStartingWith("side1: took too long for one iteration");
         assertThat(hanging.isKilled()).isTrue();
         assertThat(partner.isKilled()).isTrue();
+    }
+
+    @Test
+    void theWatchCanStartTheOtherSideAndEndTheRound() {
+        CountDownLatch never = new CountDownLatch(1);
+        AtomicInteger granted = new AtomicInteger();
+        FakeProcess.Script firstHangs = connection -> {
+            FakeProcess.ready(connection);
+            if (granted.incrementAndGet() > 1) {
+                FakeProcess.report(connection);
+                FakeProcess.ready(connection);
+            }
+            awaitQuietly(never);
+            return Optional.empty();
+        };
+        List<FakeProcess> processes = List.of(process(0, firstHangs), process(1, firstHangs));
+
+        Round round = conductor.round(
+                processes,
+                new Random(1),
+                state -> !state.turns().isEmpty() ? Step.END : granted.get() == 1 ? Step.START_OTHERS : Step.GO_ON);
+
+        int quick = round.turns().getFirst().side();
+        List<Progress> sides = round.cut().orElseThrow().sides();
+        assertThat(sides.get(quick).turns()).isOne();
+        assertThat(sides.get(quick).working()).isZero();
+        assertThat(sides.get(1 - quick).working()).isPositive();
+        assertThat(processes).allMatch(FakeProcess::isKilled);
     }
 
     @Test

@@ -127,6 +127,18 @@ class BenchComparisonTest {
     }
 
     @Test
+    void aHugeSlowdownFailsAfterTwoPairs() {
+        Path file = folder.resolve("results.jsonl");
+
+        assertThat(compare(Map.of("A.a", 500.0), false, Optional.of(ResultFile.of(file))))
+                .isEqualTo(Exit.FAILED);
+        assertThat(out.toString())
+                .containsPattern("A.a  slower by a factor of 500 +2 pairs")
+                .contains("Exit status 1: A.a slower");
+        assertThat(file).content().contains("\"verdict\":\"slower\",\"change\":499.0");
+    }
+
+    @Test
     void whatWasNotMeasuredIsNotChecked() {
         budget = TimeBudget.of(Duration.ofSeconds(-1));
         Map<String, Double> same = Map.of("A.a", 1.0, "B.b", 1.0);
