@@ -103,6 +103,8 @@ class StoreAnswersTest {
                 "read | \"output\": {\"type\": \"error\", \"code\": 20}, \"end\": 4 | 1",
                 "read | \"output\": {\"type\": \"error\", \"code\": 11}, \"end\": 4 | 0",
                 "read | \"status\": \"fail\", \"error\": 20, \"end\": 4 | 1",
+                "read | \"status\": \"fail\", \"code\": 20, \"end\": 4 | 1",
+                "read | \"status\": \"fail\", \"code\": 11, \"error\": \"no such key\", \"end\": 4 | 0",
                 "read | \"error\": \"node-not-found\", \"end\": 4 | 0"
             })
     void recordsOfWholeOperationsHaveTheSameErrors(String function, String rest, int status) {
@@ -122,6 +124,10 @@ class StoreAnswersTest {
                 "[[3 5] :ok] | [[3 8] :fail]",
                 "{:swapped? true} | {:from 3, :to 8, :swapped? false}",
                 "{:type \"cas_ok\"} | {:type \"error\", :code 22}",
+                "{:ok true, :applied true} | {:ok true, :applied false}",
+                "[3 5], :result :ok | [3 8], :result :fail",
+                "[3 5], :result {:ok true, :value 0} | [3 8], :result {:applied false, :ok true}",
+                "[3 5], :cas-ok? true | [3 8], :cas-ok? false",
                 ":swapped | :precondition-failed",
                 "[3 5], :applied true | [3 8], :applied false"
             })

@@ -43,17 +43,18 @@ enum CasAnswer {
         return reason != null && reason.isObservation() ? reason : FailureReason.UNSTATED;
     }
 
-    /** Returns what the fields of a map say, whatever else it has. */
+    /** Returns what the fields of a map say. A no outweighs a yes, which may mean only that the request arrived. */
     static CasAnswer ofFields(EdnValue.Mapping map) {
+        CasAnswer answer = UNCLEAR;
         for (Map.Entry<EdnValue, EdnValue> entry : map.entries().entrySet()) {
             String name = Field.letters(entry.getKey().name());
             Field field = name.equals("type") ? Field.STATUS : Field.beyondJepsen(name);
-            if ((field == Field.SWAPPED || field == Field.STATUS || field == Field.OUTPUT)
-                    && ofWord(entry.getValue()) != UNCLEAR) {
-                return ofWord(entry.getValue());
-            }
+            CasAnswer said = field == Field.SWAPPED || field == Field.STATUS || field == Field.OUTPUT
+                    ? ofWord(entry.getValue())
+                    : UNCLEAR;
+            answer = answer == NOT_SWAPPED || said == UNCLEAR ? answer : said;
         }
-        return UNCLEAR;
+        return answer;
     }
 
     private static CasAnswer ofList(List<EdnValue> elements, Action.Cas cas) {

@@ -85,8 +85,13 @@ final class EventDecoder {
         }
         InputAndOutput.unpackInput(draft);
         InputAndOutput.unpackSwapped(draft);
+        InputAndOutput.unpackCode(draft, type == EventType.FAIL);
         if (type == EventType.OK && (draft.output != null || draft.status != null)) {
-            if (draft.output != null && draft.value != null && draft.input == null && !draft.output.isBoolean()) {
+            if (draft.output != null
+                    && draft.value != null
+                    && draft.input == null
+                    && !draft.output.isBoolean()
+                    && !InputAndOutput.isCas(draft)) {
                 draft.unused.add("output");
                 draft.output = null;
             }
@@ -109,6 +114,7 @@ final class EventDecoder {
         }
         InputAndOutput.unpackInput(draft);
         InputAndOutput.unpackSwapped(draft);
+        InputAndOutput.unpackCode(draft, draft.status != null && EventType.named(draft.status) == EventType.FAIL);
         EdnValue key = draft.key;
         EdnValue value = draft.value;
         draft.time = start;

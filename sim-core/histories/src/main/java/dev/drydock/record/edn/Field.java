@@ -21,7 +21,12 @@ enum Field {
     OUTPUT(4096),
     STATUS(8192),
     /** Whether a compare-and-set swapped; not used for other operations. */
-    SWAPPED(16384);
+    SWAPPED(16384),
+    /** The number of an error; used only for operations that failed. */
+    CODE(32768);
+
+    private static final String SWAP_NAMES =
+            "(cas|was|did|is)?(ok|success|successful|succeeded|result|swap|swapped|applied|updated|changed|modified)\\??";
 
     /** The bit that represents it in a set of fields. */
     final int bit;
@@ -84,10 +89,8 @@ enum Field {
             case "input" -> INPUT;
             case "output", "result" -> OUTPUT;
             case "status", "outcome", "ok", "success" -> STATUS;
-            default ->
-                letters.matches("(swapped|succeeded|applied|updated|changed|modified)\\??|(ok|success)\\?")
-                        ? SWAPPED
-                        : null;
+            case "code", "errorcode" -> CODE;
+            default -> letters.matches(SWAP_NAMES) ? SWAPPED : null;
         };
     }
 }

@@ -80,6 +80,15 @@ final class InputAndOutput {
         }
     }
 
+    /** Takes a field such as {@code "code": 20} as the first part of a failure's error; otherwise it is not used. */
+    static void unpackCode(RawOperation draft, boolean failed) {
+        if (draft.code != null && failed && EdnNumber.small(draft.code) >= 0) {
+            draft.error = draft.error == null ? draft.code : "[" + draft.code + " " + draft.error + "]";
+        } else if (draft.code != null) {
+            draft.unused.add(draft.codeField);
+        }
+    }
+
     static boolean isCas(RawOperation draft) {
         return draft.function != null && RegisterFunction.named(draft.function.name()) == RegisterFunction.CAS;
     }
@@ -122,10 +131,20 @@ final class InputAndOutput {
                     boolean none = part.isNil() || part.isFalse() || part.edn().equals("\"\"");
                     draft.error = none ? draft.error : part.edn();
                 }
+                case String name
+                when isCas(draft) && part.isBoolean() && Field.beyondJepsen(name) == Field.SWAPPED -> {}
                 default -> draft.unused.add(entry.getKey().text());
             }
         }
         draft.value = found ? value : EdnValue.Scalar.NIL;
+        if (isCas(draft) && !value.isBoolean()) {
+            // If a field says whether it swapped, the value is only what it found.
+            switch (CasAnswer.ofFields(output)) {
+                case SWAPPED -> draft.value = EdnValue.Scalar.NIL;
+                case NOT_SWAPPED -> draft.refused = true;
+                case UNCLEAR -> {}
+            }
+        }
         return known;
     }
 

@@ -156,6 +156,10 @@ final class OperationReader {
                 draft.swappedField = key.text();
                 draft.swapped = ValueSkipper.text(in, draft.place());
             }
+            case CODE -> {
+                draft.codeField = key.text();
+                draft.code = ValueSkipper.text(in, draft.place());
+            }
             case MESSAGE -> draft.message = edn.needed(draft) instanceof EdnValue.Quoted text ? text.content() : null;
         }
     }

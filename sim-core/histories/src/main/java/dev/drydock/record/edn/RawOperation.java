@@ -30,6 +30,11 @@ final class RawOperation {
 
     String swapped;
 
+    /** The name of a field such as {@code "code"}, and its value as written; both null if there is none. */
+    String codeField;
+
+    String code;
+
     /** True if the status is false, which the function must interpret: not swapped, not found, not acquired. */
     boolean refused;
 
@@ -58,6 +63,8 @@ final class RawOperation {
         status = null;
         swappedField = null;
         swapped = null;
+        codeField = null;
+        code = null;
         refused = false;
         unused.clear();
     }
