@@ -96,6 +96,9 @@ class BottleneckTest {
     @CsvSource(delimiter = '|', textBlock = """
             40  | 4 cores, held for 100 ms   | work: 10ms, holdsCore: true, servers: { cores: 4 }, RANDOM, calls: [ { service: slow } ]
             60  | carry 3 requests at a time | work: 50ms, servers: { cores: 64 }, balancer: { policy: random, connections: { protocol: http1, size: 3 } }
+            100 | stay with 1 server         | work: 10ms, servers: { count: 4 }, balancer: { policy: pick-first }
+            200 | stay with 2 servers        | work: 10ms, servers: { count: 4 }, balancer: { policy: round-robin, connections: { size: 2 } }
+            50  | s2 gets 50 % of the work   | work: 10ms, fanOut: { count: 2 }, servers: { groups: [ { count: 1 }, { count: 1, speed: 0.5 } ] }, balancer: { policy: jsq }
             100 | s2 gets 50 %               | work: 10ms, servers: { groups: [ { count: 1, speed: 4 }, { count: 1, speed: 0.5 } ] }, RANDOM
             125 | s1 gets 80 %               | work: 10ms, servers: { groups: [ { count: 1, weight: 4 }, { count: 1 } ] }, balancer: { policy: weighted-random }
             100 | and can serve 100/s        | work: 10ms, caller: { timeout: 1m }, RANDOM
@@ -119,6 +122,7 @@ class BottleneckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             300 | can serve 300/s                 | rabbitmq: { prefetch: 1 }
+            150 | a prefetch of 1                 | rabbitmq: { prefetch: 1 }, latency: 5ms
             100 | one consumer gets 100 %         | rabbitmq: { single-active-consumer: true }
             200 | with 2 partitions, one consumer | kafka: { partitions: 2 }
             200 | with 4 partitions, one consumer | kafka: { partitions: 4 }
@@ -186,6 +190,22 @@ class BottleneckTest {
                 """);
 
         assertThat(overloaded(trial)).isEmpty();
+    }
+
+    @Test
+    void retriesAddToTheLoadOfTheNextTier() {
+        TrialRecord trial = trial("""
+                duration: 10s
+                services:
+                  web: { traffic: { arrivals: { poisson: 72/s } }, work: 1ms, RANDOM, caller: { retries: { most: 1 } }, calls: [ { service: store }, { service: flaky } ] }
+                  store: { work: 10ms, RANDOM }
+                  flaky: { work: 1ms, RANDOM, servers: { faults: [ { errors: all, share: 50% } ] } }
+                """);
+
+        assertThat(trial.bottlenecks())
+                .singleElement()
+                .satisfies(
+                        found -> assertThat(found.load()).matches("store gets 1\\d\\d/s from web and can serve 100/s"));
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.function.Predicate;
  */
 final class SteadyStates {
     private final Map<String, Service> services = new LinkedHashMap<>();
+    private final List<FaultBand> passing;
     private final LoadModel model;
     private final List<Bottleneck> bottlenecks = new ArrayList<>();
     private final Set<String> overloaded = new TreeSet<>();
@@ -32,15 +33,15 @@ final class SteadyStates {
 
     SteadyStates(ServicesSpec spec, List<Service> all) {
         all.forEach(service -> services.put(service.spec.name(), service));
+        this.passing = spec.services().stream()
+                .flatMap(service -> new Disturbances(service, spec.measure().durationNanos()).passing().stream())
+                .toList();
         this.model = new LoadModel(spec, new Seen());
         for (Excess excess : model.excesses()) {
             if (isUnrelieved(excess)) {
                 add(excess.tier(), excess.arithmetic(), excess.share(), excess.piling());
             }
         }
-        List<FaultBand> passing = spec.services().stream()
-                .flatMap(service -> new Disturbances(service, spec.measure().durationNanos()).passing().stream())
-                .toList();
         List<ServiceSpec> growing = spec.services().stream()
                 .filter(service -> of(service).backlogGrows(passing) && !fits(service))
                 .toList();
@@ -104,14 +105,20 @@ final class SteadyStates {
         @Override
         public double callsMade(ServiceSpec caller, String callee) {
             Service service = of(caller);
-            if (service.stats.lateFailures() == 0) {
+            // What a fault or a spike has caused does not last. An orchestrator's faults are not known here.
+            boolean retries = caller.caller().isPresent()
+                    && service.repeatsRequests()
+                    && passing.isEmpty()
+                    && services.values().stream().allMatch(each -> each.pool() == null);
+            if (service.stats.over() == 0 || (service.stats.lateFailures() == 0 && !retries)) {
                 return 1;
             }
             double each = caller.calls().calls().stream()
                     .filter(call -> call.service().equals(callee))
                     .mapToInt(CallSpec::count)
                     .sum();
-            return Math.min(1, service.sentTo(services.get(callee)) / (each * caller.legs() * service.stats.over()));
+            double made = service.sentTo(services.get(callee)) / (each * caller.legs() * service.stats.over());
+            return retries ? made : Math.min(1, made);
         }
 
         @Override

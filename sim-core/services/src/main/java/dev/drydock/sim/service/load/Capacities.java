@@ -10,6 +10,7 @@ import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.CallsSpec;
 import dev.drydock.sim.service.spec.ConnectionSpec;
 import dev.drydock.sim.service.spec.ContainerServers;
+import dev.drydock.sim.service.spec.FanOutSpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.SpeedChanges;
@@ -86,9 +87,11 @@ final class Capacities {
 
     private double legNanos() {
         double fastest = servers.stream().mapToDouble(Server::speed).max().orElse(Double.POSITIVE_INFINITY);
-        return work / fastest
-                + callNanos
-                + 2 * service.balancer().latency().map(Distribution::mean).orElse(0.0);
+        return work / fastest + callNanos + roundTripNanos();
+    }
+
+    private double roundTripNanos() {
+        return 2 * service.balancer().latency().map(Distribution::mean).orElse(0.0);
     }
 
     /** Returns false if requests may take less work than they are said to, or servers may become faster. */
@@ -114,7 +117,10 @@ final class Capacities {
                 && disturbances.onlySlowServers()
                 && service.contents().poison().isEmpty()
                 && !(holds(service) && !service.calls().calls().isEmpty())
-                && !(service.broker().isPresent() && balancer.latency().isPresent())
+                && !(balancer.latency().isPresent()
+                        && service.broker()
+                                .filter(broker -> broker.window() > 1)
+                                .isPresent())
                 && !balancer.policy().hears().contains(Policy.Hears.PROBES)
                 && service.servers().servers().stream()
                         .allMatch(server -> server.changes().equals(SpeedChanges.NONE));
@@ -149,9 +155,9 @@ final class Capacities {
                     "the machines have %s in all, a limit that the simulated latencies leave out");
         }
         if (service.broker().isPresent()) {
-            return byBroker(capacity, (int) Math.min(cores, Integer.MAX_VALUE), flows);
+            return byBroker(byWindow(capacity, replicas), (int) Math.min(cores, Integer.MAX_VALUE), flows);
         }
-        return byConnections(byFixedShares(capacity), replicas);
+        return byReach(byConnections(byFixedShares(capacity), replicas));
     }
 
     private Capacity byCpus(Capacity all, double cpus, String why) {
@@ -175,7 +181,11 @@ final class Capacities {
         ceiling().ifPresent(most -> parts.add("with " + CountText.grouped(most.replicas(), "replica")));
         if (disturbances.settle()
                 && servers.size() < service.servers().servers().size()) {
-            parts.add("with " + CountText.grouped(servers.size(), "server") + " left");
+            parts.add("with "
+                    + (service.queue().isPresent()
+                            ? CountText.grouped(cores, "consumer")
+                            : CountText.grouped(servers.size(), "server"))
+                    + " left");
         }
         if (holds(service) && callNanos > 0) {
             parts.add(CountText.grouped(cores, service.broker().isPresent() ? "consumer" : "core") + ", held for "
@@ -190,10 +200,13 @@ final class Capacities {
         return String.join("; ", parts);
     }
 
-    /** A policy that ignores the load is limited by the server that is weakest for its share. */
+    /** If shares do not follow the load, the limit is the server that is weakest for its share. */
     private Capacity byFixedShares(Capacity all) {
-        boolean weighted = service.balancer().policy().weights() != Policy.Weights.IGNORED;
-        if (!service.balancer().policy().provider().hasFixedShares()
+        boolean asksAll = service.fanOut()
+                .filter(each -> each.spread() == FanOutSpec.Spread.DISTINCT && each.count() == servers.size())
+                .isPresent();
+        boolean weighted = !asksAll && service.balancer().policy().weights() != Policy.Weights.IGNORED;
+        if (!(asksAll || service.balancer().policy().provider().hasFixedShares())
                 || !usesAllServers()
                 || servers.size() < service.servers().servers().size()
                 || (weighted && service.fanOut().isPresent())) {
@@ -209,7 +222,8 @@ final class Capacities {
         double share = (weighted ? weakest.weight() : 1) / sum;
         return all.orLower(
                 rate(weakest) / share,
-                ServerSpec.name(weakest.number()) + " gets " + LoadWords.percent(share) + " of the requests");
+                ServerSpec.name(weakest.number()) + " gets " + LoadWords.percent(share) + " of the "
+                        + (service.legs() > 1 ? "work" : "requests"));
     }
 
     private Capacity byConnections(Capacity all, int replicas) {
@@ -225,6 +239,39 @@ final class Capacities {
                 slots * 1e9 / legNanos() / service.legs(),
                 "its connections carry " + CountText.grouped((long) slots, "request") + " at a time, for "
                         + LoadWords.time(legNanos()) + " each");
+    }
+
+    /** Clients that stay with their servers reach no more of them than they have connections. */
+    private Capacity byReach(Capacity all) {
+        BalancerSpec balancer = service.balancer();
+        ConnectionSpec connections = balancer.connections().orElse(null);
+        boolean stay = connections == null
+                ? balancer.policy().provider().isSticky()
+                : connections.choosesPerConnection(balancer.policy())
+                        && connections.maxAgeNanos().isEmpty()
+                        && connections.maxRequests().isEmpty();
+        if (!stay || balancer.health().isPresent() || service.fanOut().isPresent()) {
+            return all;
+        }
+        long reached = (long) balancer.count() * (connections == null ? 1 : connections.poolSize());
+        return all.orLower(
+                reached * servers.stream().mapToDouble(this::rate).max().orElseThrow(),
+                "its clients stay with " + CountText.grouped(reached, "server"));
+    }
+
+    /** A message takes up its place in the window until its acknowledgement is back at the broker. */
+    private Capacity byWindow(Capacity all, int replicas) {
+        int window = service.broker().orElseThrow().window();
+        return window == Integer.MAX_VALUE
+                ? all
+                : all.orLower(
+                        1e9
+                                * replicas
+                                * window
+                                * servers.stream()
+                                        .mapToDouble(server -> server.cores() / (heldNanos(server) + roundTripNanos()))
+                                        .sum(),
+                        "a prefetch of " + window + ", with a round trip of " + LoadWords.time(roundTripNanos()));
     }
 
     /** A broker that ties messages to consumers is limited by the consumer that gets most. */

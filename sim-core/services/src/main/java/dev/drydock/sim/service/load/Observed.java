@@ -9,7 +9,7 @@ public interface Observed {
     /** Nothing is lost or repeated, and no fault has happened. */
     Observed NOTHING = new Observed() {};
 
-    /** Returns the share of its calls to another service that a service made, from 0 to 1. Lost requests make none. */
+    /** Returns the calls that a service made to another as a share of those that it declares: fewer with losses, more with retries. */
     default double callsMade(ServiceSpec caller, String callee) {
         return 1;
     }

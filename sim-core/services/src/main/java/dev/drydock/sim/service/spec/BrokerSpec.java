@@ -51,6 +51,9 @@ public interface BrokerSpec {
      */
     double hottestPartition(double[] byRank, List<String> names);
 
+    /** Returns how many messages a consumer may be sent before it has acknowledged one; {@link Integer#MAX_VALUE} for any number. */
+    int window();
+
     /** True if a limit on its length or on the age of its messages can keep a backlog from growing. */
     boolean limitsBacklog();
 

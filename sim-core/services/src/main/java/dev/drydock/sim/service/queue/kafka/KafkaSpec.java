@@ -241,6 +241,11 @@ public record KafkaSpec(
     }
 
     @Override
+    public int window() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
     public boolean limitsBacklog() {
         return false;
     }

@@ -238,7 +238,7 @@ public record RabbitMqSpec(
         return false;
     }
 
-    /** Returns the max number of unacknowledged messages of a consumer. */
+    @Override
     public int window() {
         if (autoAck) {
             return Integer.MAX_VALUE;
