@@ -7,6 +7,7 @@ import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.record.files.InputIndex.Kept;
 import dev.drydock.record.files.InputIndex.Kind;
 import dev.drydock.record.files.PendingFile;
+import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.DeployedFiles;
@@ -206,7 +207,7 @@ public final class RunInputs {
         } catch (NoSuchFileException gone) {
             return false;
         } catch (IOException e) {
-            throw new EnvironmentException("cannot copy " + input.entry().name() + ": " + e.getMessage(), e);
+            throw RecordFileException.copying(input.entry().name(), copy, e);
         }
     }
 }

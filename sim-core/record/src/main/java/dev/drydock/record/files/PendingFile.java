@@ -1,6 +1,7 @@
 package dev.drydock.record.files;
 
 import java.io.BufferedOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -26,13 +27,31 @@ public final class PendingFile implements AutoCloseable {
     private final Path temporary;
     private final FileChannel channel;
     private final OutputStream stream;
+    private IOException refused;
     private boolean committed;
 
     private PendingFile(Path target, Path temporary, FileChannel channel) {
         this.target = target;
         this.temporary = temporary;
         this.channel = channel;
-        this.stream = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
+        this.stream = new BufferedOutputStream(new Watched(Channels.newOutputStream(channel)), 1 << 16);
+    }
+
+    /** Remembers that the disk refused a write, because libraries wrap that exception in their own, or drop it. */
+    private final class Watched extends FilterOutputStream {
+        Watched(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            try {
+                out.write(bytes, from, length);
+            } catch (IOException problem) {
+                refused = problem;
+                throw problem;
+            }
+        }
     }
 
     /**
@@ -68,7 +87,9 @@ public final class PendingFile implements AutoCloseable {
             try {
                 content.writeTo(file.stream());
             } catch (IOException problem) {
-                throw RecordFileException.writing(target, problem);
+                throw RecordFileException.writing(target, file.refused == null ? problem : file.refused);
+            } catch (RuntimeException problem) {
+                throw file.refused == null ? problem : RecordFileException.writing(target, file.refused);
             }
             file.commit();
         }
@@ -91,6 +112,9 @@ public final class PendingFile implements AutoCloseable {
      */
     public void commit() {
         try {
+            if (refused != null) {
+                throw refused;
+            }
             stream.flush();
             channel.force(true);
             channel.close();

@@ -27,6 +27,12 @@ public final class RecordFileException extends EnvironmentException {
         return new RecordFileException("cannot write " + PendingRun.shown(file) + ": " + reason(cause), cause);
     }
 
+    /** Returns the error for a file that could not be copied. */
+    public static RecordFileException copying(String name, Path copy, IOException cause) {
+        return new RecordFileException(
+                "cannot copy " + name + " to " + PendingRun.shown(copy) + ": " + reason(cause), cause);
+    }
+
     static RecordFileException reading(Path file, IOException cause) {
         return new RecordFileException("cannot read " + file + ": " + reason(cause), cause);
     }

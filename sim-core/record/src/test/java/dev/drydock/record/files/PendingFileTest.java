@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class PendingFileTest {
@@ -92,5 +94,29 @@ class PendingFileTest {
         }
 
         assertThat(temp).isEmptyDirectory();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFullDiskIsReportedAlsoIfTheWriterWrapsOrDropsItsException() throws IOException {
+        Path target = temp.resolve("run.json");
+        for (boolean wraps : new boolean[] {true, false}) {
+            Files.createSymbolicLink(
+                    temp.resolve(".run.json." + ProcessHandle.current().pid() + ".part"), Path.of("/dev/full"));
+
+            assertThatThrownBy(() -> PendingFile.write(target, out -> {
+                        try {
+                            out.write(new byte[1 << 17]);
+                        } catch (IOException full) {
+                            if (wraps) {
+                                throw new IllegalStateException("as a library does");
+                            }
+                        }
+                    }))
+                    .isInstanceOf(RecordFileException.class)
+                    .hasMessageStartingWith("cannot write " + target)
+                    .hasCauseExactlyInstanceOf(IOException.class);
+            assertThat(temp).isEmptyDirectory();
+        }
     }
 }
