@@ -1,19 +1,12 @@
 package dev.drydock.junit;
 
-import dev.drydock.record.MeasureProvider;
 import dev.drydock.scenario.Protocols;
-import java.net.URISyntaxException;
+import dev.drydock.scenario.run.ProviderCode;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The protocols and policies on the class path of a test. */
 final class ClassPath {
-    private static final String BUILT_IN = "dev.drydock.";
-
     private ClassPath() {}
 
     /** Returns the built-in protocols and policies, and those that the test can see. */
@@ -28,35 +21,9 @@ final class ClassPath {
      * @param scenarios the text of every variant
      */
     static List<Path> plugins(Protocols protocols, String scenarios) {
-        Map<String, MeasureProvider> measures = new TreeMap<>();
-        protocols
-                .measureProviders()
-                .forEach(provider -> measures.put(provider.measure().name(), provider));
-        return Stream.of(
-                        protocols.byName(),
-                        protocols.policies(),
-                        protocols.placements(),
-                        protocols.orchestrators(),
-                        protocols.parts(),
-                        measures)
-                .flatMap(kind -> kind.entrySet().stream())
-                .filter(provider -> scenarios.contains(provider.getKey()))
-                .map(provider -> provider.getValue().getClass())
-                .filter(provider -> !provider.getName().startsWith(BUILT_IN))
-                .flatMap(provider ->
-                        Stream.ofNullable(provider.getProtectionDomain().getCodeSource()))
-                .map(ClassPath::file)
-                .distinct()
+        Path here = Path.of("").toAbsolutePath();
+        return ProviderCode.foreignPlaces(protocols, scenarios::contains).stream()
+                .map(file -> file.startsWith(here) ? here.relativize(file) : file)
                 .toList();
-    }
-
-    private static Path file(CodeSource source) {
-        try {
-            Path file = Path.of(source.getLocation().toURI());
-            Path here = Path.of("").toAbsolutePath();
-            return file.startsWith(here) ? here.relativize(file) : file;
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("not a file: " + source.getLocation(), e);
-        }
     }
 }

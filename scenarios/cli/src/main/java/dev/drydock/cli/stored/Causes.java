@@ -5,9 +5,9 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.Build;
 import dev.drydock.record.files.InputIndex;
-import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.run.DrydockVersion;
+import dev.drydock.scenario.run.StoredInputs;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +21,14 @@ import java.util.Optional;
  */
 record Causes(List<String> all, boolean otherVersion, boolean knowsBuild) {
 
-    static Causes of(GivenRun original, RunRecord again, List<Entry> inputs) {
+    /** Those of a repetition that came out the same. */
+    static final Causes NONE = new Causes(List.of(), false, false);
+
+    /** Reads the original's record again, and both runs' plug-ins. */
+    static Causes of(GivenRun original, RunRecord again, StoredInputs inputs) {
         List<String> all = new ArrayList<>();
-        boolean changed = false;
-        for (Change change : Change.between(Change.files(original), Change.files(inputs))) {
-            if (change.what().startsWith("plug-in ")) {
-                all.add(words(change));
-                changed |= !original.inputs().index().plugins().isEmpty();
-            }
-        }
+        FileChanges.ofPlugins(original, inputs).forEach(change -> all.add(words(change)));
+        boolean changed = !all.isEmpty() && !original.inputs().index().plugins().isEmpty();
         Optional<Build> made = original.build();
         String version = original.record().version();
         // Builds that write no table of trials had the same number as later ones.
@@ -47,13 +46,16 @@ record Causes(List<String> all, boolean otherVersion, boolean knowsBuild) {
                             all.add("the build " + build.name() + " made the original, and this is " + running.name()));
         }
         if (original.inputs().index().files().isEmpty()
-                && inputs.stream().anyMatch(file -> file.kind() != InputIndex.Kind.PLUGIN)) {
+                && inputs.index().files().stream().anyMatch(file -> file.kind() != InputIndex.Kind.PLUGIN)) {
             all.add("its folder has no copies of the scenario's files, which may have been edited");
         }
         return new Causes(all, otherVersion && !changed, made.isPresent());
     }
 
     private static String words(Change change) {
+        if (change.what().equals(FileChanges.ORDER)) {
+            return "the plug-ins were given in another order";
+        }
         String plugin = "the " + change.what();
         if (change.a().equals(Change.NONE)) {
             return plugin + " was added";

@@ -1,18 +1,14 @@
 package dev.drydock.cli.stored;
 
 import dev.drydock.cli.given.GivenRun;
-import dev.drydock.cli.given.RunPlugins;
 import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Json;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.Build;
-import dev.drydock.record.files.InputIndex;
-import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,14 +29,13 @@ record Change(
     static final String UNKNOWN = "unknown hash";
 
     private static final int LONGEST = 60;
-    private static final int DIGITS = 12;
     private static final List<String> WORDS = List.of("scenario", "about");
 
     /** Returns all differences: those of version, world and build, of files, and of keys. */
     static List<Change> between(GivenRun a, GivenRun b) {
         List<Change> changes = new ArrayList<>(between(facts(a), facts(b)));
         changes.addAll(ofBuilds(a, b));
-        changes.addAll(between(files(a), files(b)));
+        changes.addAll(FileChanges.between(a, b));
         Map<String, String> ofA = keys(a.record());
         Map<String, String> ofB = keys(b.record());
         between(ofA, ofB).stream()
@@ -88,27 +83,6 @@ record Change(
 
     private static Map<String, String> facts(GivenRun run) {
         return new TreeMap<>(Map.of("Drydock", run.record().version(), "world", run.isLive() ? "live" : "simulated"));
-    }
-
-    /** Returns the beginning of the hash of each file of a stored run. */
-    static Map<String, String> files(GivenRun run) {
-        InputIndex index = run.inputs().index();
-        Map<String, String> files = files(index.files());
-        if (index.plugins().isEmpty()) {
-            new RunPlugins(run)
-                    .names()
-                    .forEach(name -> files.put("plug-in " + name.replaceFirst(".*[/\\\\]", ""), UNKNOWN));
-        }
-        return files;
-    }
-
-    static Map<String, String> files(List<Entry> entries) {
-        Map<String, String> files = new LinkedHashMap<>();
-        entries.forEach(file -> files.merge(
-                (file.kind() == InputIndex.Kind.PLUGIN ? "plug-in " : "file ") + file.shortName(),
-                file.sha256().substring(0, DIGITS),
-                (one, other) -> one + ", " + other));
-        return files;
     }
 
     /** Returns the names of the services and then the queues of a run, in order. */

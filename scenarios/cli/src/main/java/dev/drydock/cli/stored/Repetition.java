@@ -5,10 +5,10 @@ import dev.drydock.cli.junit.TestCase;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Json;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.scenario.run.StoredInputs;
 import dev.drydock.verdict.Variants;
 import java.util.Collection;
 import java.util.List;
@@ -62,10 +62,9 @@ public record Repetition(
     /**
      * Compares a new run with the one that it repeats.
      *
-     * @param files where the table of the new run's trials is
-     * @param inputs of the new run
+     * @param files where the table of the new run's trials is, and the copies of its inputs
      */
-    public static Repetition of(GivenRun original, RunRecord again, RunFolder files, List<Entry> inputs) {
+    public static Repetition of(GivenRun original, RunRecord again, RunFolder files) {
         StoredResults was = StoredResults.of(original.record(), original.folder());
         StoredResults is = StoredResults.of(again, files);
         // The same scenario has the same variants in the same order, although their labels may be spelt differently.
@@ -95,10 +94,10 @@ public record Repetition(
                         each.getKey(), each.getValue().first(), each.getValue().what()))
                 .findFirst();
         String folder = original.folder().path().toString();
-        Causes causes = Causes.of(original, again, inputs);
         Outcome outcome = first.isPresent()
                 ? Outcome.DIFFERENT
                 : compared > 0 && compared == trials && exact ? Outcome.SAME : Outcome.NOT_CHECKED;
+        Causes causes = outcome == Outcome.SAME ? Causes.NONE : Causes.of(original, again, StoredInputs.of(files));
         String sentence = switch (outcome) {
             case SAME ->
                 "The same: " + (trials == 1 ? "the one trial" : "all " + Quantities.count(trials) + " trials")

@@ -204,8 +204,8 @@ class RepetitionTest {
         GivenRun original = GivenRun.at(lab.run("run", Even.class));
         GivenRun fewer = GivenRun.at(lab.run("fewer", Even.class, "--trials", 3));
 
-        Repetition some = Repetition.of(original, fewer.record(), fewer.folder(), List.of());
-        Repetition none = Repetition.of(original, fewer.record().withVariants(List.of()), fewer.folder(), List.of());
+        Repetition some = Repetition.of(original, fewer.record(), fewer.folder());
+        Repetition none = Repetition.of(original, fewer.record().withVariants(List.of()), fewer.folder());
 
         assertThat(some.sentence()).startsWith("Not checked").contains("only 3 of its 8 trials");
         assertThat(none.sentence()).startsWith("Not checked").contains("none of its 8 trials");

@@ -1,26 +1,30 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.record.MeasureProvider;
 import dev.drydock.scenario.Protocols;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedSet;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
-import java.util.zip.ZipFile;
 
-/** Identifies the code that simulates a trial: the plug-ins, the simulator, and every jar or folder that has a provider, Drydock's own too. */
-final class ProviderCode {
+/**
+ * Identifies the code that simulates a trial: the plug-ins, the simulator, and every jar or folder that has a provider,
+ * Drydock's own too. It alone decides whether two plug-ins are the same.
+ */
+public final class ProviderCode {
+    private static final String BUILT_IN = "dev.drydock.";
+
     /** The digests of jars that are not plug-ins: a process goes on running the code that it has started with. */
     private static final Map<Path, String> CLASS_PATH = new ConcurrentHashMap<>();
 
@@ -28,52 +32,65 @@ final class ProviderCode {
 
     /** Returns a digest of these files as they are now; it does not depend on their names or dates. */
     static String digest(Protocols protocols) {
-        SortedSet<String> digests = new TreeSet<>();
-        for (Path place : places(protocols)) {
-            boolean mayChange =
-                    Files.isDirectory(place) || protocols.jars().stream().anyMatch(jar -> isNamed(jar, place));
-            digests.add(mayChange ? digest(place) : CLASS_PATH.computeIfAbsent(place, ProviderCode::digest));
-        }
+        List<String> plugins = plugins(protocols);
+        Set<String> others = new TreeSet<>();
+        places(Stream.concat(providers(protocols).map(Map.Entry::getValue), SimulatorModules.classes().stream()))
+                .forEach(place -> others.add(
+                        mayChange(place, protocols)
+                                ? CodeDigest.of(place)
+                                : CLASS_PATH.computeIfAbsent(place, CodeDigest::of)));
+        plugins.forEach(others::remove);
         Digest digest = new Digest();
-        digests.forEach(digest::add);
+        others.forEach(digest::add);
+        plugins.forEach(plugin -> digest.add(" " + plugin));
         return digest.brief();
     }
 
-    private static boolean isNamed(Path jar, Path place) {
-        return Objects.equals(jar.getFileName(), place.getFileName());
+    /** Returns the digests of the plug-ins. Their order counts: the first one that has a name or a file supplies it. */
+    static List<String> plugins(Protocols protocols) {
+        return protocols.jars().stream().map(CodeDigest::of).distinct().toList();
     }
 
-    private static String digest(Path place) {
-        SortedSet<String> entries = new TreeSet<>();
-        try {
-            add(place, entries);
-        } catch (IOException e) {
-            throw new EnvironmentException("cannot read " + place + ", which has code of this run", e);
-        }
-        Digest digest = new Digest();
-        // The rest of META-INF says when and how a jar was packed.
-        entries.stream()
-                .filter(entry -> !entry.startsWith("META-INF/")
-                        || entry.startsWith("META-INF/services/")
-                        || entry.startsWith("META-INF/versions/"))
-                .forEach(digest::add);
-        return digest.brief();
+    /** Returns true if a trial may run code that is not Drydock's, and that may read what no digest covers. */
+    static boolean hasForeign(Protocols protocols) {
+        return !protocols.jars().isEmpty() || providers(protocols).anyMatch(each -> isForeign(each.getValue()));
     }
 
-    private static List<Path> places(Protocols protocols) {
-        Stream<Class<?>> providers = Stream.<Collection<?>>of(
-                        protocols.byName().values(),
-                        protocols.policies().values(),
-                        protocols.placements().values(),
-                        protocols.orchestrators().values(),
-                        protocols.parts().values(),
-                        protocols.measureProviders())
-                .flatMap(Collection::stream)
-                .map(Object::getClass);
-        Stream<Path> found = Stream.concat(providers, SimulatorModules.classes().stream())
-                .distinct()
-                .flatMap(ProviderCode::place);
-        return Stream.concat(found, protocols.jars().stream()).distinct().toList();
+    /** Returns the jars and folders of the providers that have a wanted name and are not built in. */
+    public static List<Path> foreignPlaces(Protocols protocols, Predicate<String> wanted) {
+        return places(providers(protocols)
+                        .filter(provider -> wanted.test(provider.getKey()))
+                        .map(Map.Entry::getValue)
+                        .filter(ProviderCode::isForeign))
+                .toList();
+    }
+
+    private static boolean isForeign(Class<?> provider) {
+        return !provider.getName().startsWith(BUILT_IN);
+    }
+
+    private static boolean mayChange(Path place, Protocols protocols) {
+        return Files.isDirectory(place)
+                || protocols.jars().stream().anyMatch(jar -> Objects.equals(jar.getFileName(), place.getFileName()));
+    }
+
+    /** Returns the name and the class of each provider that can take part in a trial. */
+    private static Stream<Map.Entry<String, Class<?>>> providers(Protocols protocols) {
+        Map<String, MeasureProvider> measures = new TreeMap<>();
+        protocols.measureProviders().forEach(each -> measures.put(each.measure().name(), each));
+        return Stream.<Map<String, ?>>of(
+                        protocols.byName(),
+                        protocols.policies(),
+                        protocols.placements(),
+                        protocols.orchestrators(),
+                        protocols.parts(),
+                        measures)
+                .flatMap(kind -> kind.entrySet().stream())
+                .map(each -> Map.entry(each.getKey(), each.getValue().getClass()));
+    }
+
+    private static Stream<Path> places(Stream<Class<?>> classes) {
+        return classes.distinct().flatMap(ProviderCode::place).distinct();
     }
 
     /**
@@ -97,25 +114,5 @@ final class ProviderCode {
         } catch (URISyntaxException e) {
             throw new EnvironmentException("cannot read " + address + ", which has code of this run", e);
         }
-    }
-
-    private static void add(Path place, SortedSet<String> entries) throws IOException {
-        if (!Files.isDirectory(place)) {
-            try (ZipFile zip = new ZipFile(place.toFile())) {
-                zip.stream()
-                        .filter(entry -> !entry.isDirectory())
-                        .forEach(entry -> entries.add(entry(entry.getName(), entry.getCrc())));
-            }
-            return;
-        }
-        for (Map.Entry<String, Path> file : CodeFolder.files(place).entrySet()) {
-            CRC32 sum = new CRC32();
-            sum.update(Files.readAllBytes(file.getValue()));
-            entries.add(entry(file.getKey(), sum.getValue()));
-        }
-    }
-
-    private static String entry(String name, long sum) {
-        return name + " " + sum + "\n";
     }
 }

@@ -1,14 +1,8 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.scenario.DeployedFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * Identity of a run.
@@ -35,7 +29,7 @@ public record RunIdentity(String name, String fingerprint) {
         List<String> parts = new ArrayList<>();
         parts.add(run.resolved());
         parts.add(String.valueOf(run.comparing().orElse(null)));
-        run.protocols().jars().forEach(jar -> parts.add(ofJar(jar)));
+        parts.addAll(ProviderCode.plugins(run.protocols()));
         parts.addAll(manifests(run));
         return parts;
     }
@@ -43,25 +37,5 @@ public record RunIdentity(String name, String fingerprint) {
     /** Returns what a run takes from its manifests, and from the files that they include. */
     static List<String> manifests(ScenarioRun run) {
         return RunInputs.revisions(run).stream().map(DeployedFiles::content).toList();
-    }
-
-    /** Digest of a jar's contents, independent of when it was packed. */
-    private static String ofJar(Path jar) {
-        if (!Files.isRegularFile(jar)) {
-            return jar.toString();
-        }
-        try (ZipFile zip = new ZipFile(jar.toFile())) {
-            return zip.stream()
-                    .sorted((a, b) -> a.getName().compareTo(b.getName()))
-                    .map(RunIdentity::described)
-                    .toList()
-                    .toString();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String described(ZipEntry entry) {
-        return entry.getName() + " " + Long.toHexString(entry.getCrc());
     }
 }

@@ -59,6 +59,18 @@ public final class StoredInputs {
     }
 
     /**
+     * Returns a text that is equal for plug-ins that are the same, however they were packed. That of a plug-in whose copy
+     * cannot be read is only equal for the same bytes.
+     */
+    public String codeOf(Entry plugin) {
+        try {
+            return CodeDigest.of(copyOf(plugin));
+        } catch (EnvironmentException unreadable) {
+            return plugin.sha256();
+        }
+    }
+
+    /**
      * Returns the jars of the plug-ins, without loading them.
      *
      * @throws InputException if one is missing or has another hash
