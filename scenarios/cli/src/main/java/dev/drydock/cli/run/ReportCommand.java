@@ -9,6 +9,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.record.files.RunHead;
 import dev.drydock.report.Reports;
 import dev.drydock.report.live.LiveResults;
 import java.io.IOException;
@@ -111,7 +112,11 @@ public final class ReportCommand implements Callable<Integer> {
         }
         spec.commandLine().getErr().flush();
         RunResults results = new RunResults(spec, json, quiet);
-        results.print(run, live.flatMap(LiveResults::comparison), to);
+        results.print(
+                run,
+                live.flatMap(LiveResults::comparison),
+                to,
+                json ? RunHead.of(from).flatMap(RunHead::reused) : Optional.empty());
         output.ifPresent(each -> each.report(results, to));
         return Exit.OK;
     }

@@ -3,9 +3,9 @@ package dev.drydock.cli.run;
 import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
-import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.files.PendingRun;
@@ -53,12 +53,9 @@ record RunEnding(
         return Exit.FAILED;
     }
 
-    /**
-     * Saves and prints a run, and returns the exit status.
-     *
-     * @param reused number of its trials that were stored before
-     */
-    int keep(RunRecord record, Runner runner, int reused) {
+    /** Saves and prints a run, and returns the exit status. */
+    int keep(RunRecord record, Runner runner) {
+        Optional<Reuse> reused = store.reused();
         Optional<MonitorOutput> monitor = monitoring.map(wanted -> new MonitorOutput(record, Optional.empty(), wanted));
         List<RecordFileException> missing = new ArrayList<>();
         RunFolder folder;
@@ -66,6 +63,7 @@ record RunEnding(
             missing.addAll(Records.write(
                     record,
                     place.fingerprint(),
+                    reused,
                     runner.firstHistory(),
                     files.files(),
                     options.results.withReport(),
@@ -80,24 +78,26 @@ record RunEnding(
             monitor.ifPresent(output -> missing.addAll(output.write(files.files())));
             RunFolder home = place.home();
             folder = origin.complete(record, files.files(), place).keep(files, record.interrupted());
-            if (!folder.equals(home)) {
+            if (folder.equals(home)) {
+                store.replaced();
+            } else {
                 results.note("The complete run in " + home.path() + " was kept.");
             }
         } catch (RecordFileException e) {
-            results.print(record, null);
-            throw new EnvironmentException(e.getMessage() + "; " + store.goesOn(), e);
+            results.print(record, Optional.empty(), null, reused);
+            throw store.stopped(e);
         }
         if (!record.interrupted() && missing.isEmpty()) {
             store.dropUnfinished();
         }
-        origin.print(record, folder);
+        origin.print(record, folder, reused);
         if (!missing.isEmpty()) {
             throw Records.incomplete(folder, missing);
         }
         options.results.junit().write(() -> origin.tests(record));
-        results.speed(record, runner, reused);
+        results.speed(record, runner, reused.map(Reuse::trials).orElse(0L));
         if (record.interrupted()) {
-            results.note("The same command goes on from here.");
+            results.note("The same command" + options.store.toResume() + " goes on from here.");
         }
         if (record.interrupted() && options.results.withReport()) {
             results.withoutFigures(folder);

@@ -9,6 +9,7 @@ import dev.drydock.cli.stored.Repetition;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.InputIndex;
@@ -79,7 +80,7 @@ final class RunOrigin {
                     + " is named with its hash but not copied, so keep it to repeat this run. A copy needs a file"
                     + " of at most " + (RunInputs.LARGEST_KEPT >> 20) + " MiB that does not change during the run.");
         }
-        repetition = original.map(stored -> Repetition.of(stored, record, files, inputs.files()));
+        repetition = original.map(stored -> Repetition.of(stored, record, files));
         RunFolder home = place.home();
         boolean replacesOriginal = isOther()
                 && !record.interrupted()
@@ -112,7 +113,7 @@ final class RunOrigin {
     }
 
     /** Prints the results, after saying whether they are those of the original. */
-    void print(RunRecord record, RunFolder folder) {
+    void print(RunRecord record, RunFolder folder, Optional<Reuse> reused) {
         if (repetition.isPresent() && results.json()) {
             results.spec()
                     .commandLine()
@@ -122,7 +123,7 @@ final class RunOrigin {
             results.spec().commandLine().getOut().flush();
         } else {
             repetition.ifPresent(each -> results.print(line(each) + "\n\n"));
-            results.print(record, folder);
+            results.print(record, Optional.empty(), folder, reused);
         }
         if (isOther() && (results.quiet() || results.json())) {
             Console.note(results.spec().commandLine(), repetition.orElseThrow().sentence());

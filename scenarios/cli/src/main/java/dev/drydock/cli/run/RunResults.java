@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.LiveComparison;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
@@ -23,17 +24,17 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
 
+    /** Prints the results of a live run with its comparison. */
+    public void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder) {
+        print(record, beside, folder, Optional.empty());
+    }
+
     /**
      * Prints the results.
      *
      * @param folder of the record; null if it was not saved
      */
-    public void print(RunRecord record, RunFolder folder) {
-        print(record, Optional.empty(), folder);
-    }
-
-    /** Like the other method, for a live run with its comparison. */
-    public void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder) {
+    void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder, Optional<Reuse> reused) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(JsonReport.of(record, beside, folder == null ? null : folder.path()));
@@ -79,7 +80,7 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
     }
 
     /** Prints the speed to standard error, because it differs between runs. */
-    void speed(RunRecord record, Runner runner, int reused) {
+    void speed(RunRecord record, Runner runner, long reused) {
         double wall = Math.max(1, record.machine().wallMillis()) / 1e3;
         if (reused > 0) {
             note(String.format(

@@ -4,9 +4,11 @@ import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.cli.terminal.ProgressLine;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TrialFiles;
+import dev.drydock.record.files.TrialRestart;
 import dev.drydock.record.files.TrialStore;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.run.Runner;
@@ -20,6 +22,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -35,9 +39,13 @@ final class RunStore implements AutoCloseable {
     private final TrialFiles home;
     private final Optional<TrialEngine> engine;
     private final TrialStore store;
+    private final Optional<TrialRestart> restart;
+    private final Set<Path> staleFolders = new TreeSet<>();
     private ShardFiles merged;
     private StoredRun last;
     private boolean hasSaid;
+    private boolean hasRestarted;
+    private boolean dropsTrials;
 
     /**
      * Opens the store of a run.
@@ -62,40 +70,46 @@ final class RunStore implements AutoCloseable {
                 .shard()
                 .map(shard -> "shard-" + shard.number() + "-of-" + shard.count())
                 .orElse(WHOLE);
-        if (options.store.restart) {
-            TrialFiles.delete(home.unfinished(options.store.isSharded() ? attempt : ".+"));
-        }
+        this.restart = options.store.restart && others != null
+                ? Optional.of(new TrialRestart(own(attempt), beside(others)))
+                : Optional.empty();
         this.store = new TrialStore(
                 folder, attempt, others == null || options.store.restart ? List.of() : earlier(run, attempt, others));
     }
 
     private List<Path> earlier(ScenarioRun run, String attempt, List<RunFolder> others) {
-        if (!options.store.merge.isEmpty()) {
-            merged = new ShardFiles(
-                    run,
-                    options.store.merge.stream()
-                            .flatMap(path -> shardsIn(path).stream())
-                            .distinct()
-                            .toList());
-            return merged.files();
+        if (options.store.merge.isEmpty()) {
+            return Stream.concat(own(attempt).stream(), beside(others).stream()).toList();
         }
-        // A shard leaves the files of other shards alone, of which there may be thousands.
-        Stream<Path> own = options.store
+        merged = new ShardFiles(
+                run,
+                options.store.merge.stream()
+                        .flatMap(path -> shardsIn(path).stream())
+                        .distinct()
+                        .toList());
+        return merged.files();
+    }
+
+    /** A shard leaves the files of other shards alone, of which there may be thousands. */
+    private List<Path> own(String attempt) {
+        return options.store
                 .shard()
                 .map(shard -> Stream.of(
                                 home.complete(),
                                 List.of(home.shard(shard.number(), shard.count())),
                                 home.unfinished(attempt))
                         .flatMap(List::stream)
-                        .filter(Files::exists))
-                .orElseGet(() -> home.all().stream());
-        return Stream.concat(
-                        others.stream()
-                                .filter(other -> !other.equals(home.folder()))
-                                .map(TrialFiles::new)
-                                .flatMap(
-                                        other -> (options.store.isSharded() ? other.complete() : other.all()).stream()),
-                        own)
+                        .filter(Files::exists)
+                        .toList())
+                .orElseGet(home::all);
+    }
+
+    private List<Path> beside(List<RunFolder> others) {
+        return others.stream()
+                .filter(other -> !other.equals(home.folder()))
+                .distinct()
+                .map(TrialFiles::new)
+                .flatMap(other -> (options.store.isSharded() ? other.complete() : other.all()).stream())
                 .toList();
     }
 
@@ -122,16 +136,58 @@ final class RunStore implements AutoCloseable {
     Runner run(ScenarioRun run, String stopping, StoredRun.Listener listener) {
         boolean grows = run.loaded().scenario().measure().precision().isAsked();
         try (ProgressLine line = ProgressLine.of(results.spec().commandLine().getErr(), results.quiet(), grows)) {
+            StoredRun.Listener all = new Hearing(listener);
             last = last == null
-                    ? new StoredRun(run, store, options.store.shard().orElse(Shard.WHOLE), engine, line, listener)
-                    : last.next(run, line, listener);
+                    ? new StoredRun(run, store, options.store.shard().orElse(Shard.WHOLE), engine, line, all)
+                    : last.next(run, line, all);
             Runner runner = last.runner();
             interruption.stopping(stopping, runner::abandon);
             runner.run(options.jobs());
             return runner;
         } catch (RecordFileException e) {
-            throw new EnvironmentException(e.getMessage() + "; " + goesOn(), e);
+            throw stopped(e);
         }
+    }
+
+    /** Adds what every command does about a restart and stale trials to a listener that only hears what is stored. */
+    private final class Hearing implements StoredRun.Listener {
+        private final StoredRun.Listener listener;
+
+        Hearing(StoredRun.Listener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public void found(int stored, int planned, Set<Path> files) {
+            listener.found(stored, planned, files);
+        }
+
+        @Override
+        public void begins(Set<Long> series) {
+            if (restart.isPresent() && restart.get().begin(series) && !hasRestarted) {
+                hasRestarted = true;
+                results.note("--restart has deleted the earlier trials in "
+                        + home.folder().path() + ".");
+            }
+        }
+
+        @Override
+        public void stale(SortedMap<Path, String> files) {
+            if (merged != null) {
+                throw merged.stale(files);
+            }
+            files.forEach((file, trial) -> {
+                if (staleFolders.add(TrialFiles.folderOf(file))) {
+                    results.warn("trials in " + TrialFiles.folderOf(file) + " are out of date and are not used: "
+                            + trial + " now comes out differently. " + StoredRun.WHY_STALE);
+                }
+            });
+        }
+    }
+
+    /** Returns the error for a run that cannot go on because of a file. */
+    EnvironmentException stopped(RecordFileException problem) {
+        return new EnvironmentException(problem.getMessage() + "; " + goesOn(), problem);
     }
 
     private void found(int stored, int planned, Set<Path> files, boolean grows) {
@@ -158,26 +214,38 @@ final class RunStore implements AutoCloseable {
 
     /** Returns what becomes of the finished trials of a run that cannot go on, as the end of a sentence. */
     String goesOn() {
-        return "the finished trials stay stored, and the same command goes on from there";
+        return "the finished trials stay stored, and the same command" + options.store.toResume()
+                + " goes on from there";
     }
 
-    /** Returns the number of trials of the last run that did not have to be simulated. */
-    int reused() {
+    /** Returns the trials of the last run that earlier commands had stored; empty if there are none. */
+    Optional<Reuse> reused() {
         return last.reused();
     }
 
     /** Writes the trials of the last run, which is complete, among the other files of its folder. */
     void write(RunFolder files) {
         last.write(files.file(RunFolder.STORED_TRIALS));
-        last.spare(home.folder().file(RunFolder.STORED_TRIALS));
+        dropsTrials = last.spare(home.folder().file(RunFolder.STORED_TRIALS));
     }
 
     /** Writes the trials of the last run, which is a complete shard, and returns their file. */
     Path write(Shard shard) {
         Path file = home.shard(shard.number(), shard.count());
-        last.spare(file);
-        last.write(file);
+        try {
+            last.spare(file);
+            last.write(file);
+        } catch (RecordFileException e) {
+            throw stopped(e);
+        }
         return file;
+    }
+
+    /** Says so if the run, which has been saved in its own folder, has cost the trials of another one. */
+    void replaced() {
+        if (dropsTrials) {
+            results.note("This run has replaced another in " + home.folder().path() + ", whose trials are deleted.");
+        }
     }
 
     /** Removes the unfinished files, once their trials are in a complete one. */
@@ -191,6 +259,17 @@ final class RunStore implements AutoCloseable {
 
     @Override
     public void close() {
-        store.close();
+        try (store) {
+            restart.ifPresent(each -> each.contradictedBy(store).forEach(this::deleteOutdated));
+        }
+    }
+
+    private void deleteOutdated(Path file) {
+        try {
+            TrialFiles.delete(List.of(file));
+            results.note("--restart has deleted " + file + ", whose trials now come out differently.");
+        } catch (RecordFileException e) {
+            results.warn(e.getMessage() + "; delete it, because its trials now come out differently.");
+        }
     }
 }

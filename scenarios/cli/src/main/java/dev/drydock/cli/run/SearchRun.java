@@ -2,7 +2,6 @@ package dev.drydock.cli.run;
 
 import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.TrialFiles;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
@@ -24,13 +23,6 @@ import java.util.stream.Stream;
  */
 record SearchRun(Goal goal, GivenScenario given) {
     private static final String STOPPING = "Stopping ...";
-
-    /**
-     * The result of a search.
-     *
-     * @param reused number of its trials that were stored before it began
-     */
-    record Done(RunRecord record, Runner runner, int reused) {}
 
     /** Returns a command that names the search, as that of a repeated folder does not by itself. */
     String command(String typed) {
@@ -56,11 +48,9 @@ record SearchRun(Goal goal, GivenScenario given) {
     }
 
     /** Searches; empty if the user stopped it. */
-    static Optional<Done> run(BoundarySearch search, RunStore store, RunResults results) {
-        Steps steps = new Steps(store, results);
+    static Optional<Found> run(BoundarySearch search, RunStore store, RunResults results) {
         try {
-            Found found = search.run(steps);
-            return Optional.of(new Done(found.record(), found.run(), found.run().done() - steps.simulated));
+            return Optional.of(search.run(new Steps(store, results)));
         } catch (CancellationException stopped) {
             results.note("The search is not complete; " + store.goesOn() + ".");
             return Optional.empty();
@@ -72,7 +62,6 @@ record SearchRun(Goal goal, GivenScenario given) {
         private final RunStore store;
         private final RunResults results;
         private boolean begun;
-        private int simulated;
 
         Steps(RunStore store, RunResults results) {
             this.store = store;
@@ -94,7 +83,6 @@ record SearchRun(Goal goal, GivenScenario given) {
                         + TrialFiles.folderOf(files.iterator().next()) + ". --restart begins anew.");
             }
             begun = true;
-            simulated += planned - stored;
         }
 
         @Override

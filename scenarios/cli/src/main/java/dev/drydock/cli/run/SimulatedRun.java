@@ -107,14 +107,18 @@ final class SimulatedRun {
         RunOrigin origin = new RunOrigin(given, run, again, options, results);
         List<RunFolder> others = new ArrayList<>(
                 place.related(RunNames.of(given.file(), loaded.scenario().seed(), List.of())));
-        given.run().map(GivenRun::folder).ifPresent(others::add);
+        // A restart deletes what it contradicts, which it must not do in a folder that is only its input.
+        given.run()
+                .map(GivenRun::folder)
+                .filter(input -> !options.store.restart)
+                .ifPresent(others::add);
         Optional<TrialEngine> engine = options.engine.open(run, results::note);
         try (RunStore store =
                 new RunStore(run, place.home(), again ? null : others, engine, options, results, interruption)) {
             RunEnding ending = new RunEnding(options, results, place, store, origin, monitoring);
             if (boundary.isPresent()) {
                 return closing(engine, () -> SearchRun.run(boundary.get(), store, results))
-                        .map(done -> ending.keep(done.record(), done.runner(), done.reused()))
+                        .map(done -> ending.keep(done.record(), done.run()))
                         .orElse(Exit.FAILED);
             }
             RunStories stories = new RunStories(run, results);
@@ -129,9 +133,7 @@ final class SimulatedRun {
             if (shard.isPresent()) {
                 return ending.keep(shard.get(), runner, run.command());
             }
-            return runner.done() == 0
-                    ? ending.nothing()
-                    : ending.keep(stories.added(run.record(runner)), runner, store.reused());
+            return runner.done() == 0 ? ending.nothing() : ending.keep(stories.added(run.record(runner)), runner);
         }
     }
 

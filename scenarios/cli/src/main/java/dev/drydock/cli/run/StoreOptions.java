@@ -59,10 +59,15 @@ final class StoreOptions {
         return shard != null || !merge.isEmpty();
     }
 
+    /** Returns the words that follow "the same command" in advice on how to resume a run. */
+    String toResume() {
+        return restart ? " without --restart" : "";
+    }
+
     void check() {
         if (!merge.isEmpty() && (shard().isPresent() || restart)) {
-            throw new InputException(
-                    "--merge simulates nothing: remove it, or remove " + (shard != null ? "--shard" : "--restart"));
+            throw new InputException("--merge simulates nothing but a check: remove it, or remove "
+                    + (shard != null ? "--shard" : "--restart"));
         }
         shard();
     }

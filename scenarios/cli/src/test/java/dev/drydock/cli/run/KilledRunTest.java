@@ -3,7 +3,6 @@ package dev.drydock.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
-import dev.drydock.cli.Drydock;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TrialFiles;
 import java.io.IOException;
@@ -47,27 +46,8 @@ class KilledRunTest {
     }
 
     private Process start(String limit) throws IOException {
-        return new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        "ulimit -f " + limit + "; exec \"$@\"",
-                        "sh",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:-UsePerfData",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Drydock.class.getName(),
-                        "run",
-                        file.toString(),
-                        "--no-report",
-                        "--jobs",
-                        "2",
-                        "--out",
-                        folder.resolve("study").toString())
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        return OwnProcess.start(
+                folder, limit, "run", file, "--no-report", "--jobs", 2, "--out", folder.resolve("study"));
     }
 
     private long storedBytes() {

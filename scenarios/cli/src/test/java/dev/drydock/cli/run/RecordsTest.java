@@ -15,6 +15,7 @@ import dev.drydock.scenario.run.Records;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,8 @@ class RecordsTest {
         // A folder in its place keeps the file from being written.
         Files.createDirectories(folder.file(RunFolder.HISTORY).resolve("occupied"));
 
-        List<RecordFileException> missing = Records.write(run(), null, HISTORY, folder, true, warning -> {});
+        List<RecordFileException> missing =
+                Records.write(run(), null, Optional.empty(), HISTORY, folder, true, warning -> {});
 
         assertThat(missing)
                 .singleElement()

@@ -116,6 +116,7 @@ class RunPlaceTest {
         Files.writeString(old.resolve(RunFolder.RUN), "{\n  \"format\": 1, \"interrupted\": false}");
 
         assertThat(keep(PLAIN, null, false, "new")).isNotEqualTo(old);
-        assertThat(RunHead.of(new RunFolder(old))).contains(new RunHead("", false, "", Optional.empty()));
+        assertThat(RunHead.of(new RunFolder(old)))
+                .contains(new RunHead("", false, "", Optional.empty(), Optional.empty()));
     }
 }

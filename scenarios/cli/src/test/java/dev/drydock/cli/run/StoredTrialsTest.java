@@ -84,7 +84,9 @@ class StoredTrialsTest {
 
         for (String changed : List.of("Helper.class", "settings.txt")) {
             Files.writeString(plugin.resolve(changed), "changed");
-            assertThat(run("a", "--plugin", plugin).err()).doesNotContain("trials");
+            assertThat(run("a", "--plugin", plugin).err())
+                    .contains("has replaced another", "whose trials are deleted")
+                    .doesNotContain("stored", "keeps", "out of date");
         }
     }
 
@@ -98,6 +100,26 @@ class StoredTrialsTest {
 
         run("b");
         RunFiles.assertSame(folder.resolve("a"), folder.resolve("b"));
+    }
+
+    @Test
+    void theTrialsOfALargerRunAreKeptAlsoIfItHasNoVariantInCommon() {
+        run("a");
+        assertThat(run("a", "--trials", 1, "--set", "duration=2s").err())
+                .contains("keeps trials")
+                .doesNotContain("deleted");
+
+        assertThat(run("a").err()).contains("All 8 trials are already stored", "whose trials are deleted");
+    }
+
+    @Test
+    void aMergeKeepsTheTrialsOfTheLargerRunThatItReplaces() {
+        run("study", "--trials", 6);
+        shards(1, 1);
+
+        merge();
+
+        assertThat(run("study", "--trials", 6).err()).contains("All 12 trials are already stored");
     }
 
     @Test

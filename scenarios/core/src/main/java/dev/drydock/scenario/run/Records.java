@@ -3,6 +3,7 @@ package dev.drydock.scenario.run;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.History;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.edn.EdnHistoryWriter;
 import dev.drydock.record.files.PendingFile;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -30,7 +32,7 @@ public final class Records {
      * @throws RecordFileException if one of them cannot be written
      */
     public static void write(RunRecord run, String fingerprint, History history, RunFolder folder) {
-        folder.write(run, fingerprint, DrydockVersion.build());
+        folder.write(run, fingerprint, DrydockVersion.build(), null);
         write(history, folder);
     }
 
@@ -84,11 +86,12 @@ public final class Records {
     public static List<RecordFileException> write(
             RunRecord run,
             String fingerprint,
+            Optional<Reuse> reused,
             History history,
             RunFolder folder,
             boolean withReport,
             Consumer<String> warnings) {
-        folder.write(run, fingerprint, DrydockVersion.build());
+        folder.write(run, fingerprint, DrydockVersion.build(), reused.orElse(null));
         List<RecordFileException> missing = new ArrayList<>();
         try {
             write(history, folder);

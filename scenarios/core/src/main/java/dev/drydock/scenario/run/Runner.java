@@ -15,6 +15,7 @@ public final class Runner extends Run {
     private final Finishing finishing;
     private final RunProgress progress;
     private int working;
+    private volatile int jobs = 1;
     private volatile boolean abandoned;
     private Runner pilot;
     private RuntimeException failure;
@@ -53,6 +54,11 @@ public final class Runner extends Run {
         return checked(trial, prepare(trial).run(trial.seed(), trial.number(), () -> abandoned));
     }
 
+    /** Returns the number of threads that it may use. */
+    int jobs() {
+        return jobs;
+    }
+
     @Override
     void roundPlanned() {
         finishing.begin(this, round());
@@ -73,6 +79,7 @@ public final class Runner extends Run {
         if (jobs < 1) {
             throw new IllegalArgumentException("jobs must be at least 1, not " + jobs);
         }
+        this.jobs = jobs;
         checkMemory();
         warmUp(jobs);
         if (!isOver()) {

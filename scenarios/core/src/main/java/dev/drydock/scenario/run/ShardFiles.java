@@ -76,7 +76,7 @@ public final class ShardFiles {
             return Optional.of("was made by Drydock " + theirs.version() + ", not " + wanted.version());
         }
         if (!theirs.code().equals(wanted.code())) {
-            return Optional.of("was made with other plug-ins or another build of Drydock");
+            return Optional.of("was made with other plug-ins, another order of them, or another build of Drydock");
         }
         if (!theirs.equals(wanted)) {
             return Optional.of("was made with another scenario, seed or number of trials");
@@ -100,6 +100,23 @@ public final class ShardFiles {
                 .toList();
         return refusal(
                 List.of(named(damaged) + " cut off or damaged, such as " + files.get(damaged.getFirst())), damaged);
+    }
+
+    /**
+     * Returns the error for shards in which a trial has come out differently.
+     *
+     * @param stale their files, each with words for that trial
+     */
+    public InputException stale(SortedMap<Path, String> stale) {
+        List<Integer> numbers = files.keySet().stream()
+                .filter(number -> stale.containsKey(files.get(number)))
+                .toList();
+        Path first = files.get(numbers.getFirst());
+        return new InputException("--merge needs shards whose trials come out the same when simulated again:\n  "
+                + named(numbers) + " out of date, such as " + stale.get(first) + " in " + first + "\n"
+                + StoredRun.WHY_STALE + "\nUndo that change, or run the same command with --restart --shard "
+                + new Shard(numbers.getFirst(), count) + " in place of --merge"
+                + (numbers.size() > 1 ? ", and so on." : "."));
     }
 
     private String named(List<Integer> shards) {

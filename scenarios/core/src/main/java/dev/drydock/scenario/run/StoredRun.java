@@ -1,20 +1,24 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.record.CheckedTrial;
-import dev.drydock.record.TrialId;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TrialBytes;
+import dev.drydock.record.files.TrialContents;
+import dev.drydock.record.files.TrialFiles;
 import dev.drydock.record.files.TrialKey;
 import dev.drydock.record.files.TrialStore;
 import dev.drydock.record.files.TrialsHead;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
@@ -26,24 +30,29 @@ import java.util.stream.Stream;
 
 /**
  * A run that takes the trials that a store has, and stores the others as they end. They are simulated on the runner's
- * threads or by an engine; neither changes a result.
+ * threads or by an engine; neither changes a result. Stored trials are only used after their {@link SpotChecks}.
  */
 public final class StoredRun {
+    /** Says why a stored trial may come out differently. */
+    public static final String WHY_STALE =
+            "A plug-in may read a file or a variable that has changed, or it is not deterministic.";
+
     private static final long POLL_NANOS = 5_000_000;
 
     private final ScenarioRun run;
     private final TrialStore store;
     private final Shard shard;
-    private final Optional<TrialEngine> engine;
+    private final TrialBatches batches;
+    private final SpotChecks checks;
     private final RunProgress progress;
     private final Listener listener;
     private final String code;
     private final TrialOrders orders;
     private final Runner runner;
     private final List<Begun> rounds = new CopyOnWriteArrayList<>();
+    private final Map<Path, Long> reused = new TreeMap<>();
     private CompletableFuture<Void> delivery = CompletableFuture.completedFuture(null);
     private int left;
-    private int reused;
 
     /** Hears which trials are stored already. */
     @FunctionalInterface
@@ -55,9 +64,21 @@ public final class StoredRun {
          * @param files that have them
          */
         void found(int stored, int planned, Set<Path> files);
+
+        /** Called first for each round, also the pilot's, with the series of its trials' keys. */
+        default void begins(Set<Long> series) {}
+
+        /**
+         * Called if stored trials have come out differently, so that their files are not used. It may throw an exception,
+         * which ends the run.
+         *
+         * @param files each with words for such a trial, like {@code trial 3 of variant 2}
+         */
+        default void stale(SortedMap<Path, String> files) {}
     }
 
-    private record Begun(Round round, TrialKeys keys) {}
+    /** @param ready completes when the round's stored trials have been checked; with false if the run ends instead */
+    private record Begun(Round round, TrialKeys keys, CompletableFuture<Boolean> ready) {}
 
     /**
      * Prepares a run.
@@ -72,7 +93,15 @@ public final class StoredRun {
             Optional<TrialEngine> engine,
             RunProgress progress,
             Listener listener) {
-        this(run, store, shard, engine, progress, listener, ProviderCode.digest(run.protocols()));
+        this(
+                run,
+                store,
+                shard,
+                engine,
+                progress,
+                listener,
+                ProviderCode.digest(run.protocols()),
+                new SpotChecks(store, ProviderCode.hasForeign(run.protocols())));
     }
 
     private StoredRun(
@@ -82,15 +111,17 @@ public final class StoredRun {
             Optional<TrialEngine> engine,
             RunProgress progress,
             Listener listener,
-            String code) {
+            String code,
+            SpotChecks checks) {
+        this.checks = checks;
         this.code = code;
         this.progress = progress;
         this.run = run;
         this.store = store;
         this.shard = shard;
-        this.engine = engine;
         this.listener = listener;
         this.orders = new TrialOrders(run, code);
+        this.batches = new TrialBatches(run, orders, engine);
         this.runner = run.runner(shard, store.scratch(), new Supply(), progress);
     }
 
@@ -99,7 +130,7 @@ public final class StoredRun {
      * a jar that has been replaced meanwhile is not the code that runs.
      */
     public StoredRun next(ScenarioRun other, RunProgress otherProgress, Listener otherListener) {
-        return new StoredRun(other, store, shard, engine, otherProgress, otherListener, code);
+        return new StoredRun(other, store, shard, batches.engine(), otherProgress, otherListener, code, checks);
     }
 
     /** Returns its runner. Records that are made from it can be used until the store is closed. */
@@ -107,58 +138,117 @@ public final class StoredRun {
         return runner;
     }
 
-    /** Returns the number of trials that were stored before the run began. */
-    public synchronized int reused() {
-        return reused;
+    /** Returns the trials that it has used and that were stored before the store was opened; empty if there are none. */
+    public synchronized Optional<Reuse> reused() {
+        List<Reuse.Source> from = reused.entrySet().stream()
+                .map(each -> new Reuse.Source(each.getKey().toString(), each.getValue()))
+                .toList();
+        return Optional.of(
+                        new Reuse(from.stream().mapToLong(Reuse.Source::trials).sum(), checks.passed(), from))
+                .filter(reuse -> reuse.trials() > 0);
     }
 
     private final class Supply implements Runner.Finishing {
+        /** The runner holds its lock, which a stop needs, so the work is done on another thread. */
         @Override
         public void begin(Runner current, Round round) {
-            TrialKeys keys =
-                    new TrialKeys(orders, current, run.loaded().variants().size());
-            rounds.add(new Begun(round, keys));
-            Set<Path> files = new TreeSet<>();
-            BitSet missing = new BitSet();
-            int index = 0;
-            for (Round.Slot slot : round) {
-                Optional<Path> file = keys.in(store, slot).flatMap(store::fileOf);
-                file.ifPresent(files::add);
-                missing.set(index++, file.isEmpty());
-            }
-            if (!current.isPilot()) {
-                planned(index, missing.cardinality(), files);
-            }
-            if (engine.isPresent() && !missing.isEmpty()) {
-                delivery = delivery.thenRunAsync(
-                        () -> deliver(current, new Begun(round, keys), missing),
-                        work -> Thread.ofPlatform().daemon().name("engine").start(work));
-            }
+            Begun begun = new Begun(
+                    round,
+                    new TrialKeys(orders, current, run.loaded().variants().size()),
+                    new CompletableFuture<>());
+            rounds.add(begun);
+            delivery = delivery.thenRunAsync(
+                    () -> supply(current, begun),
+                    work -> Thread.ofPlatform().daemon().name("supply").start(work));
         }
 
         @Override
         public CheckedTrial finish(Runner current, Run.Planned trial) {
+            if (!rounds.getLast().ready().join()) {
+                throw new CancellationException();
+            }
             TrialKeys keys = rounds.getLast().keys();
             Round.Slot slot = new Round.Slot(trial.variant(), trial.number());
             Optional<TrialKey> stored = keys.in(store, slot);
-            while (stored.isEmpty() && engine.isPresent()) {
+            while (stored.isEmpty() && batches.engine().isPresent()) {
                 if (current.isOver()) {
                     throw new CancellationException();
                 }
                 LockSupport.parkNanos(POLL_NANOS);
                 stored = keys.in(store, slot);
             }
-            CheckedTrial result =
-                    stored.isPresent() ? TrialBytes.trial(store.get(stored.get())) : current.simulate(trial);
             if (stored.isEmpty()) {
+                CheckedTrial result = current.simulate(trial);
                 keep(current, keys.of(slot), TrialBytes.of(result));
+                return result;
+            }
+            CheckedTrial result = TrialBytes.trial(store.get(stored.get()));
+            if (!current.isPilot()) {
+                store.earlierFileOf(stored.get()).ifPresent(StoredRun.this::used);
             }
             return result;
         }
     }
 
+    private synchronized void used(Path file) {
+        reused.merge(TrialFiles.folderOf(file), 1L, Long::sum);
+    }
+
+    /** Checks the stored trials of a round, and lets the engine simulate the others. */
+    private void supply(Runner current, Begun begun) {
+        try {
+            listener.begins(begun.keys().allSeries());
+            checks.check(
+                    begun.round(),
+                    begun.keys(),
+                    (slots, receiver) -> batches.simulate(current, slots.stream(), slots.size(), receiver),
+                    differing -> stale(current, differing));
+            BitSet missing = missing(current, begun);
+            begun.ready().complete(true);
+            if (batches.engine().isPresent() && !missing.isEmpty()) {
+                deliver(current, begun, missing);
+            }
+        } catch (CancellationException closed) {
+            current.stop();
+        } catch (TrialFailedException failed) {
+            current.fail(current.explained(
+                    failed.trial().variant() - 1, failed.trial().number(), failed.getCause()));
+        } catch (RuntimeException problem) {
+            current.fail(problem);
+        } catch (Error problem) {
+            current.fail(new IllegalStateException("the supply of trials failed: " + problem, problem));
+        } finally {
+            begun.ready().complete(false);
+        }
+    }
+
+    private void stale(Runner current, Map<Path, Round.Slot> differing) {
+        SortedMap<Path, String> named = new TreeMap<>();
+        differing.forEach((file, slot) -> named.put(
+                file,
+                (current.isPilot() ? "pilot trial " : "trial ")
+                        + slot.number()
+                        + (run.loaded().variants().size() > 1 ? " of variant " + (slot.variant() + 1) : "")));
+        listener.stale(named);
+    }
+
+    /** Returns the positions of the trials of a round that are not stored, and announces the others. */
+    private BitSet missing(Runner current, Begun begun) {
+        Set<Path> files = new TreeSet<>();
+        BitSet missing = new BitSet();
+        int index = 0;
+        for (Round.Slot slot : begun.round()) {
+            Optional<Path> file = begun.keys().in(store, slot).flatMap(store::fileOf);
+            file.ifPresent(files::add);
+            missing.set(index++, file.isEmpty());
+        }
+        if (!current.isPilot()) {
+            planned(index, missing.cardinality(), files);
+        }
+        return missing;
+    }
+
     private synchronized void planned(int all, int missing, Set<Path> files) {
-        reused += all - missing;
         left = missing;
         listener.found(all - missing, all, files);
         progress.toSimulate(left);
@@ -176,27 +266,14 @@ public final class StoredRun {
 
     /** Lets the engine simulate the trials of a round whose positions are in a set. */
     private void deliver(Runner current, Begun begun, BitSet missing) {
-        try {
-            engine.orElseThrow()
-                    .simulate(
-                            chosen(begun.round(), missing)
-                                    .map(slot -> orders.order(orders.id(current, slot.variant(), slot.number())))
-                                    .iterator(),
-                            missing.cardinality(),
-                            (id, result) -> receive(current, begun.keys(), id, result));
-            if (chosen(begun.round(), missing)
-                    .anyMatch(slot -> begun.keys().in(store, slot).isEmpty())) {
-                throw new IllegalStateException("the engine has ended without delivering every trial");
-            }
-        } catch (CancellationException closed) {
-            current.stop();
-        } catch (TrialFailedException failed) {
-            current.fail(current.explained(
-                    failed.trial().variant() - 1, failed.trial().number(), failed.getCause()));
-        } catch (RuntimeException problem) {
-            current.fail(problem);
-        } catch (Error problem) {
-            current.fail(new IllegalStateException("the engine failed: " + problem, problem));
+        batches.simulate(
+                current,
+                chosen(begun.round(), missing),
+                missing.cardinality(),
+                (slot, trial) -> keep(current, begun.keys().of(slot), trial));
+        if (chosen(begun.round(), missing)
+                .anyMatch(slot -> begun.keys().in(store, slot).isEmpty())) {
+            throw new IllegalStateException("the engine has ended without delivering every trial");
         }
     }
 
@@ -206,14 +283,6 @@ public final class StoredRun {
                 .mapToObj(position -> Map.entry(position, slots.next()))
                 .filter(slot -> positions.get(slot.getKey()))
                 .map(Map.Entry::getValue);
-    }
-
-    private void receive(Runner current, TrialKeys keys, TrialId id, byte[] result) {
-        int variant = id.variant() - 1;
-        if (variant >= run.loaded().variants().size() || !id.equals(orders.id(current, variant, id.number()))) {
-            throw new IllegalStateException("the engine has delivered " + id + ", which was not ordered");
-        }
-        keep(current, keys.of(new Round.Slot(variant, id.number())), TrialBytes.trialIn(result, id));
     }
 
     /** Returns true if the store lacks one of these trials, which are among those that have begun last. */
@@ -248,11 +317,30 @@ public final class StoredRun {
     }
 
     /**
-     * Keeps the further trials of a file that this run's is about to replace: that of a larger run of the same study, or of
-     * any other shard, which may not have been merged yet.
+     * Keeps the further trials of a file that this run's is about to replace, if a later run may want them: those of the same
+     * study, of a larger run of the same code, and of any other shard, which may not have been merged yet.
+     *
+     * @return true if the file has further trials that it does not keep
      */
-    public void spare(Path file) {
-        store.spare(file, highest(), shard.count() > 1);
+    public boolean spare(Path file) {
+        Map<Long, Integer> highest = highest();
+        if (!store.hasFurther(file, highest)) {
+            return false;
+        }
+        boolean wanted = shard.count() > 1
+                || TrialContents.head(file)
+                        .filter(head -> !Collections.disjoint(head.series(), highest.keySet())
+                                || (RunPrint.parse(head.run()).code().equals(code)
+                                        && TrialContents.count(file) > size()))
+                        .isPresent();
+        if (wanted) {
+            store.spare(file);
+        }
+        return !wanted;
+    }
+
+    private long size() {
+        return rounds.stream().mapToLong(begun -> begun.round().size()).sum();
     }
 
     /**

@@ -11,7 +11,8 @@ import java.util.function.BiConsumer;
  */
 public interface TrialEngine extends AutoCloseable {
     /**
-     * Simulates trials, and returns when all have been delivered. A run calls it for its pilot and for each round.
+     * Simulates trials, and returns when all have been delivered. A run calls it for its pilot, for each round, and for
+     * the stored trials that it checks.
      *
      * @param orders made as they are taken; all have the same file, text and settings
      * @param count number of orders, at least 1

@@ -4,7 +4,12 @@ import dev.drydock.record.TrialId;
 import dev.drydock.record.files.TrialKey;
 import dev.drydock.record.files.TrialStore;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Gives the trials of a run, or of its pilot, their keys in a store. */
@@ -27,6 +32,18 @@ final class TrialKeys {
 
     private static long hash(String text) {
         return HexFormat.fromHexDigitsToLong(Digest.of(text), 0, 2 * Long.BYTES);
+    }
+
+    /** Returns the series that may have trials of a variant, from 0. */
+    List<Long> seriesOf(int variant) {
+        return List.of(series[variant], withHistory[variant]);
+    }
+
+    /** Returns the series of all variants. */
+    Set<Long> allSeries() {
+        return LongStream.concat(LongStream.of(series), LongStream.of(withHistory))
+                .boxed()
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the key under which the run stores a trial. */

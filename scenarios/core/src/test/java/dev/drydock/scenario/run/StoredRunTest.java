@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.TrialId;
 import dev.drydock.record.TrialOrder;
 import dev.drydock.record.files.RunFolder;
@@ -67,7 +68,7 @@ class StoredRunTest {
             plain.run(1);
             assertThat(stored.runner().allRecords()).isEqualTo(plain.allRecords());
             assertThat(stored.runner().firstHistory()).isEqualTo(plain.firstHistory());
-            return stored.reused();
+            return Math.toIntExact(stored.reused().map(Reuse::trials).orElse(0L));
         }
     }
 
@@ -136,6 +137,24 @@ class StoredRunTest {
         assertThat(reused(busy)).isEqualTo(6);
     }
 
+    @Test
+    void aStoredTrialThatComesOutDifferentlyIsNotUsedAlsoWithoutPlugIns() {
+        ScenarioRun run = read(SERVICE, POINTS + "[1]");
+        Runner any = run.runner(RunProgress.SILENT);
+        TrialOrders orders = new TrialOrders(run, ProviderCode.digest(run.protocols()));
+        TrialKeys keys = new TrialKeys(orders, any, 1);
+        try (TrialStore store = new TrialStore(new RunFolder(folder.resolve("run")), "run", List.of())) {
+            TrialOrder second = orders.order(orders.id(any, 0, 2));
+            byte[] trial =
+                    TrialBytes.of(new TrialSimulator(List.of()).resultOf(second).trial());
+            store.put(keys.of(new Round.Slot(0, 1)), trial);
+            store.put(keys.of(new Round.Slot(0, 3)), trial);
+        }
+
+        assertThat(reused(run)).isZero();
+        assertThat(reused(run)).as("from the second file").isEqualTo(3);
+    }
+
     /** Returns an engine that simulates here, and delivers what a function makes of the orders. */
     private static Optional<TrialEngine> engine(UnaryOperator<List<TrialOrder>> delivered) {
         TrialSimulator simulator = new TrialSimulator(List.of());
@@ -168,7 +187,7 @@ class StoredRunTest {
     }
 
     @Test
-    void anEngineOnlyGetsWhatIsNotStored() {
+    void anEngineOnlyGetsOneTrialToCheckAndWhatIsNotStored() {
         reused(read(SERVICE));
         List<TrialOrder> ordered = new ArrayList<>();
 
@@ -177,7 +196,7 @@ class StoredRunTest {
             return orders;
         }));
 
-        assertThat(ordered).extracting(order -> order.id().number()).containsExactly(4, 4);
+        assertThat(ordered).extracting(order -> order.id().number()).containsExactly(1, 4, 4);
     }
 
     @Test

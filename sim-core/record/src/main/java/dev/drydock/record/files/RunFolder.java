@@ -1,5 +1,6 @@
 package dev.drydock.record.files;
 
+import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamWriteFeature;
-import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -118,16 +118,17 @@ public record RunFolder(Path path) {
      * @throws RecordFileException if one of the files cannot be written
      */
     public void write(RunRecord run, String fingerprint) {
-        write(run, fingerprint, null);
+        write(run, fingerprint, null, null);
     }
 
     /**
-     * Writes the run as {@link #write(RunRecord, String)} does, with the build that made it.
+     * Writes the run as {@link #write(RunRecord, String)} does, with how it was made.
      *
      * @param build null if it is unknown
+     * @param reused null if all its trials were simulated for it
      * @throws RecordFileException if one of the files cannot be written
      */
-    public void write(RunRecord run, String fingerprint, Build build) {
+    public void write(RunRecord run, String fingerprint, Build build, Reuse reused) {
         byte[] latencies = LatencyLog.encode(run);
         write(LATENCIES, out -> out.write(latencies));
         boolean isLarge = SampleFile.isNeededBy(run);
@@ -136,17 +137,14 @@ public record RunFolder(Path path) {
         }
         write(RUN, out -> {
             // Streamed into the file, because the text of a long run is larger than the run in memory.
-            try {
-                (isLarge ? RunJson.withoutSamples() : RunJson.MAPPER)
-                        .writerWithDefaultPrettyPrinter()
-                        .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
-                        .withAttribute(RunHead.FINGERPRINT, fingerprint)
-                        .withAttribute(Build.KEY, build)
-                        .withAttribute(WorkingFolder.KEY, WorkingFolder.from(path))
-                        .writeValue(out, run);
-            } catch (JacksonIOException problem) {
-                throw problem.getCause();
-            }
+            (isLarge ? RunJson.withoutSamples() : RunJson.MAPPER)
+                    .writerWithDefaultPrettyPrinter()
+                    .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                    .withAttribute(RunHead.FINGERPRINT, fingerprint)
+                    .withAttribute(Build.KEY, build)
+                    .withAttribute(RunHead.REUSED, reused)
+                    .withAttribute(WorkingFolder.KEY, WorkingFolder.from(path))
+                    .writeValue(out, run);
             out.write('\n');
         });
     }

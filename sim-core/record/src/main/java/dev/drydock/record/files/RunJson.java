@@ -76,11 +76,12 @@ final class RunJson {
             attrs = {
                 @JsonAppend.Attr(RunHead.FINGERPRINT),
                 @JsonAppend.Attr(WorkingFolder.KEY),
-                @JsonAppend.Attr(Build.KEY)
+                @JsonAppend.Attr(Build.KEY),
+                @JsonAppend.Attr(RunHead.REUSED)
             },
             props = @JsonAppend.Prop(value = SeedText.class, name = SeedText.KEY))
     @JsonIgnoreProperties(
-            value = {RunHead.FINGERPRINT, WorkingFolder.KEY, Build.KEY, SeedText.KEY},
+            value = {RunHead.FINGERPRINT, WorkingFolder.KEY, Build.KEY, RunHead.REUSED, SeedText.KEY},
             allowGetters = true)
     interface RunWithMore {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)

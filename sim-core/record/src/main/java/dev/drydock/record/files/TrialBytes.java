@@ -128,6 +128,12 @@ public final class TrialBytes {
         }
     }
 
+    /** Returns true if the bytes of two trials have the same events, measures and verdicts; one may lack its history. */
+    static boolean isSame(byte[] one, byte[] other) {
+        return Arrays.equals(one, other)
+                || trial(one).withoutHistory().equals(trial(other).withoutHistory());
+    }
+
     private static byte[] encode(Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new QuickGzip(bytes)) {

@@ -12,11 +12,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.LongPredicate;
 
 /**
  * The trials that a process can use: those in the {@link TrialFiles} that it was given, and those that it stores itself.
- * It knows nothing of their content. Safe for use by several threads; methods throw {@link RecordFileException}.
+ * Safe for use by several threads; methods throw {@link RecordFileException}.
  */
 public final class TrialStore implements AutoCloseable {
     /** A place is the number of a file, from 1, followed by this many bits of a position in it. */
@@ -29,12 +31,12 @@ public final class TrialStore implements AutoCloseable {
     private final String attempt;
     private final MissingFolders created;
     private final ScratchFile scratch;
-    private final TrialIndex index;
     private final List<Source> sources = new ArrayList<>();
 
     /** Complete files by their series; they are read when one of those is first asked for. */
     private final Map<Long, List<Source>> unread = new HashMap<>();
 
+    private TrialIndex index;
     private TrialLog log;
     private Source own;
     private boolean closed;
@@ -49,6 +51,9 @@ public final class TrialStore implements AutoCloseable {
         private FileChannel channel;
         private boolean scanned;
 
+        /** Tests the series whose trials may be used. */
+        private LongPredicate trusted = series -> true;
+
         Source(Path path, int number) {
             this.path = path;
             this.number = number;
@@ -59,7 +64,7 @@ public final class TrialStore implements AutoCloseable {
      * Opens a store; it creates nothing until it is used.
      *
      * @param attempt begins the name of the file that it writes
-     * @param earlier files of trials; those that cannot be read are left out
+     * @param earlier files of trials; the first that has a trial supplies it, and those that cannot be read are left out
      */
     public TrialStore(RunFolder folder, String attempt, List<Path> earlier) {
         this.files = new TrialFiles(folder);
@@ -69,20 +74,12 @@ public final class TrialStore implements AutoCloseable {
         this.index = new TrialIndex(scratch);
         for (Path file : earlier) {
             Source source = add(file);
-            head(file)
+            TrialContents.head(file)
                     .ifPresentOrElse(
                             head -> head.series()
                                     .forEach(series -> unread.computeIfAbsent(series, some -> new ArrayList<>())
                                             .add(source)),
                             () -> scan(source));
-        }
-    }
-
-    private static Optional<TrialsHead> head(Path file) {
-        try {
-            return TrialsHead.of(file);
-        } catch (RecordFileException unreadable) {
-            return Optional.empty();
         }
     }
 
@@ -92,18 +89,23 @@ public final class TrialStore implements AutoCloseable {
     }
 
     private void scan(Source source) {
-        if (source.scanned) {
-            return;
+        if (!source.scanned) {
+            source.scanned = true;
+            enterAll(source);
         }
-        source.scanned = true;
+    }
+
+    private void enterAll(Source source) {
         try {
-            source.channel = FileChannel.open(source.path);
+            if (source.channel == null) {
+                source.channel = FileChannel.open(source.path);
+            }
             TrialFrame.scan(source.channel, (key, position) -> {
                 if (key.number() > 0) {
                     enter(source, key, position);
                 }
             });
-            if (source.number > MOST_OPEN) {
+            if (source.number > MOST_OPEN && !source.equals(own)) {
                 source.channel.close();
                 source.channel = null;
             }
@@ -114,8 +116,28 @@ public final class TrialStore implements AutoCloseable {
     }
 
     private void enter(Source source, TrialKey key, long position) {
-        index.put(key, ((long) source.number << POSITION_BITS) | position);
+        long known = index.get(key);
+        if (source.trusted.test(key.series()) && (known == 0 || known >>> POSITION_BITS > source.number)) {
+            index.put(key, ((long) source.number << POSITION_BITS) | position);
+        }
         source.highest.merge(key.series(), key.number(), Math::max);
+    }
+
+    /**
+     * Stops using the trials of some earlier files, which stay as they are.
+     *
+     * @param stale for each file, the series that remain in use
+     */
+    public synchronized void distrust(Map<Path, Set<Long>> stale) {
+        index = new TrialIndex(scratch);
+        for (Source source : sources) {
+            if (stale.containsKey(source.path)) {
+                source.trusted = Set.copyOf(stale.get(source.path))::contains;
+            }
+            if (source.scanned) {
+                enterAll(source);
+            }
+        }
     }
 
     private synchronized long place(TrialKey key) {
@@ -134,6 +156,16 @@ public final class TrialStore implements AutoCloseable {
     public Optional<Path> fileOf(TrialKey key) {
         long place = place(key);
         return place == 0 ? Optional.empty() : Optional.of(source(place).path);
+    }
+
+    /** Returns the file that has a trial, unless it is this store's own. */
+    public synchronized Optional<Path> earlierFileOf(TrialKey key) {
+        return fileOf(key).filter(file -> own == null || !file.equals(own.path));
+    }
+
+    /** Returns true if a trial that is stored came out as these bytes say. */
+    public boolean matches(TrialKey key, byte[] trial) {
+        return TrialBytes.isSame(get(key), trial);
     }
 
     /** Returns a trial that is stored. */
@@ -176,6 +208,7 @@ public final class TrialStore implements AutoCloseable {
             log = new TrialLog(files.next(attempt));
             own = add(log.path());
             own.channel = log.channel();
+            own.scanned = true;
         }
         enter(own, key, log.append(frame));
         return log;
@@ -192,17 +225,30 @@ public final class TrialStore implements AutoCloseable {
     }
 
     /**
-     * Keeps a complete file that is about to be replaced among the unfinished ones, if it has further trials.
+     * Returns true if a complete file has trials that another one lacks.
      *
-     * @param highest the number of trials of each series in the file that replaces it
-     * @param always false to let it go if it has no series in common with that
+     * @param highest the number of trials of each series in the other
      */
-    public synchronized void spare(Path file, Map<Long, Integer> highest, boolean always) {
-        Optional<Source> known =
-                sources.stream().filter(source -> source.path.equals(file)).findFirst();
-        if (known.isEmpty() || (!always && !known.get().scanned) || isCovered(known.get(), highest)) {
-            return;
-        }
+    public synchronized boolean hasFurther(Path file, Map<Long, Integer> highest) {
+        return Files.exists(file) && !isCovered(known(file), highest);
+    }
+
+    /** Returns the source for a file; if the store was not given the file, none of its trials is used. */
+    private Source known(Path file) {
+        return sources.stream()
+                .filter(source -> source.path.equals(file))
+                .findFirst()
+                .orElseGet(() -> unused(file));
+    }
+
+    private Source unused(Path file) {
+        Source source = add(file);
+        source.trusted = series -> false;
+        return source;
+    }
+
+    /** Keeps a complete file that is about to be replaced among the unfinished ones. */
+    public synchronized void spare(Path file) {
         Path kept = files.next(attempt);
         try {
             Files.createDirectories(kept.getParent());
@@ -211,7 +257,7 @@ public final class TrialStore implements AutoCloseable {
             } catch (IOException | UnsupportedOperationException noLinks) {
                 Files.copy(file, kept);
             }
-            add(kept);
+            unused(kept);
         } catch (NoSuchFileException replaced) {
             return;
         } catch (IOException problem) {
