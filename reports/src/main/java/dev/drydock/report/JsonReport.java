@@ -7,15 +7,19 @@ import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.answer.FailureAnswer;
+import dev.drydock.report.answer.UpdateAnswer;
 import dev.drydock.report.block.SectionJson;
 import dev.drydock.report.comparison.ComparisonJson;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.player.PlayerCommand;
+import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Places;
 import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.UpdateVerdict;
 import dev.drydock.verdict.Variants;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,6 +63,9 @@ public record JsonReport(
         @Json("The result in a few sentences. If the machine was too busy for a live run, a sentence about that"
                 + " comes first.")
         Optional<String> answer,
+
+        @Json("How the system is left, in a sentence; absent if it is whole. The check complete has the details.")
+        Optional<String> ending,
 
         @Json(
                 value = "What the run ignores of the scenario, which could change the answer; also in notes."
@@ -155,8 +162,27 @@ public record JsonReport(
         return results(record, Optional.empty(), folder);
     }
 
+    /** Returns the results of a run of {@code drydock rollout}, whose answer is about the updates of these workloads. */
+    public static JsonReport ofUpdates(RunRecord record, List<String> workloads) {
+        return results(
+                Places.in(record),
+                Optional.empty(),
+                null,
+                Optional.of(UpdateAnswer.of(record, workloads)),
+                UpdateVerdict.status(record, workloads) == Verdict.Status.HELD);
+    }
+
     private static JsonReport results(RunRecord recorded, Optional<LiveComparison> beside, Path folder) {
         RunRecord record = Places.in(recorded);
+        return results(record, beside, folder, Answer.of(record, beside), RunVerdict.isAsExpected(record));
+    }
+
+    private static JsonReport results(
+            RunRecord record,
+            Optional<LiveComparison> beside,
+            Path folder,
+            Optional<String> answer,
+            boolean asExpected) {
         Optional<String> busy = BusyNote.of(record, beside);
         return new JsonReport(
                 1,
@@ -172,13 +198,13 @@ public record JsonReport(
                 record.interrupted(),
                 AllTrials.of(record),
                 record.notes(),
-                Stream.concat(busy.stream(), Answer.of(record, beside).stream())
-                        .reduce((first, second) -> first + " " + second),
+                Stream.concat(busy.stream(), answer.stream()).reduce((first, second) -> first + " " + second),
+                EndingWords.sentence(record),
                 record.warnings(),
                 busy.isPresent(),
                 Failure.of(record).stream().map(each -> Failed.of(record, each)).toList(),
                 ShortStory.of(record).map(story -> StoryJson.of(story, PlayerCommand.ofStory(record, folder))),
-                RunVerdict.isAsExpected(record),
+                asExpected,
                 record.variants().stream().allMatch(each -> each.expectations().isEmpty()),
                 Optional.ofNullable(folder).map(Path::toString),
                 Optional.ofNullable(record.comparing()).map(any -> ComparisonJson.of(record)),

@@ -7,6 +7,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.report.answer.UpdateAnswer;
 import dev.drydock.report.block.BlockText;
 import dev.drydock.report.servers.MachinesSection;
 import dev.drydock.report.servers.WorkloadsSection;
@@ -16,12 +17,12 @@ import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.verdict.UpdateVerdict;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Text report on the course of an update under each orchestrator. */
 public final class RolloutText {
@@ -51,7 +52,9 @@ public final class RolloutText {
         table.fit(style.width(), SPARE);
         StringBuilder text = new StringBuilder();
         text.append(style.bold(record.title()))
-                .append("\n\n")
+                .append('\n')
+                .append(answer(record, List.of(workload), style))
+                .append('\n')
                 .append(table.render())
                 .append(warnings(record.warnings(), style));
         for (VariantRecord variant : begun) {
@@ -67,6 +70,11 @@ public final class RolloutText {
             Interrupted.gaps(record).forEach(gap -> text.append(gap).append('\n'));
         }
         return text.toString();
+    }
+
+    /** Renders the sentences that say whether the updates of these workloads succeed. */
+    public static String answer(RunRecord record, List<String> workloads, TextStyle style) {
+        return TextStyle.wrap(style.shown(UpdateAnswer.of(record, workloads)), style.width(), "") + '\n';
     }
 
     /** Renders warnings about an answer, after an empty line; empty if there are none. */
@@ -114,18 +122,10 @@ public final class RolloutText {
                 .map(each -> Means.value(variant, each))
                 .orElse("")));
         row.add(Cell.of(measure(variant, prefix + Measures.ROLLOUTS_FAILED)
-                .map(each -> failed(each.samples(), rollout) + " of "
+                .map(each -> new UpdateVerdict(variant, List.of(workload)).failedTrials(workload) + " of "
                         + each.samples().size())
                 .orElse("")));
         return row;
-    }
-
-    /** Number of trials in which the update failed or was not finished at the end. */
-    private static long failed(List<Double> failures, Optional<MeasureSummary> rollout) {
-        List<Integer> open = rollout.map(MeasureSummary::censored).orElse(List.of());
-        return IntStream.range(0, failures.size())
-                .filter(trial -> failures.get(trial) > 0 || open.contains(trial))
-                .count();
     }
 
     private static String name(VariantRecord variant) {
@@ -171,7 +171,7 @@ public final class RolloutText {
     /** Lists what was not finished at the end of the first trial, with the reason; empty if everything was. */
     private static String unfinished(VariantRecord variant, int width) {
         return variant.trials().getFirst().verdicts().stream()
-                .filter(verdict -> verdict.name().equals(Completeness.NAME) && verdict.status() == Status.BROKEN)
+                .filter(verdict -> verdict.name().equals(Completeness.NAME) && verdict.status() != Status.HELD)
                 .map(verdict -> "  " + TextStyle.wrap(verdict.detail(), width - 2, "  ") + '\n')
                 .collect(Collectors.joining());
     }

@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Json;
@@ -59,10 +60,17 @@ record VariantJson(
             @Json("What broke it, or what was checked.") String detail,
 
             @Json("What a check that held looked at, in all trials together.")
-            Optional<Evidence> evidence) {
+            Optional<Evidence> evidence,
+
+            @Json(value = "For complete: the parts of the system that are not whole at the end.", omitEmpty = true)
+            List<Ending> endings) {
         static Check of(Verdict verdict) {
             return new Check(
-                    verdict.name(), verdict.status(), verdict.detail(), Optional.ofNullable(verdict.evidence()));
+                    verdict.name(),
+                    verdict.status(),
+                    verdict.detail(),
+                    Optional.ofNullable(verdict.evidence()),
+                    verdict.endings());
         }
     }
 

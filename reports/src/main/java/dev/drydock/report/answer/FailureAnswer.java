@@ -2,14 +2,17 @@ package dev.drydock.report.answer;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
+import dev.drydock.record.Ending;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.report.wording.Bound;
+import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.Endings;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +39,8 @@ public final class FailureAnswer {
                 .filter(what -> !what.equals(first.what()))
                 .toList();
         int more = others.size() - MOST_NAMED;
-        return "Failed: " + clause(run, first) + missing(first)
+        return "Failed: " + clause(run, first)
+                + ending(run, first).map(FailureAnswer::reason).orElseGet(() -> missing(first))
                 + (alike == 1 ? "" : ", and the same with " + CountText.of(alike - 1, "other variant"))
                 + "."
                 + (others.isEmpty()
@@ -52,10 +56,27 @@ public final class FailureAnswer {
 
     private static String clause(RunRecord run, Failure failure) {
         String label = failure.label().isEmpty() ? "" : "with " + failure.label() + ", ";
+        Optional<Ending> ending = ending(run, failure);
+        if (ending.isPresent()) {
+            return label + EndingWords.counted(ending.get(), run.variants().get(failure.variant()));
+        }
         return label
                 + (failure.isOfCheck()
                         ? check(failure) + " " + failure.extent()
                         : measured(run, failure).orElse(failure.what() + " was not met: " + failure.cause()));
+    }
+
+    /** Returns the state that the system is left in, if that is what failed. */
+    private static Optional<Ending> ending(RunRecord run, Failure failure) {
+        return Endings.of(run.variants().get(failure.variant())).stream()
+                .filter(ending -> failure.what().equals(Completeness.NAME)
+                        && ending.fails()
+                        && !ending.state().isFailedUpdate())
+                .findFirst();
+    }
+
+    private static String reason(Ending ending) {
+        return ending.reason().isEmpty() ? "" : " (" + ending.reason().split("; ", 2)[0] + ")";
     }
 
     /** Returns the first thing that did not happen, without the advice that may follow it. */

@@ -45,9 +45,13 @@ public final class RunOutcome {
      * ...}
      */
     public static String sentence(RunRecord run) {
-        return run.interrupted()
+        String judged = run.interrupted()
                 ? Interrupted.when(run) + "; so far: " + judged(Variants.begun(run))
                 : capital(judged(run));
+        return judged
+                + EndingWords.sentence(Variants.begun(run))
+                        .map(ending -> " " + ending)
+                        .orElse("");
     }
 
     private static String judged(RunRecord run) {

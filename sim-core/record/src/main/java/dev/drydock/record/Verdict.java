@@ -1,5 +1,6 @@
 package dev.drydock.record;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -9,8 +10,9 @@ import java.util.function.UnaryOperator;
  * @param name the invariant or check, such as {@code Election Safety} or {@code linearizable}
  * @param detail a sentence that says how it was broken, what was checked, or why nothing was
  * @param evidence what was looked at; null unless it held, and in records of versions up to 0.3.0
+ * @param endings the parts of the system that were not whole at the end; only {@link Checks#COMPLETE} has any
  */
-public record Verdict(String name, Status status, String detail, Evidence evidence) {
+public record Verdict(String name, Status status, String detail, Evidence evidence, List<Ending> endings) {
     private static final String AS_EXPECTED = "failed, as expected: ";
 
     /** Possible results of a check. */
@@ -19,6 +21,15 @@ public record Verdict(String name, Status status, String detail, Evidence eviden
         BROKEN,
         /** Not checked: there was nothing to check, or too little to decide. */
         UNDECIDED
+    }
+
+    public Verdict {
+        endings = endings == null ? List.of() : List.copyOf(endings);
+    }
+
+    /** Creates a verdict without endings. */
+    public Verdict(String name, Status status, String detail, Evidence evidence) {
+        this(name, status, detail, evidence, null);
     }
 
     /** Creates a verdict without evidence. */
@@ -49,7 +60,7 @@ public record Verdict(String name, Status status, String detail, Evidence eviden
 
     /** Returns this broken verdict as one that fails no run, because the scenario expects the failure. */
     public Verdict expected() {
-        return new Verdict(name, Status.HELD, AS_EXPECTED + detail);
+        return new Verdict(name, Status.HELD, AS_EXPECTED + detail, null, endings);
     }
 
     /** Returns true if the check was broken, as the scenario expects. */
@@ -59,6 +70,11 @@ public record Verdict(String name, Status status, String detail, Evidence eviden
 
     /** Returns this verdict in other words. */
     public Verdict reworded(UnaryOperator<String> words) {
-        return new Verdict(name, status, words.apply(detail), evidence);
+        return new Verdict(name, status, words.apply(detail), evidence, endings);
+    }
+
+    /** Returns this verdict with the parts of the system that were not whole at the end. */
+    public Verdict withEndings(List<Ending> others) {
+        return new Verdict(name, status, detail, evidence, others);
     }
 }

@@ -45,7 +45,10 @@ import picocli.CommandLine.Spec;
                     + " machines needed to place everything and the lower bound for any policy, the share of resources"
                     + " requested, free space too small for any container, and how unevenly machines are loaded."
         },
-        exitCodeList = {Exit.SUCCESS},
+        exitCodeList = {
+            "0:everything fits",
+            "1:a container fits nowhere under a chosen policy, or else under the files' own orchestrator; with --blast also: the loss of one machine leaves replicas without room, or a group without its majority"
+        },
         footer = {
             "  # every policy",
             "  drydock place docker-compose.yml",
@@ -155,9 +158,11 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
                 compose.chosen());
         PrintWriter out = spec.commandLine().getOut();
         List<PlaceJson.Input> all = new ArrayList<>();
+        boolean fits = true;
         for (PlaceInput input :
                 PlaceInput.read(files.stream().map(Library::find).toList(), choices, protocols)) {
             Placements placements = Placements.of(input, choices, protocols);
+            fits &= placements.fits();
             if (json) {
                 all.add(placements.json());
             } else {
@@ -168,7 +173,7 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             out.println(JsonTree.text(new PlaceJson(all)));
         }
         out.flush();
-        return Exit.OK;
+        return fits ? Exit.OK : Exit.FAILED;
     }
 
     private List<String> policies(Protocols protocols) {

@@ -1,10 +1,12 @@
 package dev.drydock.cli.rollout;
 
+import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.live.orchestration.docker.DockerPlacement;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
@@ -51,7 +53,10 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
                     + " nodes.orchestrator=swarm");
         }
         Scenario scenario = loaded.variants().getFirst().scenario();
-        return run(scenario.title(), LivePlacement.of(scenario, protocols).ignoring(scenario));
+        return run(scenario.title(), LivePlacement.of(scenario, protocols).ignoring(scenario))
+                        .holds()
+                ? Exit.OK
+                : Exit.FAILED;
     }
 
     /** Like {@link #run(Loaded, Protocols)}, but deploys and updates only one workload. */
@@ -62,9 +67,14 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
         }
         Scenario scenario = loaded.variants().getFirst().scenario();
         DeploymentSpec all = scenario.trial(protocols).deployment().orElseThrow();
-        return run(
+        PlacedOutcome outcome = run(
                 loaded.scenario().title(),
                 LivePlacement.of(alone(all, workload)).ignoring(scenario));
+        if (!json) {
+            out.println("\n" + TextStyle.wrap(PlacedText.answer(outcome), Console.width(), ""));
+            out.flush();
+        }
+        return outcome.holds() && outcome.isUpdated() ? Exit.OK : Exit.FAILED;
     }
 
     /** The deployment reduced to the updated workload. */
@@ -76,7 +86,7 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
         return new DeploymentSpec(all.machines(), all.orchestrator(), one, all.changes(), all.measure());
     }
 
-    private int run(String title, LivePlacement placement) {
+    private PlacedOutcome run(String title, LivePlacement placement) {
         String run = "p-" + Long.toString(System.nanoTime() & 0xffffffffL, 36)
                 + Long.toString(ProcessHandle.current().pid(), 36);
         Consumer<String> progress = text -> {
@@ -87,7 +97,7 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
             PlacedOutcome outcome = new PlacedRun(engine, placement, progress).run(seed, trials);
             out.print(json ? JsonTree.text(PlacedJson.of(outcome)) + "\n" : PlacedText.render(title, outcome));
             out.flush();
-            return outcome.holds() ? Exit.OK : Exit.FAILED;
+            return outcome;
         }
     }
 }

@@ -29,6 +29,20 @@ final class PlacedText {
         return text.toString();
     }
 
+    /** Says how the update of {@code drydock rollout} ended on the engine, and whether the model predicted that. */
+    static String answer(PlacedOutcome outcome) {
+        TimelineComparison update = outcome.update();
+        String how = update.measured()
+                .filter(UpdateProgress.State::isOver)
+                .map(state -> "ended as \"" + state.words() + "\"")
+                .orElse("did not end");
+        String what = "update of " + update.workload() + " "
+                + (outcome.isUpdated() ? "took " + seconds(update.total().measured()) : how) + " on the engine";
+        return (outcome.isUpdated() && outcome.holds() ? "The " : "Failed: the ")
+                + what
+                + (outcome.holds() ? ", as the model predicts." : ", and the model is off.");
+    }
+
     private static String costs(PlacedOutcome outcome) {
         StartCosts costs = outcome.costs();
         String lag = outcome.stopLagNanos() == 0

@@ -15,17 +15,17 @@ import dev.drydock.manifest.rollout.UpdatedFiles;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.scenario.run.RunProgress;
-import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.verdict.UpdateVerdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +63,11 @@ import picocli.CommandLine.Spec;
             "drydock rollout [OPTIONS] --update=WORKLOAD FILE...",
             "       drydock rollout [OPTIONS] OLD NEW"
         },
-        exitCodeList = {Exit.SUCCESS, "1:with --live: the engine behaved differently from the model", Exit.STOPPED},
+        exitCodeList = {
+            "0:the update succeeds under every orchestrator",
+            "1:it is refused, stuck or rolled back, the new version keeps crashing, or the trials end too early to tell; with --live also: the engine behaved differently from the model",
+            Exit.STOPPED
+        },
         footer = {
             "  drydock rollout docker-compose.yml --update web",
             "  # what does this change restart?",
@@ -136,8 +140,8 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            defaultValue = "30m",
-            description = "Simulated time; the update starts after 2 minutes. Default: 30m.")
+            description =
+                    "Simulated time; the update starts after 2 minutes. Default: 30m, or longer if the update is still under way then, or the new version has yet to fail.")
     private String duration;
 
     @Option(names = "--scenario", paramLabel = "OUT", description = "Write the scenario to OUT instead of running it.")
@@ -198,30 +202,28 @@ public final class RolloutCommand implements Callable<Integer> {
                             spec.commandLine().getErr())
                     .update(run.loaded(), workload, run.protocols());
         }
-        Optional<RunRecord> finished = simulated(run, interruption);
+        Optional<RunRecord> finished = watch(interruption).of(text, List.of(workload));
         if (finished.isEmpty()) {
             Console.note(spec.commandLine(), "No trial finished; shorten them with --for.");
             return Exit.FAILED;
         }
         RunRecord record = finished.get();
         PrintWriter out = spec.commandLine().getOut();
-        out.print(json ? JsonReport.of(record, null) + "\n" : RolloutText.render(record, workload, Console.style()));
+        out.print(
+                json
+                        ? JsonTree.text(JsonReport.ofUpdates(record, List.of(workload))) + "\n"
+                        : RolloutText.render(record, workload, Console.style()));
         if (!json) {
             record.notes().stream()
                     .filter(note -> !record.warnings().contains(note))
                     .forEach(note -> out.println("\n" + TextStyle.wrap(note, Console.width(), "")));
         }
         out.flush();
-        return Exit.OK;
+        return UpdateVerdict.status(record, List.of(workload)) == Verdict.Status.HELD ? Exit.OK : Exit.FAILED;
     }
 
-    /** Returns the record of the finished trials; empty if there are none. */
-    private static Optional<RunRecord> simulated(ScenarioRun read, Interruption interruption) {
-        ScenarioRun run = read.repeatedBy("drydock rollout");
-        Runner runner = run.runner(RunProgress.SILENT);
-        interruption.stopping("Stopping: these are the results of the finished trials.", runner::abandon);
-        runner.run();
-        return runner.done() == 0 ? Optional.empty() : Optional.of(run.record(runner));
+    private UpdateWatch watch(Interruption interruption) {
+        return new UpdateWatch(interruption, duration == null);
     }
 
     /** Predicts the effect of a change of files. */
@@ -231,7 +233,8 @@ public final class RolloutCommand implements Callable<Integer> {
         List<ChangeForecast> all = new ChangedFiles(
                         compose.chosen(),
                         this::scenario,
-                        text -> simulated(ScenarioRun.of(text), interruption)
+                        (text, updated) -> watch(interruption)
+                                .of(text, updated)
                                 .orElseThrow(() -> new InputException("no trial finished; shorten them with --for")))
                 .between(before, after, Optional.ofNullable(orchestrators));
         PrintWriter out = spec.commandLine().getOut();
@@ -241,7 +244,7 @@ public final class RolloutCommand implements Callable<Integer> {
                     + CommandLineText.quoted(after.getFirst().toString()) + " --target swarm explains why.");
         }
         out.flush();
-        return Exit.OK;
+        return all.stream().allMatch(ChangeForecast::succeeds) ? Exit.OK : Exit.FAILED;
     }
 
     private RolloutScenario scenario(Imported.Origin origin, List<Path> deployed, String under) {
@@ -255,7 +258,7 @@ public final class RolloutCommand implements Callable<Integer> {
                 now,
                 trials,
                 seed,
-                duration);
+                duration == null ? UpdateWatch.USUAL : duration);
     }
 
     private static String usualMachines(String under) {

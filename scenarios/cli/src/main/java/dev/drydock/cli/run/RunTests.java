@@ -10,10 +10,12 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.FailureAnswer;
+import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
+import dev.drydock.verdict.Endings;
 import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,6 +91,11 @@ public final class RunTests {
                             ? TestCase.passed(name)
                             : failed(name, expectation.status(), expectation.detail(), number, expectation.text()));
         }
+        Endings.of(variant).stream()
+                .filter(ending -> !ending.fails())
+                .map(ending -> EndingWords.counted(ending, variant))
+                .reduce((one, other) -> one + "; " + other)
+                .ifPresent(text -> tests.add(TestCase.skipped(place + "the system is whole at the end", text)));
         for (Verdict verdict : RunOutcome.furtherChecks(variant)) {
             String name = place + verdict.name();
             tests.add(

@@ -4,6 +4,7 @@ import dev.drydock.live.orchestration.ContainerTimeline;
 import dev.drydock.live.orchestration.PlacementEngine.Capacity;
 import dev.drydock.live.orchestration.StartCosts;
 import dev.drydock.live.orchestration.TimelineComparison;
+import dev.drydock.live.orchestration.UpdateProgress;
 import dev.drydock.record.LiveRecord;
 import java.util.List;
 
@@ -46,6 +47,20 @@ public record PlacedOutcome(
     /** True if every change went as predicted; without changes, if the start did. */
     public boolean holds() {
         return parts.stream().skip(parts.size() > 1 ? 1 : 0).allMatch(Part::holds);
+    }
+
+    /** Returns the update of the last part, which must be that of one service. */
+    public TimelineComparison update() {
+        return parts.getLast().services().getFirst();
+    }
+
+    /** True if the engine completed that update, and neither paused it nor rolled it back. */
+    public boolean isUpdated() {
+        TimelineComparison update = update();
+        // Compose reports no state of an update.
+        return update.measured()
+                .map(UpdateProgress.State.COMPLETED::equals)
+                .orElse(!placement.swarm() && update.total().measured().isPresent());
     }
 
     /** The measurements that a calibration uses. */

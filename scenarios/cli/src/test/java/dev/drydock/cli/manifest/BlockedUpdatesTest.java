@@ -28,7 +28,7 @@ class BlockedUpdatesTest {
     @Test
     void aVolumeOnOneMachineBlocksARollingUpdate() throws IOException {
         Path file = files.write("a.yaml", web("", VOLUME, "") + ONCE);
-        assertThat(update(file))
+        assertThat(update(1, file))
                 .contains("update unfinished", "Multi-Attach error", "strategy: Recreate")
                 .doesNotContain("Warning");
         assertThat(said(1, "lint", file))
@@ -51,9 +51,9 @@ class BlockedUpdatesTest {
         Path file = files.write("a.yaml", web("replicas: 3", VOLUME, "resources: { requests: { cpu: 1 } }") + ONCE);
         assertThat(said(1, "lint", file))
                 .contains("volume-shared", "all of its pods use the ReadWriteOnce volume 'team'");
-        assertThat(said(0, "place", file, "--policy", "kubernetes"))
+        assertThat(said(1, "place", file, "--policy", "kubernetes"))
                 .contains("kubernetes 1 2 ", "Only pods on one machine can use");
-        assertThat(update(file))
+        assertThat(update(1, file))
                 .contains("never all", "at most 2 of 3")
                 .containsOnlyOnce("try: kubectl")
                 .doesNotContain(" 0 %");
@@ -75,7 +75,7 @@ class BlockedUpdatesTest {
     @Test
     void aFullQuotaBlocksAnUpdate() throws IOException {
         Path file = files.write("a.yaml", web(THREE, "", "") + object("v1", "ResourceQuota", "hard: { pods: 3 }"));
-        assertThat(update(file)).contains("update unfinished", "exceeded quota: team");
+        assertThat(update(1, file)).contains("update unfinished", "exceeded quota: team");
         assertThat(said(1, "lint", file))
                 .contains("update-cannot-proceed", "used: pods=3, limited: pods=3")
                 .doesNotContain("pods-refused");
@@ -89,7 +89,7 @@ class BlockedUpdatesTest {
     void aQuotaThatComesWithTheUpdateCountsTheOldPods() throws IOException {
         String old = web(THREE, "", "");
         assertThat(files.change(
-                        old, old.replace("web:1", "web:2") + object("v1", "ResourceQuota", "hard: { pods: 3 }")))
+                        1, old, old.replace("web:1", "web:2") + object("v1", "ResourceQuota", "hard: { pods: 3 }")))
                 .contains("web unfinished", "used: pods=3");
     }
 
@@ -100,7 +100,7 @@ class BlockedUpdatesTest {
                 web("replicas: 5", "", "resources: { limits: { memory: 1Gi } }")
                         + object("v1", "ResourceQuota", "hard: { limits.memory: 3Gi }"));
         assertThat(said(1, "lint", file)).contains("pods-refused", "no room for 5 replicas");
-        assertThat(said(0, "place", file, "--policy", "kubernetes,swarm"))
+        assertThat(said(1, "place", file, "--policy", "kubernetes,swarm"))
                 .contains(
                         "kubernetes 3 2 ",
                         "swarm 5 0 ",
@@ -112,7 +112,7 @@ class BlockedUpdatesTest {
     void aLimitRangeGivesRequestsAndRejectsPods() throws IOException {
         String range = object("v1", "LimitRange", "limits: [ { type: Container, default: { cpu: 2 } } ]");
         assertThat(said(
-                        0,
+                        1,
                         "place",
                         files.write("a.yaml", web("replicas: 9", "", "") + range),
                         "--policy",
@@ -133,7 +133,7 @@ class BlockedUpdatesTest {
                 "securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }",
                 "securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }");
 
-        assertThat(update(files.write("a.yaml", web("", "hostNetwork: yes", "") + baseline)))
+        assertThat(update(1, files.write("a.yaml", web("", "hostNetwork: yes", "") + baseline)))
                 .contains("never all", "level baseline, which forbids hostNetwork");
         assertThat(said(1, "lint", files.write("a.yaml", web("", "", "") + restricted)))
                 .contains("pods-refused", "requires allowPrivilegeEscalation: false");
@@ -175,7 +175,7 @@ class BlockedUpdatesTest {
     void initContainersReserveWhatTheyRequest() throws IOException {
         String init = "initContainers: [ { name: i, image: i:1, resources: { requests: { cpu: 3 } } } ]";
         assertThat(said(
-                        0,
+                        1,
                         "place",
                         files.write("a.yaml", web("replicas: 4", init, "resources: { requests: { cpu: 1 } }")),
                         "--policy",

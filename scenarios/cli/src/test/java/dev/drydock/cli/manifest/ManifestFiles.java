@@ -48,12 +48,33 @@ record ManifestFiles(Path folder) {
 
     /** Returns what {@code rollout} says about an update of {@code web} under Kubernetes. */
     static String update(Path file) {
+        return update(0, file);
+    }
+
+    /** Like the other method, for an update that must end with this status. */
+    static String update(int status, Path file) {
         return said(
-                0, "rollout", file, "--update", "web", "--orchestrator", "kubernetes", "--trials", "1", "--for", "4m");
+                status,
+                "rollout",
+                file,
+                "--update",
+                "web",
+                "--orchestrator",
+                "kubernetes",
+                "--trials",
+                "1",
+                "--for",
+                "4m");
     }
 
     /** Returns what {@code rollout} says about a change of a file. */
     String change(String before, String after) throws IOException {
-        return said(0, "rollout", write("old.yaml", before), write("new.yaml", after), "--trials", "1", "--for", "4m");
+        return change(0, before, after);
+    }
+
+    /** Like the other method, for a change that must end with this status. */
+    String change(int status, String before, String after) throws IOException {
+        return said(
+                status, "rollout", write("old.yaml", before), write("new.yaml", after), "--trials", "1", "--for", "4m");
     }
 }

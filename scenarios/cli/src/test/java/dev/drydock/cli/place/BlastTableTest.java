@@ -24,13 +24,13 @@ class BlastTableTest {
             """);
         Done done = Done.drydock(
                 "place", file, "--machines", machines + ",4,8GiB", "--policy", "swarm", "--blast", "--trials", 0);
-        assertThat(done.status()).as(done.err()).isZero();
+        assertThat(done.status()).as(done.err()).isEqualTo(done.out().contains("nowhere to go") ? 1 : 0);
         return done.out();
     }
 
     @Test
     void aPredictionIsConditionalOnlyIfTheLostReplicasFitNowhere() throws IOException {
-        assertThat(blast(2)).contains("16.0 to 21.5 s if there is space");
-        assertThat(blast(3)).contains("16.0 to 21.5 s").doesNotContain("if there is space");
+        assertThat(blast(2)).contains("Failed: ", "nowhere to go", "16.0 to 21.5 s if there is space");
+        assertThat(blast(3)).contains("16.0 to 21.5 s").doesNotContain("if there is space", "nowhere to go");
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,14 @@ class PlaceCommandTest {
         return done.status();
     }
 
+    /** Returns the lines from the first policy of the table on. */
+    private Stream<String> rows() {
+        return done.out()
+                .lines()
+                .dropWhile(line -> !line.strip().startsWith("policy "))
+                .skip(1);
+    }
+
     @Test
     void aMatrixOfPoliciesBesideTheLowerBound() {
         int status = drydock("place", shop.toString(), "--machines", "5,cpu=4,memory=8GiB");
@@ -55,7 +64,7 @@ class PlaceCommandTest {
         int status = drydock(
                 "place", shop.toString(), "--machines", "2,cpu=4,memory=8GiB", "--policy", "first-fit", "--explain");
         assertThat(done.err()).isEmpty();
-        assertThat(status).isZero();
+        assertThat(status).isOne();
         assertThat(done.out())
                 .containsPattern("m1 +.* web x6")
                 .containsPattern("pending +db x2")
@@ -67,7 +76,7 @@ class PlaceCommandTest {
     @Test
     void composeStartsWhatHasNoRoom() {
         assertThat(drydock("place", shop.toString(), "--machines", "2,cpu=4,memory=8GiB", "--policy", "compose,swarm"))
-                .isZero();
+                .isOne();
         assertThat(done.out())
                 .containsPattern("compose +9 +0 +1 +- +3 +225.0 % ")
                 .contains("compose starts everything on m1 whether it fits or not")
@@ -133,7 +142,7 @@ class PlaceCommandTest {
               db: { image: b, cpus: 1, deploy: { resources: { reservations: { cpus: '0.5' } } } }
             """);
         assertThat(drydock("place", shop, "--machines", "2,cpu=4,memory=8GiB", "--policy", "kubernetes,swarm"))
-                .isZero();
+                .isOne();
         assertThat(done.out())
                 .containsPattern("kubernetes +[45] +[12] ")
                 .containsPattern("swarm +6 +0 ")
@@ -170,7 +179,7 @@ class PlaceCommandTest {
                 "--blast",
                 "--trials",
                 "1");
-        assertThat(status).isZero();
+        assertThat(status).isOne();
         assertThat(done.out()).containsPattern("machine m1 .* s if there is space");
     }
 
@@ -228,12 +237,11 @@ class PlaceCommandTest {
         List<String> alone = new ArrayList<>();
         for (String policy : List.of("kubernetes", "best-fit{decreasing: true}", "swarm")) {
             assertThat(drydock("place", manifest, "--policy", policy)).isZero();
-            alone.add(
-                    done.out().lines().skip(2).findFirst().orElseThrow().strip().replaceAll(" +", " "));
+            alone.add(rows().findFirst().orElseThrow().strip().replaceAll(" +", " "));
         }
         assertThat(drydock("place", manifest, "--policy", "kubernetes,best-fit{decreasing: true},swarm"))
                 .isZero();
-        assertThat(done.out().lines().skip(2).limit(3).map(line -> line.strip().replaceAll(" +", " ")))
+        assertThat(rows().limit(3).map(line -> line.strip().replaceAll(" +", " ")))
                 .containsExactlyElementsOf(alone);
         assertThat(drydock("place", manifest, "--policy", "kubernetes,best-fit{wrong: true}"))
                 .isNotZero();

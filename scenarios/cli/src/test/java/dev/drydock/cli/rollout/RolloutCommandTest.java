@@ -86,7 +86,7 @@ class RolloutCommandTest {
     void limitsAreRequestsUnderKubernetes() throws IOException {
         Files.writeString(shop, "services: { web: { image: a, scale: 4, mem_limit: 8g } }");
         assertThat(drydock("rollout", shop, "--update", "web", "--trials", "1", "--machines", "1", "--for", "15m"))
-                .isZero();
+                .isOne();
         assertThat(done.out())
                 .containsPattern("swarm +[0-9.]+ s .*0 of 1")
                 .containsPattern("kubernetes +unfinished .*1 of 1")

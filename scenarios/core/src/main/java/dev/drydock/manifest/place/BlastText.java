@@ -31,8 +31,7 @@ final class BlastText {
         for (Blast blast : blasts.subList(0, Math.min(most, blasts.size()))) {
             Loss loss = blast.loss();
             rows.add(PlaceText.cells(
-                    loss.domain().kind().name().toLowerCase(Locale.ROOT) + " "
-                            + loss.domain().name(),
+                    domain(loss),
                     PlaceText.percent(loss.cpuShare()),
                     PlaceText.percent(loss.memoryShare()),
                     lost(loss),
@@ -47,6 +46,12 @@ final class BlastText {
                 new Block.Table(COLUMNS, rows),
                 new Block.Note("Predicted and simulated are the times until the lost replicas serve again."
                         + (more > 0 ? " There are " + more + " more with smaller losses (--json lists all)." : "")));
+    }
+
+    /** Returns words such as {@code machine m1}. */
+    static String domain(Loss loss) {
+        return loss.domain().kind().name().toLowerCase(Locale.ROOT) + " "
+                + loss.domain().name();
     }
 
     private static String words(List<String> words) {

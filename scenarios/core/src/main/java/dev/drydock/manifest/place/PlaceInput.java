@@ -48,6 +48,7 @@ public record PlaceInput(
         boolean isForOneMachine,
         List<Omission> omissions) {
     private static final String REQUESTS = "resources.requests";
+    private static final String SCENARIO_NEEDS = "cpu and memory under nodes.containers";
     private static final String DEFAULT_MACHINES = "count: 3, cpu: 4, memory: 16GiB";
     private static final Pattern SCENARIO = Pattern.compile("(?m)^['\"]?(scenario|nodes)['\"]?\\s*:");
 
@@ -106,6 +107,11 @@ public record PlaceInput(
                         : "{placement: " + each + "}")
                 .toList();
         return values.size() == 1 ? values.getFirst() : "[" + String.join(", ", values) + "]";
+    }
+
+    /** Returns true for a scenario, which names its own orchestrators. */
+    boolean isScenario() {
+        return needs.equals(SCENARIO_NEEDS);
     }
 
     /** Selects the result for the orchestrator that the input was written for. */
@@ -167,7 +173,7 @@ public record PlaceInput(
                 CommandLineText.quoted(text.name()),
                 cases,
                 lacking,
-                "cpu and memory under nodes.containers",
+                SCENARIO_NEEDS,
                 false,
                 List.copyOf(omissions));
     }

@@ -19,6 +19,14 @@ public record PlaceJson(List<Input> inputs) {
     public record Input(
             String name,
 
+            @Json(value = "The result in a sentence or two.", required = false)
+            String answer,
+
+            @Json(
+                    value = "Whether everything fits; the exit status is 0 if that is true of all inputs.",
+                    required = false)
+            boolean fits,
+
             @Json("Workloads that state no needs, so that any number fits.")
             List<String> unknownNeeds,
 

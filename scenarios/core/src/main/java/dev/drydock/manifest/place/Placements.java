@@ -19,9 +19,6 @@ public final class Placements {
     private final PlaceChoices choices;
     private final List<Placed> all;
 
-    /** One of the placements, and what each failure takes down. */
-    private record Placed(PlaceResult result, List<Blast> blasts, boolean isComparable) {}
-
     private Placements(PlaceInput input, PlaceChoices choices, List<Placed> all) {
         this.input = input;
         this.choices = choices;
@@ -49,6 +46,19 @@ public final class Placements {
     /** Returns false if the files state no needs at all, so that there is nothing to compare policies by. */
     private boolean isComparable() {
         return all.stream().anyMatch(Placed::isComparable);
+    }
+
+    /** Returns true if everything fits, as the first sentence of the text says. */
+    public boolean fits() {
+        return answer().holds();
+    }
+
+    private PlaceAnswer answer() {
+        if (!choices.policies().isEmpty() || input.isScenario()) {
+            return new PlaceAnswer(all, isComparable());
+        }
+        Placed usual = all.get(results().indexOf(input.usual(results())));
+        return new PlaceAnswer(List.of(usual), usual.isComparable());
     }
 
     /** Names what the placements ignore in the files although it can change them, in a sentence each. */
@@ -109,6 +119,7 @@ public final class Placements {
             List<PlaceResult> shown = chosen ? results() : List.of(input.usual(results()));
             blocks.addAll(PlaceNotes.withoutNeeds(input, shown, warned(shown)));
         }
+        blocks.add(1, new Block.Sentence(answer().text()));
         notes.forEach(note -> blocks.add(new Block.Sentence(note)));
         boolean one = all.stream().filter(Placed::isComparable).count() == 1;
         for (Placed each : all) {
@@ -146,6 +157,8 @@ public final class Placements {
     public PlaceJson.Input json() {
         return new PlaceJson.Input(
                 input.name(),
+                answer().text(),
+                fits(),
                 input.lacking(),
                 PlaceNotes.of(input, choices.needs()),
                 warnings(results()),

@@ -4,8 +4,11 @@ import dev.drydock.manifest.Target;
 import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.scenario.WorkloadNames;
+import dev.drydock.verdict.UpdateVerdict;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +33,20 @@ public record ChangeForecast(
         warnings = List.copyOf(warnings);
     }
 
+    /** Returns true unless a change is refused, or an update fails or is undecided. */
+    public boolean succeeds() {
+        return refused().isEmpty()
+                && run.map(record -> UpdateVerdict.status(record, updated) == Verdict.Status.HELD)
+                        .orElse(true);
+    }
+
+    private List<String> refused() {
+        return consequences.stream()
+                .filter(each -> each.effect() == DeployEffect.REFUSED)
+                .map(Consequence::workload)
+                .toList();
+    }
+
     public static String text(List<ChangeForecast> all, TextStyle style) {
         return String.join("\n", all.stream().map(each -> each.text(style)).toList());
     }
@@ -49,9 +66,17 @@ public record ChangeForecast(
                     .append('\n');
         }
         if (run.isPresent()) {
-            text.append('\n').append(RolloutText.renderAll(run.get(), updated, warnings, style));
+            text.append('\n')
+                    .append(RolloutText.renderAll(run.get(), updated, warnings, style)
+                            .stripTrailing());
+            text.append("\n\n").append(RolloutText.answer(run.get(), updated, style));
         } else {
             text.append(summary()).append(RolloutText.warnings(warnings, style));
+        }
+        if (!refused().isEmpty()) {
+            String sentence = "Failed: the change of " + WorkloadNames.of(refused()) + " is refused.";
+            text.append(TextStyle.wrap(style.shown(sentence), style.width(), ""))
+                    .append('\n');
         }
         return text.toString();
     }
@@ -60,8 +85,12 @@ public record ChangeForecast(
         if (consequences.isEmpty()) {
             return "Nothing was compared: the files contain no workloads.\n";
         }
-        if (consequences.stream().anyMatch(each -> each.effect().restarts())) {
-            return "";
+        List<String> restarted = consequences.stream()
+                .filter(each -> each.effect().restarts())
+                .map(Consequence::workload)
+                .toList();
+        if (!restarted.isEmpty()) {
+            return "Replicas of " + WorkloadNames.of(restarted) + " are restarted; there is no update to simulate.\n";
         }
         boolean scales = consequences.stream().anyMatch(each -> each.effect() == DeployEffect.SCALED);
         return scales ? "Nothing is restarted, but the number of replicas changes.\n" : "Nothing is restarted.\n";

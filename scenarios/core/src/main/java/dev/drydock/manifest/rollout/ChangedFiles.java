@@ -32,7 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Predicts what deploying changed files does, for each command that accepts them: which workloads change, why, and how
@@ -40,9 +40,10 @@ import java.util.function.Function;
  *
  * @param reading applies to the old and the new files
  * @param scenarios create the scenario in which the files are deployed
- * @param simulation runs a scenario
+ * @param simulation runs a scenario, given the workloads that it updates
  */
-public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<ScenarioText, RunRecord> simulation) {
+public record ChangedFiles(
+        ImportOptions reading, Scenarios scenarios, BiFunction<ScenarioText, List<String>, RunRecord> simulation) {
     private static final int MAX_WORKLOADS = 100;
 
     /** Creates the scenario in which files are deployed. */
@@ -160,7 +161,7 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
                                 changes.add("scale: " + RolloutScenario.quoted(to.name()) + ", to: " + to.replicas()));
             }
         }
-        RunRecord run = simulation.apply(scenario.text("A change of files", updated, changes));
+        RunRecord run = simulation.apply(scenario.text("A change of files", updated, changes), updated);
         warnings.addAll(run.warnings());
         return new ChangeForecast(target, consequences, updated, Optional.of(run), warnings);
     }

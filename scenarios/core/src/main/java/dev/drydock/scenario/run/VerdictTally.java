@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
@@ -28,9 +29,11 @@ final class VerdictTally {
         private String firstUndecided = "";
         private Verdict lastHeld;
         private Evidence evidence;
+        private final List<Ending> endings = new ArrayList<>();
 
         void add(TrialRecord trial, Verdict verdict) {
             String where = named(trial.number()) + ": " + verdict.detail();
+            verdict.endings().forEach(this::add);
             switch (verdict.status()) {
                 case HELD -> {
                     held++;
@@ -47,6 +50,14 @@ final class VerdictTally {
                     undecided++;
                     firstUndecided = firstUndecided.isEmpty() ? where : firstUndecided;
                 }
+            }
+        }
+
+        private void add(Ending ending) {
+            if (endings.stream().noneMatch(ending::isLike)) {
+                endings.add(ending);
+            } else {
+                endings.replaceAll(known -> known.isLike(ending) ? known.plus(ending) : known);
             }
         }
 
@@ -94,7 +105,7 @@ final class VerdictTally {
 
     List<Verdict> verdicts() {
         List<Verdict> verdicts = new ArrayList<>();
-        checks.forEach((name, check) -> verdicts.add(check.verdict(name)));
+        checks.forEach((name, check) -> verdicts.add(check.verdict(name).withEndings(check.endings)));
         return verdicts;
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Bottleneck;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Conflict;
+import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.History;
@@ -98,6 +99,12 @@ public final class TrialWire {
     private static void write(Output out, Verdict verdict) {
         out.text(verdict.name()).constant(verdict.status()).text(verdict.detail());
         out.nullable(verdict.evidence(), each -> out.number(each.count()).text(each.unit()));
+        out.list(verdict.endings(), each -> write(out, each));
+    }
+
+    private static void write(Output out, Ending ending) {
+        out.text(ending.subject()).constant(ending.state()).number(ending.fails() ? 1 : 0);
+        out.text(ending.text()).text(ending.reason()).number(ending.trials());
     }
 
     private static void write(Output out, TimelineEvent event) {
@@ -189,7 +196,13 @@ public final class TrialWire {
                 in.text(),
                 in.constant(Verdict.Status.values()),
                 in.text(),
-                in.nullable(() -> new Evidence(in.number(), in.text())));
+                in.nullable(() -> new Evidence(in.number(), in.text())),
+                in.list(() -> ending(in)));
+    }
+
+    private static Ending ending(Input in) {
+        return new Ending(
+                in.text(), in.constant(Ending.State.values()), in.number() == 1, in.text(), in.text(), in.integer());
     }
 
     private static TimelineEvent event(Input in) {

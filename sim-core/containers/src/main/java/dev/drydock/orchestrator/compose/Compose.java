@@ -5,9 +5,11 @@ import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.RestartPolicy;
 import dev.drydock.sim.machine.MachineObserver;
+import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.orchestration.Change;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.Dependency;
+import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.RolloutStatus;
 import dev.drydock.sim.orchestration.RouteListener;
@@ -36,6 +38,7 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
     private final Simulation simulation;
     private final long asksEvery;
     private final Course course;
+    private final Machines machines;
     private final Map<String, ComposeService> services = new LinkedHashMap<>();
     private final List<ComposeService> byNumber;
 
@@ -44,6 +47,7 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
         StartOrder.check(workloads);
         this.simulation = world.simulation();
         this.course = world.course();
+        this.machines = world.machines();
         this.asksEvery = options.asksEvery().toNanos();
         ContainerPorts ports = new ContainerPorts();
         for (WorkloadSpec workload : workloads) {
@@ -281,6 +285,25 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
     @Override
     public RolloutStatus rollout(String workload) {
         return service(workload).rollout;
+    }
+
+    @Override
+    public Optional<Obstacle> obstacle(String workload) {
+        ComposeService service = service(workload);
+        if (service.phase == Phase.FAILED && service.rollout != RolloutStatus.NONE) {
+            return Optional.of(
+                    new Obstacle("docker compose up gave up before it started " + workload, "docker compose ps --all"));
+        }
+        boolean ended = service.isUp()
+                && !service.isBeingReplaced()
+                && machines.isUp(0)
+                && service.containers.stream()
+                        .anyMatch(each -> DependencyCheck.hasExited(each) && each.exitCode() != 0);
+        return ended
+                ? Optional.of(new Obstacle(
+                        "a container has ended, and its restart policy does not start it again",
+                        "docker compose up --detach"))
+                : Optional.empty();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Ending;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerSpec;
@@ -26,6 +27,7 @@ final class ChangeProgress {
     private final Docker engine;
     private final DeploymentCourse course;
     private final List<Asked> asked = new ArrayList<>();
+    private final List<Asked> moving = new ArrayList<>();
     private final List<String> missing = new ArrayList<>();
     private final Set<String> everywhere;
 
@@ -108,13 +110,50 @@ final class ChangeProgress {
         return -1;
     }
 
-    /** Describes each unfinished change and how far it got. */
+    /** Judges the unfinished changes of a workload at the end of the load. */
+    List<Ending> endings(String workload, WorkloadEnding left) {
+        List<Ending> endings = new ArrayList<>();
+        for (Asked each : asked) {
+            if (each.change() instanceof Change.OfWorkload change
+                    && change.workload().equals(workload)) {
+                RolloutStatus status = course.since(workload, each.atNanos());
+                boolean scales = change instanceof Change.Scale;
+                if ((scales || isOnCourse(change, status)) && left.isMoving()) {
+                    moving.add(each);
+                    endings.add(Ending.of(
+                            workload,
+                            Ending.State.UNFINISHED,
+                            false,
+                            (scales ? "the scaling of " : "the update of ") + workload
+                                    + " is still under way at the end",
+                            unfinished(each)));
+                } else if (!scales) {
+                    endings.add(left.failedUpdate(status));
+                }
+            }
+        }
+        return endings;
+    }
+
+    /** True unless the orchestrator has given up on a change of revision. */
+    private static boolean isOnCourse(Change change, RolloutStatus status) {
+        return switch (status) {
+            case NONE, UPDATING, COMPLETED -> true;
+            case ROLLBACK_STARTED -> change instanceof Change.Rollback;
+            case PAUSED, ROLLBACK_COMPLETED, ROLLBACK_PAUSED, DEADLINE_EXCEEDED -> false;
+        };
+    }
+
+    /** Describes each unfinished change and how far it got, except those that {@link #endings} found to be under way. */
     List<String> missing() {
         List<String> all = new ArrayList<>(missing);
-        asked.forEach(each -> all.add(each.text() + " at " + TimeText.seconds(each.atNanos())
-                + " was not finished at the end: " + state(each)
-                + obstacle(each.change()).map(found -> " (" + found + ")").orElse("")));
+        asked.stream().filter(each -> !moving.contains(each)).forEach(each -> all.add(unfinished(each)));
         return all;
+    }
+
+    private String unfinished(Asked each) {
+        return each.text() + " at " + TimeText.seconds(each.atNanos()) + " was not finished at the end: " + state(each)
+                + obstacle(each.change()).map(found -> " (" + found + ")").orElse("");
     }
 
     private Optional<Obstacle> obstacle(Change change) {

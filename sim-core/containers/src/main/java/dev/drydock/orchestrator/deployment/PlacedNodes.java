@@ -11,6 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Runs the nodes of a consensus group in the replicas of a workload. A container is assigned a node when requests are
@@ -167,13 +170,32 @@ final class PlacedNodes implements Serving.Tenant {
     }
 
     private void explainIdle(Container container) {
-        for (int node = 0; node < holders.length; node++) {
-            if (holders[node] == null) {
-                nodes.remark(nodes.name(node) + " stays out: its disk is on "
-                        + machines.spec(disks[node]).name() + ", and its container on "
-                        + machines.spec(container.machine()).name() + " starts with an empty one");
-                return;
-            }
+        homeless().findFirst().ifPresent(node -> nodes.remark(staysOut(node, container)));
+    }
+
+    private IntStream homeless() {
+        return IntStream.range(0, holders.length).filter(node -> holders[node] == null);
+    }
+
+    private String staysOut(int node, Container container) {
+        return nodes.name(node) + " stays out: its disk is on "
+                + machines.spec(disks[node]).name() + ", and its container on "
+                + machines.spec(container.machine()).name() + " starts with an empty one";
+    }
+
+    /**
+     * Tells the group at the end of the load about a node whose container runs on another machine than its disk.
+     *
+     * @param isAway true for a machine that the scenario keeps away
+     */
+    void markEnd(IntPredicate isAway) {
+        if (!idle.isEmpty()) {
+            OptionalInt lost =
+                    homeless().filter(node -> !isAway.test(disks[node])).findFirst();
+            (lost.isPresent() ? lost : homeless().findFirst())
+                    .ifPresent(node -> nodes.absent(
+                            staysOut(node, idle.getFirst()) + "; with volume: network the disk would follow it",
+                            lost.isPresent()));
         }
     }
 

@@ -34,7 +34,12 @@ final class Obstacles {
 
     /** Returns the first problem that keeps a workload from having all its pods up to date and ready. */
     Optional<Obstacle> of(Workload workload) {
-        return deadlock(workload).or(() -> ofPods(workload));
+        // A pod that is shutting down is about to free its room, its volumes and its quota.
+        boolean frees = api.pods(workload.name()).stream()
+                .anyMatch(pod -> pod.isEnding()
+                        && pod.isPlaced()
+                        && api.node(pod.machine()).isReady());
+        return deadlock(workload).or(() -> ofPods(workload).map(found -> frees ? found.passing() : found));
     }
 
     /** Finds a StatefulSet whose first pod needs more pods than exist, which are only created once it is ready. */
@@ -142,7 +147,7 @@ final class Obstacles {
                             + " ready",
                     "kubectl delete pod " + quoted(pod.name())));
         }
-        return Optional.of(unready(pod));
+        return Optional.of(unready(pod).passing());
     }
 
     private List<MachineSpec> machines() {

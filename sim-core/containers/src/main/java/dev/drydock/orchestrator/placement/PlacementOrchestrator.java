@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.placement;
 
 import dev.drydock.sim.orchestration.Change;
+import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.orchestration.RolloutStatus;
@@ -10,6 +11,7 @@ import dev.drydock.sim.orchestration.World;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Keeps replicas running under a placement policy, by the simplest rules: everything starts at once; a replica that
@@ -109,6 +111,16 @@ public final class PlacementOrchestrator implements Orchestrator {
     @Override
     public RolloutStatus rollout(String workload) {
         return workload(workload).rollout;
+    }
+
+    @Override
+    public Optional<Obstacle> obstacle(String workload) {
+        ManagedWorkload of = workload(workload);
+        return of.replicas.stream()
+                .filter(replica -> replica.stage == Replica.Stage.PENDING && replica.reportedPending)
+                .findFirst()
+                .map(replica -> new Obstacle(
+                        replica.name() + " is pending: no machine has room for it", "drydock place FILE --explain"));
     }
 
     @Override

@@ -74,13 +74,15 @@ final class Obstacles {
         }
         if (ended.isPresent() && ended.get().version == task.version) {
             return Optional.of(new Obstacle(
-                    "task " + name(task) + " keeps failing: " + ended.get().message,
-                    "docker service logs " + quoted(task.service)));
+                            "task " + name(task) + " keeps failing: " + ended.get().message,
+                            "docker service logs " + quoted(task.service))
+                    .passing());
         }
         if (task.state == TaskState.STARTING && task.spec.container().health().isPresent()) {
             return Optional.of(new Obstacle(
-                    "task " + name(task) + " has started but is not healthy yet",
-                    "docker ps --filter health=starting"));
+                            "task " + name(task) + " has started but is not healthy yet",
+                            "docker ps --filter health=starting")
+                    .passing());
         }
         return Optional.empty();
     }

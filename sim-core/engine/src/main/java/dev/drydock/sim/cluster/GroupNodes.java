@@ -7,6 +7,8 @@ public final class GroupNodes {
     private final Cluster<?, ?> cluster;
     private final ContainerNodes containers;
     private final boolean[] cut;
+    private String absence = "";
+    private boolean lost;
 
     GroupNodes(Cluster<?, ?> cluster, ContainerNodes containers) {
         this.cluster = cluster;
@@ -52,10 +54,7 @@ public final class GroupNodes {
     }
 
     private boolean reaches(int node, NodeId member) {
-        int other = member.number() - 1;
-        return cluster.nodes.get(node).isRunning()
-                && cluster.nodes.get(other).isRunning()
-                && (node == other || !(cluster.network.isCut(node, other) || cluster.network.isCut(other, node)));
+        return ClusterEnding.reaches(cluster, node, member.number() - 1);
     }
 
     /** Boots a node, or recovers it from its disk. Does nothing if it is up. */
@@ -87,6 +86,24 @@ public final class GroupNodes {
             cluster.disturbed();
             cluster.network.isolate(node, off);
         }
+    }
+
+    /**
+     * Notes at the end of the load why a node has no container.
+     *
+     * @param forGood true if it does not return, although nothing in the scenario keeps it away
+     */
+    public void absent(String why, boolean forGood) {
+        absence = why;
+        lost = forGood;
+    }
+
+    String absence() {
+        return absence;
+    }
+
+    boolean isLost() {
+        return lost;
     }
 
     /** Adds a remark to the timeline. */

@@ -38,6 +38,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
     private M means;
     private FaultObserver observer;
     private Healing healing;
+    private int inEffect;
 
     /** The times of a fault. */
     public interface Recurring {
@@ -182,8 +183,10 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
             if (occurrences.size() < MOST_REPORTED) {
                 occurrences.add(occurrence);
             }
+            inEffect++;
             fault.lasting()
                     .ifPresent(lasting -> healing.after(lasting.sample(random), () -> {
+                        inEffect--;
                         occurrence.until = world.now();
                         occurrence.undo.run();
                     }));
@@ -206,6 +209,16 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
     /** Returns the faults that were planned for after the end, a few words each. */
     public final List<String> tooLate() {
         return List.copyOf(tooLate);
+    }
+
+    /** Returns the number of faults that have begun and not ended. */
+    public final int inEffect() {
+        return inEffect;
+    }
+
+    /** Returns the number of those that are due to end. */
+    public final int passing() {
+        return healing == null ? 0 : healing.open();
     }
 
     /** Returns the events of the victims, in order. */

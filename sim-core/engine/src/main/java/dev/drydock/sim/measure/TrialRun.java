@@ -2,6 +2,7 @@ package dev.drydock.sim.measure;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.History;
 import dev.drydock.record.MachineReplicas;
@@ -41,6 +42,7 @@ public final class TrialRun {
     private final List<Part> parts;
     private final BiConsumer<Part, Map<String, Double>> measuring;
     private Map<String, Long> counts = Collections.emptySortedMap();
+    private List<Ending> endings = List.of();
     private Stage stage = Stage.NEW;
 
     private enum Stage {
@@ -121,6 +123,10 @@ public final class TrialRun {
             }
             case LOAD, REST -> {
                 parts.forEach(Part::markEnd);
+                endings = parts.stream()
+                        .filter(EndState.class::isInstance)
+                        .flatMap(part -> ((EndState) part).endings().stream())
+                        .toList();
                 counts = simulation.counts().sums();
                 stage = Stage.REST;
             }
@@ -241,9 +247,11 @@ public final class TrialRun {
         if (!endsEarly()) {
             addBeforeProgress(
                     verdicts,
-                    Completeness.verdict(parts.stream()
-                            .flatMap(part -> part.missing().stream())
-                            .toList()));
+                    Completeness.verdict(
+                            parts.stream()
+                                    .flatMap(part -> part.missing().stream())
+                                    .toList(),
+                            endings));
         }
         recording.check().ifPresent(check -> verdicts.add(check.verdict()));
         timeline.sort(Comparator.comparingLong(TimelineEvent::timeNanos));

@@ -2,17 +2,26 @@ package dev.drydock.record.course;
 
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Checks;
+import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Checks that everything planned in a scenario happened in a trial: workloads started, requests arrived, faults hit
- * something, changes took effect and were completed before the end of the load.
+ * something, changes took effect and were completed before the end of the load. Also checks that the system
+ * is then left whole, apart from what the scenario itself keeps away.
  */
 public final class Completeness {
     /** The name of the verdict. */
     public static final String NAME = Checks.COMPLETE;
+
+    /** A change without any progress for this long, apart from its planned pauses, is stuck: Kubernetes' usual deadline. */
+    public static final long PATIENCE_NANOS = 600_000_000_000L;
+
+    /** After this long without any event, an orchestrator has tried again whatever it would try again. */
+    public static final long SETTLED_NANOS = 15_000_000_000L;
 
     /** Maximum number of items listed in the verdict; others are only counted. */
     private static final int MOST_LISTED = 3;
@@ -31,6 +40,23 @@ public final class Completeness {
         String listed = String.join("; ", missing.subList(0, Math.min(MOST_LISTED, missing.size())));
         int more = missing.size() - MOST_LISTED;
         return Verdict.broken(NAME, more > 0 ? listed + "; and " + more + " more" : listed);
+    }
+
+    /**
+     * Returns the verdict of a trial that may not leave the system whole. It is not decided while a planned change is
+     * still making progress.
+     */
+    public static Verdict verdict(List<String> missing, List<Ending> endings) {
+        List<String> wrong = new ArrayList<>(missing);
+        endings.stream()
+                .filter(ending -> ending.fails() && !ending.state().isFailedUpdate())
+                .forEach(ending -> wrong.add(ending.explained()));
+        return endings.stream()
+                .filter(ending -> wrong.isEmpty() && ending.state() == Ending.State.UNFINISHED)
+                .findFirst()
+                .map(ending -> Verdict.notChecked(NAME, ending.reason() + "; a longer duration would decide it"))
+                .orElseGet(() -> verdict(wrong))
+                .withEndings(endings);
     }
 
     /** Describes an event that is planned for a time after the end of the trial. */

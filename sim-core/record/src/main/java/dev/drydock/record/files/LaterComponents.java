@@ -17,7 +17,7 @@ final class LaterComponents {
             if (!variant.has("durationNanos")) {
                 ((ObjectNode) variant).put("durationNanos", 0);
             }
-            variant.path("verdicts").forEach(verdict -> nulls(verdict, "evidence"));
+            variant.path("verdicts").forEach(verdict -> nulls(verdict, "evidence", "endings"));
             for (JsonNode summary : variant.path("summary")) {
                 lists(summary, "censored");
                 nulls(summary.path("measure"), "owner", "traits");
@@ -30,7 +30,7 @@ final class LaterComponents {
     static void fillTrial(JsonNode trial) {
         lists(trial, "loads", "replicas", "machines", "tracks", "bottlenecks");
         nulls(trial, "conflict", "censored");
-        trial.path("verdicts").forEach(verdict -> nulls(verdict, "evidence"));
+        trial.path("verdicts").forEach(verdict -> nulls(verdict, "evidence", "endings"));
         trial.path("series").forEach(point -> nulls(point, "delay"));
     }
 

@@ -2,6 +2,7 @@ package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -17,6 +18,7 @@ import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.measure.EndState;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.service.balancer.KeyMoves;
@@ -40,11 +42,12 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** All services and queues of one simulation, and their traffic. */
-public final class Services implements Part {
+public final class Services implements Part, EndState {
     private final Simulation simulation;
     private final ServicesSpec spec;
     private final List<Service> services = new ArrayList<>();
@@ -277,6 +280,14 @@ public final class Services implements Part {
         }
         timeline.sort(Comparator.comparingLong(TimelineEvent::timeNanos));
         return timeline;
+    }
+
+    @Override
+    public List<Ending> endings() {
+        return IntStream.range(0, services.size())
+                .mapToObj(i -> ServiceEnding.of(services.get(i), faults.get(i)))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** Returns traffic that never came or stopped, and faults that the trial does not reach. */

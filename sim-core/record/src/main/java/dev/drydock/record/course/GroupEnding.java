@@ -1,0 +1,44 @@
+package dev.drydock.record.course;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Ending;
+import dev.drydock.record.Ending.State;
+import java.util.Optional;
+
+/**
+ * Judges how a consensus group is left at the end of the load.
+ *
+ * @param connected the most running members that one of them exchanges messages with, including itself
+ * @param hasMajority true if they are a majority
+ * @param answers true if clients are still answered, as they may be with quorums that are no majority, or local reads
+ * @param passing true if a fault or a restart is under way that would have ended later
+ */
+public record GroupEnding(int members, int connected, boolean hasMajority, boolean answers, boolean passing) {
+    /** Returns true if some operation was answered in the second half of the time since the last disturbance. */
+    public static boolean answers(OperationStats operations, long lastDisturbance, long end) {
+        return operations.waiting().lastAnswer() > lastDisturbance + (end - lastDisturbance) / 2;
+    }
+
+    /**
+     * Returns the ending; empty if the group is whole.
+     *
+     * @param reason why a member is missing; may be empty
+     * @param lost true if it is missing for good, although nothing in the scenario keeps it away
+     */
+    public Optional<Ending> ending(String reason, boolean lost) {
+        if (connected >= members) {
+            return Optional.empty();
+        }
+        String share = connected + " of " + CountText.of(members, "member");
+        if (passing && !lost) {
+            String state = hasMajority ? share : "no majority, only " + share;
+            return Optional.of(
+                    Ending.noted("", State.RECOVERING, "the trial ends during a fault, while the group has " + state));
+        }
+        String text = hasMajority
+                ? "the group ends with " + share
+                : (answers ? "the group ends without a majority" : "the group is down at the end") + ", with only "
+                        + share;
+        return Optional.of(Ending.of("", hasMajority ? State.SHORT : State.DOWN, lost, text, reason));
+    }
+}
