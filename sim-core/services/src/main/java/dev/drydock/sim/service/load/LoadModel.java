@@ -132,7 +132,7 @@ public final class LoadModel {
 
     /** Returns the names of a service and of all whose requests must pile up if its own do, in the order of the scenario. */
     public List<String> waitingFor(ServiceSpec service) {
-        Set<String> found = new TreeSet<>(Set.of(service.name()));
+        Set<String> found = new TreeSet<>(List.of(service.name()));
         for (ServiceSpec caller : order.reversed()) {
             if (caller.calls().calls().stream().anyMatch(call -> found.contains(call.service()) && suffers(call))) {
                 found.add(caller.name());
@@ -254,7 +254,7 @@ public final class LoadModel {
     }
 
     private List<ServiceSpec> senders(ServiceSpec service) {
-        Set<String> reached = new TreeSet<>(Set.of(service.name()));
+        Set<String> reached = new TreeSet<>(List.of(service.name()));
         List<ServiceSpec> senders = new ArrayList<>();
         for (ServiceSpec caller : order.reversed()) {
             if (caller.targets().stream().anyMatch(reached::contains)) {
