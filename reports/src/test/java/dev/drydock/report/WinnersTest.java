@@ -119,6 +119,8 @@ class WinnersTest {
                 .at(POLICY, "b")
                 .p99(20);
         assertThat(star(compared(P99, "oracle"), P99)).hasValue(1);
+        sweep.at(POLICY, "alike").p99(10);
+        assertThat(star(compared(P99, "oracle", "alike"), P99)).isEmpty();
 
         SampleSweep few = new SampleSweep().trials(3);
         for (int i = 0; i < 8; i++) {

@@ -111,7 +111,7 @@ public final class MeanDifference {
 
         /** Returns the size of the difference that the smallest plausible ratio implies. */
         double leastDifference(double level) {
-            return least * FastMath.expm1(Math.abs(logarithm.value()) - logarithm.halfWidth(level));
+            return least * (FastMath.exp(Math.abs(logarithm.value()) - logarithm.halfWidth(level)) - 1);
         }
     }
 

@@ -43,6 +43,7 @@ public final class Stars {
                         && IntStream.range(0, rivals.size())
                                 .allMatch(other -> other == one || beats(values.get(one), values.get(other))))
                 .mapToObj(rivals::get)
+                .filter(best -> standsApart(run, best, measure))
                 .filter(best -> terms == null || !terms.measure().equals(measure.name()) || winsItsRanking(run, best))
                 .mapToInt(run.variants()::indexOf)
                 .findFirst();
@@ -63,6 +64,16 @@ public final class Stars {
                     case HIGHER -> ours.low() > theirs.high();
                     case NEITHER -> false;
                 };
+    }
+
+    /** A reference may be better than the best, but a star beside a reference with the same value would mislead. */
+    private static boolean standsApart(RunRecord run, VariantRecord best, Measure measure) {
+        Estimate ours = Variants.summary(best, measure.name()).orElseThrow().mean();
+        return run.variants().stream()
+                .filter(variant -> !variant.equals(best))
+                .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
+                .map(MeasureSummary::mean)
+                .allMatch(theirs -> ours.high() < theirs.low() || ours.low() > theirs.high());
     }
 
     /** A table must not have a star that the ranking above it withholds. */
