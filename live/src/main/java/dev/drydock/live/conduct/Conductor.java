@@ -45,6 +45,7 @@ import tools.jackson.databind.JsonNode;
 public final class Conductor {
     private static final long SECOND = 1_000_000_000L;
     private static final long READY_PATIENCE = 180 * SECOND;
+    private static final long ELECTION_PATIENCE = 20 * SECOND;
     private static final long LEAD = SECOND / 2;
     private static final long WATCHDOG = 20 * SECOND;
 
@@ -214,7 +215,7 @@ public final class Conductor {
         RunResults execute() throws InterruptedException {
             end.require(this::awaitAll);
             long start = System.nanoTime() + LEAD;
-            end.require(() -> begin(start));
+            end.require(() -> begin(plan.members().stream().map(Member::name).toList(), start));
             long loadEnds = start + plan.window().durationNanos();
             if (!end.goThrough(() -> runLoad(start)) && System.nanoTime() < loadEnds) {
                 if (System.nanoTime() <= start + plan.window().warmupNanos()) {
@@ -298,7 +299,19 @@ public final class Conductor {
             } else if (plan.members().getFirst().part() instanceof SystemPart part
                     && part.system() instanceof StorePlan store) {
                 awaitStore(store);
+            } else if (plan.group().filter(Group::electsFirst).isPresent()) {
+                elect();
             }
+        }
+
+        /** Starts the protocol of the nodes ahead of the load, and waits for a leader. The run goes on without one, too. */
+        private void elect() throws InterruptedException {
+            long start = System.nanoTime() + LEAD;
+            begin(nodes, start);
+            new Settling(processes, nodes, "the group", start + ELECTION_PATIENCE)
+                    .comesTrue(() -> processes.leader(nodes) != null);
+            // What the election has cost is no part of the trial.
+            counting.read();
         }
 
         private void awaitStore(StorePlan store) throws InterruptedException {
@@ -315,12 +328,12 @@ public final class Conductor {
             return words.isEmpty() ? sentence : sentence + "; its last output: " + words.getLast();
         }
 
-        private void begin(long start) {
+        private void begin(List<String> names, long start) {
             Map<String, Long> body =
                     Map.of("at", start, "interval", plan.window().intervalNanos());
-            for (Member member : plan.members()) {
-                if (processes.commands().send(member.name(), "/control/begin", body) == null) {
-                    throw new FleetException(member.name() + " did not accept the start of the run");
+            for (String name : names) {
+                if (processes.commands().send(name, "/control/begin", body) == null) {
+                    throw new FleetException(name + " did not accept the start of the run");
                 }
             }
         }

@@ -56,6 +56,7 @@ public record RunPlan(
      * @param named maps the name of a node or a place to the numbers of its nodes
      * @param faults of the nodes
      * @param agenda the operator's tasks
+     * @param electsFirst true if the load only begins once the nodes have a leader, as it always does with a real system
      */
     public record Group(
             List<NodeId> nodes,
@@ -63,10 +64,22 @@ public record RunPlan(
             int leastMembers,
             Function<String, SortedSet<Integer>> named,
             FaultPlan faults,
-            Agenda agenda) {
+            Agenda agenda,
+            boolean electsFirst) {
         public Group {
             nodes = List.copyOf(nodes);
             members = List.copyOf(members);
+        }
+
+        /** Creates a group whose nodes start with the load. */
+        public Group(
+                List<NodeId> nodes,
+                List<NodeId> members,
+                int leastMembers,
+                Function<String, SortedSet<Integer>> named,
+                FaultPlan faults,
+                Agenda agenda) {
+            this(nodes, members, leastMembers, named, faults, agenda, false);
         }
 
         /** Returns the names of the nodes. */

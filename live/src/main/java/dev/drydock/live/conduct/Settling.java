@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Waits for the nodes of a real system, which start their elections before the trial begins.
+ * Waits for the nodes of a group that start their elections before the trial begins.
  *
  * @param system its name in sentences
  * @param untilNanos when the waiting fails, by {@link System#nanoTime}
@@ -24,12 +24,20 @@ record Settling(Processes processes, List<String> nodes, String system, long unt
     }
 
     void await(BooleanSupplier condition, Supplier<String> failure) throws InterruptedException {
+        if (!comesTrue(condition)) {
+            throw new FleetException(failure.get());
+        }
+    }
+
+    /** Waits for a condition; returns false if the time runs out first. */
+    boolean comesTrue(BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - untilNanos > 0) {
-                throw new FleetException(failure.get());
+                return false;
             }
             Thread.sleep(LOOK_MILLIS);
         }
+        return true;
     }
 
     boolean hasLeader() {

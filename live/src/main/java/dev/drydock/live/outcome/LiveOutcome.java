@@ -72,6 +72,7 @@ public final class LiveOutcome {
 
     private TrialOutcome outcome() {
         events.forEach(replay::replay);
+        replay.begin();
         long end = Math.max(
                 window.endNanos(), events.isEmpty() ? 0 : events.getLast().time());
         SortedMap<String, Double> measures = measures();
@@ -107,7 +108,7 @@ public final class LiveOutcome {
         Map<String, Long> counted = new TreeMap<>();
         for (String name : counts.after(CounterReading.COUNTED)) {
             String counter = CounterReading.COUNTED + name;
-            double before = window.warmupNanos() == 0 ? 0 : counts.sum(process -> true, counter, window.warmupNanos());
+            double before = counts.sum(process -> true, counter, window.warmupNanos());
             counted.put(name, Math.round(counts.sum(process -> true, counter, window.endNanos()) - before));
         }
         return counted;

@@ -18,6 +18,10 @@ final class Replay {
     private final List<String> nodes;
     private final DisplayNames names;
     private final GroupCosts costs;
+    private final long beganNanos;
+    /** When the first node started, or the trial began if that was earlier. */
+    private final long bootNanos;
+
     final Leadership leadership;
     final Optional<OperationStats> operations;
     final TimelineRecorder course = new TimelineRecorder();
@@ -27,12 +31,18 @@ final class Replay {
     private List<String> members;
     private long lastDisturbance = -1;
     private boolean operated;
+    private boolean begun;
 
     Replay(TrialData data, GroupCosts costs) {
         this.nodes = data.nodes();
         this.members = data.members();
         this.names = new DisplayNames(data);
         this.costs = costs;
+        this.beganNanos = data.beganNanos();
+        this.bootNanos = data.events().stream()
+                .filter(event -> event.what() == LiveEvent.What.STARTED && nodes.contains(event.process()))
+                .mapToLong(LiveEvent::nanos)
+                .reduce(beganNanos, Math::min);
         this.leadership = new Leadership(nodes.size(), data.window(), costs);
         leadership.expectLeaderAmong(data.layout().leaders());
         this.operations = data.operations()
@@ -42,6 +52,12 @@ final class Replay {
 
     void replay(TimedEvent timed) {
         costs.advance(timed.time());
+        long at = timed.what() instanceof LiveEvent event ? Math.min(event.nanos(), beganNanos) : beganNanos;
+        if (at < beganNanos) {
+            leadership.startedEarlier(Math.max(0, at - bootNanos));
+        } else {
+            begin();
+        }
         switch (timed.what()) {
             case LiveEvent event -> onProcessEvent(timed.time(), event);
             case ControllerAction action -> onAction(timed.time(), action);
@@ -49,6 +65,20 @@ final class Replay {
                 operations.orElseThrow().ended(ended, operation, attempts);
             default -> throw new IllegalArgumentException("nothing is known of " + timed.what());
         }
+    }
+
+    /** Marks time 0, unless that has been done. */
+    void begin() {
+        if (!begun) {
+            begun = true;
+            leadership.startedEarlier(earlierNanos());
+            leadership.markRunning();
+        }
+    }
+
+    /** Returns how long before time 0 the first node started. */
+    long earlierNanos() {
+        return beganNanos - bootNanos;
     }
 
     /** Returns whether clients had to make progress, considering faults and the majority. */

@@ -15,7 +15,10 @@ record TimedEvent(long time, Object what) {
     /** Returns all events of processes and the controller, and the end of every operation, in chronological order. */
     static List<TimedEvent> of(TrialData data) {
         List<TimedEvent> events = new ArrayList<>();
-        for (LiveEvent event : data.events()) {
+        // Events before the trial all get the time 0, so they must be in order already.
+        for (LiveEvent event : data.events().stream()
+                .sorted(Comparator.comparingLong(LiveEvent::nanos))
+                .toList()) {
             events.add(new TimedEvent(Math.max(0, event.nanos() - data.beganNanos()), event));
         }
         for (ControllerAction action : data.actions()) {

@@ -60,6 +60,7 @@ public final class EntryMeasures {
                 measuring.intervalNanos(),
                 measuring.confidence(),
                 measuring.untilLeader(),
-                new Precision(bounds, measuring.precision().maxTrials()));
+                new Precision(bounds, measuring.precision().maxTrials()),
+                measuring.start());
     }
 }

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param confidence of the intervals, between 0 and 1
  * @param untilLeader true if a trial ends when a node first becomes leader
  * @param precision at which no further trials are added
+ * @param start how each trial begins
  */
 public record Measuring(
         OptionalLong warmupNanos,
@@ -19,7 +20,8 @@ public record Measuring(
         long intervalNanos,
         double confidence,
         boolean untilLeader,
-        Precision precision) {
+        Precision precision,
+        TrialStart start) {
     /** An interval that is derived from the duration. */
     public static final long BY_DURATION = 0;
 
@@ -33,11 +35,28 @@ public record Measuring(
         }
     }
 
+    /** Creates settings that leave the start to the question of the scenario. */
+    public Measuring(
+            OptionalLong warmupNanos,
+            int trials,
+            long intervalNanos,
+            double confidence,
+            boolean untilLeader,
+            Precision precision) {
+        this(warmupNanos, trials, intervalNanos, confidence, untilLeader, precision, TrialStart.AUTO);
+    }
+
+    /** Returns the same settings with another start. */
+    public Measuring starting(TrialStart other) {
+        return new Measuring(warmupNanos, trials, intervalNanos, confidence, untilLeader, precision, other);
+    }
+
     /** Replaces a warm-up that is still to be determined by this one. */
     public Measuring warmedUp(long warmup) {
         return warmupNanos.isPresent()
                 ? this
-                : new Measuring(OptionalLong.of(warmup), trials, intervalNanos, confidence, untilLeader, precision);
+                : new Measuring(
+                        OptionalLong.of(warmup), trials, intervalNanos, confidence, untilLeader, precision, start);
     }
 
     /**
@@ -49,11 +68,11 @@ public record Measuring(
         long usual = swept ? SeriesInterval.inSweep(durationNanos) : SeriesInterval.usual(durationNanos);
         return intervalNanos != BY_DURATION
                 ? this
-                : new Measuring(warmupNanos, trials, usual, confidence, untilLeader, precision);
+                : new Measuring(warmupNanos, trials, usual, confidence, untilLeader, precision, start);
     }
 
     /** Fixes the warm-up, the interval of the series and the number of trials. */
     public Measuring fixed(long warmup, long interval, int count) {
-        return new Measuring(OptionalLong.of(warmup), count, interval, confidence, untilLeader, Precision.NONE);
+        return new Measuring(OptionalLong.of(warmup), count, interval, confidence, untilLeader, Precision.NONE, start);
     }
 }

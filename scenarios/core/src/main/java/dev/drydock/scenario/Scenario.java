@@ -156,7 +156,11 @@ public record Scenario(
      */
     public TrialSpec trial(Protocols protocols) {
         MeasureSpec measures = new MeasureSpec(
-                durationNanos, measure.warmupNanos().orElse(0), measure.intervalNanos(), measure.untilLeader());
+                durationNanos,
+                measure.warmupNanos().orElse(0),
+                measure.intervalNanos(),
+                measure.untilLeader(),
+                TrialStart.isRunning(this));
         Optional<Nodes> running = RegistryGroup.of(nodes, services);
         return new TrialSpec(
                 running.flatMap(Nodes::group).map(group -> cluster(group, running.get(), protocols, measures)),

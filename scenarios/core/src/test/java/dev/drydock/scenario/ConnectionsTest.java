@@ -70,7 +70,7 @@ class ConnectionsTest {
                 machines: { count: 2, cpu: 2, faults: [ { at: 0s, for: 40s, crash: m2 } ] }
                 nodes: { orchestrator: kubernetes, containers: { web: { replicas: 4, cpu: 1 } } }
                 services: { api: { %s, servers: { containers: web }, balancer: { count: 20, connections: {} } } }
-                measure: { warmup: 70s }
+                measure: { warmup: 70s, start: cold }
                 """.formatted(STEADY));
 
         assertThat(of(record, "connections.serversWithout")).isEqualTo(2);

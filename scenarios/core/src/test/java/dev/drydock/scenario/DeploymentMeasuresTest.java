@@ -22,8 +22,7 @@ class DeploymentMeasuresTest {
             services: { api: { traffic: { arrivals: { poisson: 10/s } }, servers: { containers: web } } }
             """;
         TrialRecord usual = trial(crash);
-        double measured = 30e9 - usual.measures().get("web.deployed");
-        assertThat(usual.measures().get("web.serving.mean")).isCloseTo(1 - 8e9 / 3 / measured, within(1e-9));
+        assertThat(usual.measures().get("web.serving.mean")).isCloseTo(1 - 8e9 / 3 / 30e9, within(1e-9));
         for (String interval : List.of("25s", "700ms")) {
             TrialRecord other = trial(crash + "measure: { interval: " + interval + " }");
             assertThat(other.measures()).isEqualTo(usual.measures());
@@ -58,6 +57,7 @@ class DeploymentMeasuresTest {
             duration: 30s
             machines: { count: 2 }
             nodes: { orchestrator: %s, containers: { web: { %s } }, changes: [ %s ] }
+            measure: { start: cold }
             """.formatted(orchestrator, web, changes));
     }
 }

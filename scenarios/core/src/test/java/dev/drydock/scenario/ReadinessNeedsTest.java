@@ -107,8 +107,11 @@ class ReadinessNeedsTest {
     @ParameterizedTest
     @ValueSource(strings = {"db", "data"})
     void aWorkloadIsReadyOnceAnotherServes(String need) {
-        ProbedTrial trial =
-                ProbedTrial.of(SHOP, SERVICE.formatted("containers: db"), "nodes.containers.web.ready.needs=" + need);
+        ProbedTrial trial = ProbedTrial.of(
+                SHOP,
+                SERVICE.formatted("containers: db"),
+                "nodes.containers.web.ready.needs=" + need,
+                "measure.start=cold");
 
         assertThat(trial.measure("web.deployed") - trial.measure("db.deployed")).isBetween(0.0, 2.1e9);
         assertThat(trial.remarks()).contains("a container on m1 waits for " + need + ": no replica of db serves");

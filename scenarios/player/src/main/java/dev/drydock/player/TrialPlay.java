@@ -18,6 +18,7 @@ import dev.drydock.record.TrialOutcome;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
@@ -255,12 +256,12 @@ final class TrialPlay implements Play {
         if (group == null) {
             throw new InputException("only a group of nodes can be taken over, and this scenario has none");
         }
+        List<String> settings = new ArrayList<>(situation.settings());
+        if (spec.measure().startsRunning() && variant.scenario().measure().start() == TrialStart.AUTO) {
+            settings.add("measure.start=running");
+        }
         TrialMoment moment = new TrialMoment(
-                situation.name(),
-                situation.settings(),
-                situation.variant(),
-                situation.trial(),
-                stretch.sinceStart(position));
+                situation.name(), settings, situation.variant(), situation.trial(), stretch.sinceStart(position));
         return new PlayByHand(OwnPlay.open(protocols, "$ " + moment, name -> situation.scenario()), "", 1);
     }
 }

@@ -49,7 +49,8 @@ class TakeOverTest {
         assertThat(json(desk.perform("crash n1")).get("problem").asString()).isEqualTo("n1 is down already");
 
         String script = desk.script();
-        assertThat(script).isEqualTo("$ open three --seed 5 --trial 2 --step 40\n$ crash n1\n");
+        assertThat(script)
+                .isEqualTo("$ open three --seed 5 --set measure.start=running --trial 2 --step 40\n$ crash n1\n");
         String last = desk.scene(41, 0, 9);
         open(Map.of("script", script, "scenario", SCENARIO));
         assertThat(desk.scene(41, 0, 9)).isEqualTo(last);

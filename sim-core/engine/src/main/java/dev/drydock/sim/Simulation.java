@@ -15,6 +15,8 @@ import java.util.function.BooleanSupplier;
  * <p>Events happen in the order of (time, sequence): among the events of one instant, the one scheduled first happens
  * first. A handler runs to completion; what it schedules for the current instant happens after everything already
  * scheduled for it. If that never ends, the running loop throws an {@link dev.drydock.protocol.InputException}.
+ *
+ * <p>Some parts may begin earlier than the others, in a {@linkplain #prelude prelude}.
  */
 public final class Simulation implements World {
     private static final int KINDS = 256;
@@ -34,9 +36,16 @@ public final class Simulation implements World {
      */
     private EventList calendar;
 
-    private final Counts counts = new Counts();
-    private final TimerTable timers = new TimerTable();
-    private final Payloads payloads = new Payloads();
+    /** Has the entities, the hooks and the number of events: this simulation, unless it is the prelude of another. */
+    private final Simulation main;
+    /** Has the calendar in which events are scheduled: this simulation, unless it is a prelude that has ended. */
+    private Simulation host = this;
+    /** Null if there is none. */
+    private Simulation prelude;
+
+    private final Counts counts;
+    private final TimerTable timers;
+    private final Payloads payloads;
     private final Standstill standstill = new Standstill();
     private Entity[] entities = new Entity[16];
     private int entityCount;
@@ -44,6 +53,9 @@ public final class Simulation implements World {
     private EventHook hooks;
 
     private long now;
+    /** By how much this clock is ahead of that of the host. */
+    private long ahead;
+
     private long sequence;
     private long events;
     /** Null until a timer that runs an action is created. */
@@ -55,10 +67,74 @@ public final class Simulation implements World {
     /** Creates a simulation at time 0; all its random draws follow from the seed. */
     public Simulation(long seed) {
         this.streams = new RandomStreams(seed);
+        this.main = this;
+        this.counts = new Counts();
+        this.timers = new TimerTable();
+        this.payloads = new Payloads();
         this.calendar = new EventList(timers);
     }
 
+    private Simulation(Simulation main) {
+        this.streams = main.streams;
+        this.main = main;
+        this.counts = main.counts;
+        this.timers = main.timers;
+        this.payloads = main.payloads;
+        this.calendar = new EventList(timers);
+    }
+
+    /**
+     * Returns this simulation as it is seen by parts that begin earlier than the others; always the same object. Until
+     * {@link #endPrelude}, it is run by itself, and only its events happen: for all other parts it is time 0
+     * throughout. From then on its events are among those of this simulation, and its clock stays ahead.
+     *
+     * @throws IllegalStateException if it is first asked for after an event has happened
+     */
+    public Simulation prelude() {
+        if (main.prelude == null) {
+            if (main.events > 0) {
+                throw new IllegalStateException("a prelude must be created before the first event");
+            }
+            main.prelude = new Simulation(main);
+        }
+        return main.prelude;
+    }
+
+    /** Returns true if there is a {@linkplain #prelude prelude} that has not ended. */
+    @SuppressWarnings("ReferenceEquality") // Simulations have no other equality.
+    public boolean inPrelude() {
+        return main.prelude != null && main.prelude.host != main;
+    }
+
+    /** Returns the simulation whose {@linkplain #prelude prelude} this is; otherwise this one. */
+    public Simulation main() {
+        return main;
+    }
+
+    /** Ends the {@linkplain #prelude prelude}, if there is one. Its pending events keep their delays and their order. */
+    public void endPrelude() {
+        if (inPrelude()) {
+            main.prelude.handOver();
+        }
+    }
+
+    private void handOver() {
+        while (calendar.take(Long.MAX_VALUE)) {
+            long time = calendar.time - now;
+            long what = calendar.what;
+            if (!isTimer(what) || (fires(slot(what)) && timers.arm(slot(what), time, main.sequence))) {
+                main.calendar.add(time, main.sequence++, what, calendar.argument);
+            }
+        }
+        ahead = now;
+        host = main;
+    }
+
     int join(Entity entity) {
+        return main.add(entity);
+    }
+
+    private int add(Entity entity) {
         if (entityCount == TARGETS) {
             throw new IllegalStateException("a simulation can have at most " + TARGETS + " entities");
         }
@@ -72,12 +148,12 @@ public final class Simulation implements World {
     /** Returns the time, in nanoseconds from 0. */
     @Override
     public long now() {
-        return now;
+        return host.now + ahead;
     }
 
     /** Returns the number of events that have happened. */
     public long events() {
-        return events;
+        return main.events;
     }
 
     /** Returns the random stream of this name; the same object for the same name. */
@@ -92,7 +168,7 @@ public final class Simulation implements World {
      * @see #schedule(Entity, long, int, long, Object)
      */
     public void schedule(Entity target, long delayNanos, int kind, long argument) {
-        calendar.add(instantAfter(delayNanos), sequence++, what(target, kind), argument);
+        host.calendar.add(instantAfter(delayNanos), host.sequence++, what(target, kind), argument);
     }
 
     /**
@@ -111,7 +187,7 @@ public final class Simulation implements World {
         if (payload != null) {
             what |= (long) payloads.keep(payload) << SLOT_SHIFT;
         }
-        calendar.add(time, sequence++, what, argument);
+        host.calendar.add(time, host.sequence++, what, argument);
     }
 
     /**
@@ -140,11 +216,12 @@ public final class Simulation implements World {
 
     void arm(SimTimer timer, long delayNanos) {
         long time = instantAfter(delayNanos);
-        long number = sequence++;
+        long number = host.sequence++;
         if (timers.arm(slot(timer.what), time, number)) {
-            calendar.add(time, number, timer.what, timer.argument);
-            if (timers.idle() > FEW_IDLE && timers.idle() > calendar.size() / 2) {
-                clearIdle();
+            host.calendar.add(time, number, timer.what, timer.argument);
+            // During a prelude, the idle entries may be in the other calendar.
+            if (timers.idle() > FEW_IDLE && timers.idle() > host.calendar.size() / 2 && !inPrelude()) {
+                host.clearIdle();
             }
         }
     }
@@ -158,11 +235,11 @@ public final class Simulation implements World {
     }
 
     long due(SimTimer timer) {
-        return timers.due(slot(timer.what));
+        return timers.due(slot(timer.what)) + ahead;
     }
 
     private long instantAfter(long delayNanos) {
-        long time = now + delayNanos;
+        long time = host.now + delayNanos;
         if ((delayNanos | time) < 0) {
             throw refused(delayNanos);
         }
@@ -174,7 +251,7 @@ public final class Simulation implements World {
                 delayNanos < 0
                         ? "an event cannot happen in the past: its delay is " + delayNanos + " ns"
                         : "an event cannot happen after the last instant, 2^63 - 1 ns: its delay is " + delayNanos
-                                + " ns, and it is " + now + " ns now");
+                                + " ns, and it is " + now() + " ns now");
     }
 
     private static long what(Entity target, int kind) {
@@ -205,7 +282,7 @@ public final class Simulation implements World {
 
     /** Returns the number of scheduled events and set timers. */
     public int pending() {
-        return calendar.size() - timers.idle();
+        return main.calendar.size() + (main.prelude == null ? 0 : main.prelude.calendar.size()) - timers.idle();
     }
 
     /** Returns the number of entries in the calendar, including idle ones. */
@@ -235,15 +312,15 @@ public final class Simulation implements World {
     public void preview(int most, EventPreview preview) {
         calendar.preview(most, (what, argument) -> {
             if (!isTimer(what)) {
-                preview.comes(entities[(int) what >>> TARGET_SHIFT], (int) what & (KINDS - 1), argument);
+                preview.comes(main.entities[(int) what >>> TARGET_SHIFT], (int) what & (KINDS - 1), argument);
             }
         });
     }
 
     /** Adds a hook that runs after every event, after the hooks added before. */
     public void afterEachEvent(EventHook hook) {
-        EventHook earlier = hooks;
-        hooks = earlier == null
+        EventHook earlier = main.hooks;
+        main.hooks = earlier == null
                 ? hook
                 : (target, kind) -> {
                     earlier.after(target, kind);
@@ -256,7 +333,7 @@ public final class Simulation implements World {
      * condition is only checked periodically, and does not affect the events before.
      */
     public void giveUpWhen(BooleanSupplier condition) {
-        unwanted = condition;
+        main.unwanted = condition;
     }
 
     /**
@@ -264,12 +341,12 @@ public final class Simulation implements World {
      * ensures that one instant has a limited number of requests.
      */
     public void progressed() {
-        standstill.reset();
+        host.standstill.reset();
     }
 
     /** Makes the running loop return after the current event. */
     public void stop() {
-        stopped = true;
+        host.stopped = true;
     }
 
     /** Runs the next event: moves the clock and calls the handler. Returns false when there is none. */
@@ -294,14 +371,14 @@ public final class Simulation implements World {
                 }
             }
             now = time;
-            if ((++events & (LOOK_EVERY - 1)) == 0) {
+            if ((++main.events & (LOOK_EVERY - 1)) == 0) {
                 checkAbort(taken.sequence);
             }
-            Entity target = entities[(int) what >>> TARGET_SHIFT];
+            Entity target = main.entities[(int) what >>> TARGET_SHIFT];
             int kind = (int) what & (KINDS - 1);
             target.handle(kind, argument, payload);
-            if (hooks != null) {
-                hooks.after(target, kind);
+            if (main.hooks != null) {
+                main.hooks.after(target, kind);
             }
             return true;
         }
@@ -309,7 +386,7 @@ public final class Simulation implements World {
     }
 
     private void checkAbort(long current) {
-        if (unwanted.getAsBoolean()) {
+        if (main.unwanted.getAsBoolean()) {
             throw new IllegalStateException("the simulation was given up");
         }
         standstill.sample(now, current, sequence);

@@ -1,6 +1,7 @@
 package dev.drydock.cli.given;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.Build;
 import dev.drydock.record.files.LiveFiles;
@@ -53,6 +54,15 @@ public record GivenRun(RunFolder folder, RunRecord record) {
     /** Returns the build that made the run; empty for runs of versions up to 0.3.0. */
     public Optional<Build> build() {
         return RunHead.of(folder).flatMap(RunHead::build);
+    }
+
+    /** Returns true if it has a group or containers, and was made by a version whose trials all had a cold start. */
+    boolean couldOnlyStartCold() {
+        return record.variants().stream()
+                        .flatMap(variant -> variant.trials().stream().limit(1))
+                        .anyMatch(trial -> trial.measures().containsKey(Measures.ELECTIONS)
+                                || !trial.replicas().isEmpty())
+                && build().isEmpty();
     }
 
     /** Returns true if it was measured, not simulated. */

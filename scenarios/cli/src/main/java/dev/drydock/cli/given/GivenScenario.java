@@ -56,9 +56,11 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
 
     /** Returns the settings of a recorded run that its text lacks, each {@code key=value}; usually none. */
     public List<String> settings() {
-        return run.filter(GivenRun::isFromSource)
-                .map(there -> there.inputs().index().settings())
-                .orElse(List.of());
+        Stream<String> typed = run.filter(GivenRun::isFromSource).stream()
+                .flatMap(there -> there.inputs().index().settings().stream());
+        return Stream.concat(
+                        typed, run.filter(GivenRun::couldOnlyStartCold).stream().map(there -> "measure.start=cold"))
+                .toList();
     }
 
     /** Returns its own settings followed by these. */

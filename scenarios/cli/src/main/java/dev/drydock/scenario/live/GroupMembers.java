@@ -86,7 +86,9 @@ final class GroupMembers {
                 spec.leastMembers(),
                 spec.group()::named,
                 new FaultPlan(spec.faults(), spec.measure().durationNanos(), streams::stream),
-                new Agenda(spec.operator(), spec.measure().durationNanos(), streams::stream));
+                new Agenda(spec.operator(), spec.measure().durationNanos(), streams::stream),
+                spec.measure().startsRunning()
+                        && !spec.group().protocol().provider().servesAnywhere());
     }
 
     /** Names of the initial members. */

@@ -43,7 +43,10 @@ public final class ImportedScenario {
                         + " your own.");
         scenario.put("seed", 1);
         scenario.put("duration", updates.end() + "m");
-        scenario.put("measure", new LinkedHashMap<>(Map.of("trials", TRIALS)));
+        Map<String, Object> measure = new LinkedHashMap<>();
+        measure.put("trials", TRIALS);
+        measure.put("start", "cold");
+        scenario.put("measure", measure);
         if (imported.machines().isEmpty()) {
             scenario.put("machines", ImportedMachines.of(imported, orchestrator.equals("compose") ? 1 : SEVERAL));
         }

@@ -17,6 +17,7 @@ import dev.drydock.scenario.Precision;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.SeriesInterval;
+import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.ListForm;
@@ -104,6 +105,15 @@ public final class ScenarioKeys {
                         MEASURING.confidence(),
                         "Confidence level of the intervals.",
                         Measuring::confidence)
+                .optional(
+                        "start",
+                        Forms.word("a start of a trial", List.of("running", "cold")),
+                        "How a trial begins. running: a leader is elected and containers serve at 0s; cold: nodes and"
+                                + " containers only start then. Default: running, unless the scenario asks about the start.",
+                        "cold",
+                        measuring -> Optional.of(measuring.start())
+                                .filter(start -> start != TrialStart.AUTO)
+                                .map(start -> start == TrialStart.COLD ? "cold" : "running"))
                 .key(
                         "until",
                         Forms.word("an end of a trial", List.of("end", "leader")),
@@ -129,7 +139,10 @@ public final class ScenarioKeys {
                         map.<Long>maybe("interval").orElse(Measuring.BY_DURATION),
                         map.the("confidence"),
                         map.the("until").equals("leader"),
-                        new Precision(map.the("precision"), map.the("maxTrials")).checked(measures)));
+                        new Precision(map.the("precision"), map.the("maxTrials")).checked(measures),
+                        map.<String>maybe("start")
+                                .map(word -> word.equals("cold") ? TrialStart.COLD : TrialStart.RUNNING)
+                                .orElse(TrialStart.AUTO)));
     }
 
     private static long interval(long nanos) {

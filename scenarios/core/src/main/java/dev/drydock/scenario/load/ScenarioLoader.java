@@ -11,6 +11,7 @@ import dev.drydock.scenario.Preset;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.SeriesInterval;
+import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.keys.ScenarioKeys;
@@ -278,7 +279,7 @@ public final class ScenarioLoader {
         if (!mistakes.isEmpty()) {
             throw new Mistakes(text.name(), mistakes);
         }
-        return variants;
+        return TrialStart.alike(variants);
     }
 
     /**

@@ -26,12 +26,14 @@ final class ConsumersInContainers {
                         "queues." + service.name() + ".poison.crashFor",
                         "crashes the container, but its orchestrator decides when it is back",
                         "any time gives the same result"));
-                checkStart(view, deployment, service);
+                if (!deployment.measure().startsRunning()) {
+                    checkStart(view, deployment, service);
+                }
             }
         }
     }
 
-    /** Consumers of their own start in a steady state, but containers have to start while messages pile up. */
+    /** Consumers of their own start in a steady state, but after a cold start containers have to start while messages pile up. */
     private static void checkStart(VariantView view, DeploymentSpec deployment, ServiceSpec service) {
         BrokerSpec broker = service.broker().orElseThrow();
         String name = service.servers().containers().orElseThrow().workload();

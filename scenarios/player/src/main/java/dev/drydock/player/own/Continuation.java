@@ -13,6 +13,7 @@ import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.run.TrialSeeds;
@@ -53,7 +54,8 @@ final class Continuation {
             throw new InputException("--variant must be at most " + variants.size() + ", not " + moment.variant());
         }
         Variant variant = variants.get(moment.variant() - 1);
-        TrialSpec trial = variant.scenario().trial(protocols);
+        // Steps count from a cold start unless the script says otherwise, so that saved plays keep their moments.
+        TrialSpec trial = TrialStart.coldByDefault(variant.scenario()).trial(protocols);
         refuseOthers(trial);
         spec = trial.cluster().orElseThrow();
         tape = new Tape(spec.group().count() + spares);

@@ -50,8 +50,12 @@ class ContinuationTest {
     }
 
     private static TrialSpec spec(String scenario) {
+        return spec(scenario, "cold");
+    }
+
+    private static TrialSpec spec(String scenario, String start) {
         return new ScenarioLoader(PROTOCOLS)
-                .load(new ScenarioText("crash.yaml", scenario), List.of())
+                .load(new ScenarioText("crash.yaml", scenario + "measure: { start: " + start + " }"), List.of())
                 .variants()
                 .getFirst()
                 .scenario()
@@ -59,16 +63,26 @@ class ContinuationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"raft, 1, 40", "raft, 2, 700", "raft, 1, 1900", "multi-paxos, 1, 900", "epaxos, 1, 800"})
-    void whatHappensNextHasTheSameConsequences(String protocol, int trial, int step) {
+    @CsvSource({
+        "raft, 1, 40, false",
+        "raft, 2, 700, false",
+        "raft, 1, 1900, false",
+        "multi-paxos, 1, 900, false",
+        "epaxos, 1, 800, false",
+        "raft, 1, 40, true",
+        "raft, 2, 700, true",
+        "multi-paxos, 1, 900, true"
+    })
+    void whatHappensNextHasTheSameConsequences(String protocol, int trial, int step, boolean running) {
         String scenario = SCENARIO.replace("raft", protocol);
-        TrialSpec spec = spec(scenario);
+        TrialSpec spec = spec(scenario, running ? "running" : "cold");
         Tape tape = new Tape(3);
         TrialRun run = Trials.of(spec, TrialSeeds.of(7, trial), null, tape);
         while (tape.count() < step + 120 && run.step()) {
             // The next steps are what the play must do.
         }
-        OwnPlay play = open("--trial " + trial + " --step " + step, scenario);
+        OwnPlay play = open(
+                (running ? "--set measure.start=running " : "") + "--trial " + trial + " --step " + step, scenario);
         compare(
                 tape,
                 play.tape().count(),

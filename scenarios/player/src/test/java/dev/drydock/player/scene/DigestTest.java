@@ -17,6 +17,10 @@ class DigestTest {
     private static final long CRASH = 1_000_000_000;
 
     private static Player trial(String protocol, String victim) {
+        return trial(protocol, victim, "running");
+    }
+
+    private static Player trial(String protocol, String victim, String start) {
         return Seen.trial("""
                 scenario: A crash
                 duration: 2s
@@ -24,7 +28,8 @@ class DigestTest {
                 nodes: { group: { protocol: %s, count: 3 } }
                 workload: { arrivals: { poisson: 20/s } }
                 faults: [ { at: 1s, crash: %s } ]
-                """.formatted(protocol, victim));
+                measure: { start: %s }
+                """.formatted(protocol, victim, start));
     }
 
     @ParameterizedTest
@@ -74,7 +79,8 @@ class DigestTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "synod", "fast-paxos", "epaxos"})
     void everyTimeoutComesWhenTheSceneBeforeSaidSo(String protocol) {
-        Player player = trial(protocol, "n1");
+        // Before time 0, timers run while the clock of the scenes stands still.
+        Player player = trial(protocol, "n1", "cold");
         int timeouts = 0;
         Map<String, Object> before = player.scene(0, 0, 0);
         for (int position = 1; position <= player.steps(); position++) {

@@ -48,7 +48,9 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
     public void check(Container container, HealthCheck check, Consumer<CheckResult> done) {
         meter.checked(container.workload());
         Optional<UnmetNeed> need = check.deep() ? lookAtNeeds(container) : Optional.empty();
-        List<ServedReplicas.Queue> queues = check.queued() ? queues(container) : List.of();
+        // Servers are idle during a prelude, and their clock stands still.
+        boolean queued = check.queued() && !world.simulation().inPrelude();
+        List<ServedReplicas.Queue> queues = queued ? queues(container) : List.of();
         if (need.isPresent()) {
             done.accept(CheckResult.failed("it " + need.get().phrase()));
         } else if (queues.isEmpty()) {

@@ -11,7 +11,9 @@ import dev.drydock.sim.orchestration.Decision;
 import dev.drydock.sim.orchestration.ProbeEvent;
 import dev.drydock.sim.orchestration.RolloutStatus;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -191,6 +193,14 @@ final class DeploymentCourse implements Course, MachineObserver {
         if (timeline.size() < MAX_EVENTS) {
             timeline.add(new TimelineEvent(simulation.now(), kind, subject, 0, text));
         }
+    }
+
+    /** Keeps only the latest remark about each workload and machine, at the end of a prelude. */
+    void keepLastRemarks() {
+        Map<String, TimelineEvent> last = new LinkedHashMap<>();
+        timeline.forEach(event -> last.put(event.node(), event));
+        timeline.clear();
+        timeline.addAll(last.values());
     }
 
     List<TimelineEvent> timeline() {

@@ -59,6 +59,7 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
     /** Route listeners by workload. An orchestrator has only one listener, which passes routes on to these. */
     private final SortedMap<String, List<RouteListener>> routes = new TreeMap<>();
 
+    private final ReplicaWait wait;
     private final ReplicaLocations locations;
     private final ChangeProgress changes;
     private final MachineUpgrades upgrades;
@@ -78,11 +79,12 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
         this.spec = spec;
         this.simulation = simulation;
         Machines machines = new Machines(spec.machines().machines());
-        engine = new Docker(simulation, machines, spec.machines().registry());
+        Simulation own = spec.measure().startsRunning() ? simulation.prelude() : simulation;
+        engine = new Docker(own, machines, spec.machines().registry());
         probes = new ProbeMeter(simulation, spec.measure().window());
         course = new DeploymentCourse(simulation, machines, probes, decisions);
         machines.observe(course);
-        world = new World(simulation, machines, engine, course);
+        world = new World(own, machines, engine, course);
         faults = new MachineFaults(
                 simulation, machines, spec.machines().faults(), spec.measure().durationNanos());
         List<ServingReplicas> serving = spec.workloads().stream()
@@ -91,14 +93,14 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
         serving.forEach(engine::observe);
         orchestrator = spec.orchestrator().create(world, spec.workloads());
         for (WorkloadSpec workload : spec.workloads()) {
-            ReplicaMeter meter =
-                    new ReplicaMeter(simulation, serving.get(meters.size()), orchestrator, workload.name());
+            ReplicaMeter meter = new ReplicaMeter(own, serving.get(meters.size()), orchestrator, workload.name());
             machines.observe(meter);
             meters.add(meter);
             List<RouteListener> listeners = new ArrayList<>(List.of(meter));
             routes.put(workload.name(), listeners);
             orchestrator.route(workload.name(), replicas -> listeners.forEach(each -> each.routed(replicas)));
         }
+        wait = new ReplicaWait(own, meters);
         locations = new ReplicaLocations(machines, meters);
         changes = new ChangeProgress(spec, orchestrator, engine, course);
         upgrades = new MachineUpgrades(spec.upgrades().stream()
@@ -158,10 +160,31 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
                 .anyMatch(container -> !container.checks().isEmpty());
     }
 
-    /** Deploys all workloads and schedules changes and faults. */
+    /** Deploys all workloads. */
     @Override
     public void start() {
         orchestrator.start();
+        if (!spec.measure().startsRunning()) {
+            scheduleChangesAndFaults();
+        }
+    }
+
+    @Override
+    public boolean isStarting() {
+        update();
+        return wait.goesOn();
+    }
+
+    @Override
+    public List<String> markRunning() {
+        List<String> inVain = wait.inVain();
+        course.keepLastRemarks();
+        update();
+        scheduleChangesAndFaults();
+        return inVain;
+    }
+
+    private void scheduleChangesAndFaults() {
         faults.start();
         upgrades.start();
         RandomStream random = simulation.stream("deployment/changes");

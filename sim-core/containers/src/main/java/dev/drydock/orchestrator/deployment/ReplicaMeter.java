@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
@@ -24,6 +25,9 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     private static final int MAX_POINTS = 20_000;
 
     private final Simulation simulation;
+    /** As the containers see it: its clock is ahead if they started before time 0. */
+    private final Simulation ofContainers;
+
     private final ServingReplicas replicas;
     private final Orchestrator orchestrator;
     private final String workload;
@@ -31,7 +35,9 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     private int wanted;
     private int serving;
     private long changed;
+    /** How long after the start of the containers all wanted replicas first served; -1 until then. */
     private long complete = -1;
+
     private double least = 1;
     private double shareArea;
     private double replicaArea;
@@ -44,7 +50,8 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     private boolean closed;
 
     ReplicaMeter(Simulation simulation, ServingReplicas replicas, Orchestrator orchestrator, String workload) {
-        this.simulation = simulation;
+        this.simulation = simulation.main();
+        this.ofContainers = simulation;
         this.replicas = replicas;
         this.orchestrator = orchestrator;
         this.workload = workload;
@@ -64,6 +71,26 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     /** True if at least one replica serves now. */
     boolean anyServes() {
         return replicas.count() > 0;
+    }
+
+    /** True if replicas are wanted, and not all have served yet. */
+    boolean isStarting() {
+        return complete < 0 && wanted > 0;
+    }
+
+    /** Returns the most replicas that have served at once. */
+    int most() {
+        return most;
+    }
+
+    /** Says how many of the wanted replicas serve now. */
+    String shortage() {
+        return workload + " had " + serving + " of " + CountText.of(wanted, "replica") + " serving";
+    }
+
+    /** Returns how long before time 0 the containers were started. */
+    private long earlier() {
+        return ofContainers.now() - simulation.now();
     }
 
     String workload() {
@@ -87,9 +114,9 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
         most = Math.max(most, serving);
         mostWanted = Math.max(mostWanted, wanted);
         if (complete < 0 && serving >= wanted && wanted > 0) {
-            complete = simulation.now();
+            complete = ofContainers.now();
         }
-        if (complete >= 0) {
+        if (complete >= 0 && !simulation.inPrelude()) {
             least = Math.min(least, share());
             degraded();
         }
@@ -161,7 +188,7 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
             measures.put(prefix + Measures.SERVING_LEAST, 0.0);
             return;
         }
-        long span = Math.max(1, changed - complete);
+        long span = Math.max(1, changed - Math.max(0, complete - earlier()));
         measures.put(prefix + Measures.DEPLOYED, (double) complete);
         measures.put(prefix + Measures.SERVING_LEAST, least);
         measures.put(prefix + Measures.SERVING_MEAN, Math.min(1, shareArea / span));
@@ -175,8 +202,8 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
      * wanted.
      */
     void censored(String prefix, long end, Map<String, Double> times) {
-        if (complete < 0 && wanted > 0) {
-            times.put(prefix + Measures.DEPLOYED, (double) end);
+        if (isStarting()) {
+            times.put(prefix + Measures.DEPLOYED, (double) (end + earlier()));
         }
         if (degradedAtEnd) {
             times.put(prefix + Measures.DEGRADED_LONGEST, (double) degradedLongest);
@@ -201,7 +228,7 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
                 Measure.period(
                                 Measures.DEPLOYED,
                                 "Time until all serve",
-                                "Time from the start of the trial until all wanted replicas first served.")
+                                "Time from the start of the deployment until all wanted replicas first served.")
                         .stated("all replicas served after %s")
                         .with(traits -> traits.ifUnended("not all replicas served within %s")),
                 Measure.share(

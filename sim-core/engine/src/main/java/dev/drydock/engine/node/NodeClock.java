@@ -37,6 +37,13 @@ public final class NodeClock {
         rate = 1 + driftPpm * 1e-6;
     }
 
+    /** Returns a copy for a driver whose time 0 is at this true time. */
+    public NodeClock countingFrom(long nanos) {
+        NodeClock copy = new NodeClock(0, 0);
+        copy.set(new Setting(trueNanos - nanos, shownNanos, driftPpm));
+        return copy;
+    }
+
     /** Returns the clock's reading at this time. */
     public long read(long now) {
         long passed = now - trueNanos;

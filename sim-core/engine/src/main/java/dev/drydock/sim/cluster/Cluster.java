@@ -47,18 +47,18 @@ final class Cluster<S, M extends Message> {
     /**
      * Builds a cluster at time 0, not started.
      *
-     * @param world a new simulation
+     * @param world a new simulation, or its prelude if the nodes start before the clients, the faults and the operator
      * @param resident a component that runs at its nodes, such as a registry; or null
      */
     Cluster(ClusterSpec spec, ProtocolSpec<S, M, ?> protocol, Simulation world, Tracing tracing, Resident resident) {
-        simulation = world;
+        simulation = world.main();
         this.tracing = tracing;
         GroupSpec group = spec.group();
-        network = new Network(simulation, spec.network(), endpoints(spec, resident != null), tracing);
+        network = new Network(world, spec.network(), endpoints(spec, resident != null), tracing);
         membership = new Membership(group.members(), spec.leastMembers());
         replicas = new Replicas(group.count());
         Surroundings plain = new Surroundings(
-                simulation, network, group.nodes(), membership, spec.disk(), spec.cpu(), spec.clock(), tracing);
+                world, network, group.nodes(), membership, spec.disk(), spec.cpu(), spec.clock(), tracing);
         Surroundings around = resident == null ? plain : plain.replicating(resident::machine);
         InvariantChecks<S> invariants =
                 new InvariantChecks<>(protocol.provider().invariants(), around.nodes(), tracing.witness(), replicas);

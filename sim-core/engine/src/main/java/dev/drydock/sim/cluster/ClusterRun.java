@@ -41,6 +41,9 @@ public final class ClusterRun<S, M extends Message> implements Part {
     private final Cluster<S, M> cluster;
     private final SortedMap<String, Double> cost = new TreeMap<>();
     private final boolean hastened;
+    /** Null if the nodes start at time 0. */
+    private final FirstLeaderWait wait;
+
     private Cost before;
     private List<String> missing = List.of();
     private long end;
@@ -53,7 +56,14 @@ public final class ClusterRun<S, M extends Message> implements Part {
             Resident resident) {
         this.spec = spec;
         this.hastened = resident != null && resident.hastensFirstElection();
-        this.cluster = new Cluster<>(spec, protocol, simulation, tracing, resident);
+        // A registry is in its steady state at once, and a protocol that serves anywhere has no leader to wait for.
+        boolean early = spec.measure().startsRunning()
+                && (spec.group().containers().isPresent()
+                        || !(hastened || protocol.provider().servesAnywhere()));
+        this.cluster = new Cluster<>(spec, protocol, early ? simulation.prelude() : simulation, tracing, resident);
+        this.wait = early
+                ? new FirstLeaderWait(simulation.prelude(), cluster.recorder.leadership, cluster::majorityRuns)
+                : null;
     }
 
     /**
@@ -86,6 +96,24 @@ public final class ClusterRun<S, M extends Message> implements Part {
     @Override
     public void start() {
         cluster.start(spec.group().down());
+    }
+
+    @Override
+    public boolean isStarting() {
+        return wait != null && wait.goesOn();
+    }
+
+    @Override
+    public List<String> markRunning() {
+        if (wait == null) {
+            return List.of();
+        }
+        cluster.recorder.markRunning();
+        int leader = cluster.recorder.leadership.leader();
+        if (cluster.clients != null && leader >= 0) {
+            cluster.clients.knowLeader(leader);
+        }
+        return wait.inVain();
     }
 
     /** Returns the nodes, for a tool that continues with them. */
@@ -203,7 +231,7 @@ public final class ClusterRun<S, M extends Message> implements Part {
     private void discountFirstElection(Map<String, Double> measures) {
         double gap = (double) cluster.recorder.leadership.firstLeader()
                 - spec.measure().warmupNanos();
-        if (gap > 0 && cluster.recorder.leadership.firstLeader() < PROMPT_NANOS) {
+        if (wait == null && gap > 0 && cluster.recorder.leadership.firstLeader() < PROMPT_NANOS) {
             measures.computeIfPresent(Measures.LEADERLESS_TOTAL, (name, total) -> Math.max(0, total - gap));
             measures.computeIfPresent(Measures.LEADERLESS_LONGEST, (name, longest) -> longest <= gap ? 0.0 : longest);
         }

@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
 /** Receives all events of a trial and passes them on to the parts of its record. */
 final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObserver, OperatorObserver {
     private final Simulation simulation;
+    /** As the nodes see it: its clock is ahead if they started before time 0. */
+    private final Simulation ofNodes;
+
     private final List<NodeId> nodes;
     private final Tracing tracing;
     private final int[] downBands;
@@ -48,7 +51,8 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     Recorder(ClusterSpec spec, InvariantChecks<S> invariants, Surroundings around, LongSupplier lastDisturbance) {
         this.lastDisturbance = lastDisturbance;
         this.giveUpNanos = spec.workload().map(WorkloadSpec::giveUpNanos).orElse(0L);
-        this.simulation = around.simulation();
+        this.simulation = around.simulation().main();
+        this.ofNodes = around.simulation();
         this.nodes = around.nodes();
         this.invariants = invariants;
         this.tracing = around.tracing();
@@ -79,6 +83,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         String name = nodes.get(node).toString();
         switch (note) {
             case Note.RoleChanged(Role role, long term) -> {
+                leadership.startedEarlier(ofNodes.now() - simulation.now());
                 leadership.changeRole(simulation.now(), node, role, term);
                 course.add(simulation.now(), kind(role), name, term, "");
                 if (tracing.on()) {
@@ -106,6 +111,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         long now = simulation.now();
         String name = nodes.get(node).toString();
         course.add(now, kind, name, 0, why);
+        leadership.startedEarlier(ofNodes.now() - now);
         switch (kind) {
             case STARTED -> {
                 course.close(now, downBands[node]);
@@ -180,9 +186,16 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         tracing.tell(What.REMARK, "-", "-", text);
     }
 
+    /** Marks the end of the prelude. */
+    void markRunning() {
+        leadership.startedEarlier(ofNodes.now());
+        leadership.markRunning();
+        course.keepPresentState();
+    }
+
     /** Records the start of a fault. */
     private void disturbed() {
-        if (operations != null) {
+        if (operations != null && !simulation.inPrelude()) {
             operations.startFault(simulation.now());
         }
     }

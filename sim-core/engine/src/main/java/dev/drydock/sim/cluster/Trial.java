@@ -4,6 +4,7 @@ import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.measure.Prelude;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.sim.trace.Tracing;
 import java.util.List;
@@ -48,7 +49,10 @@ public final class Trial {
         Tracing tracing = new Tracing(simulation, trace);
         tracing.hashEvents();
         return new TrialRun(
-                        simulation, tracing, spec.measure(), List.of(ClusterRun.of(spec, simulation, tracing, null)))
+                        simulation,
+                        tracing,
+                        spec.measure(),
+                        Prelude.after(List.of(ClusterRun.of(spec, simulation, tracing, null)), simulation))
                 .run(seed, number, unwanted);
     }
 }

@@ -9,8 +9,10 @@ import dev.drydock.record.course.Window;
  * @param warmupNanos start of that time which is not measured
  * @param intervalNanos of the time series of what clients measure; above 0
  * @param untilLeader whether the trial ends when a node first becomes leader
+ * @param startsRunning whether a group and containers start before time 0, so that the trial begins with them at work
  */
-public record MeasureSpec(long durationNanos, long warmupNanos, long intervalNanos, boolean untilLeader) {
+public record MeasureSpec(
+        long durationNanos, long warmupNanos, long intervalNanos, boolean untilLeader, boolean startsRunning) {
     private static final long MOST_INTERVALS = 1_000_000;
 
     public MeasureSpec {
@@ -23,6 +25,15 @@ public record MeasureSpec(long durationNanos, long warmupNanos, long intervalNan
         if (intervalNanos < 1 || durationNanos / intervalNanos > MOST_INTERVALS) {
             throw new IllegalArgumentException("the interval must be above 0 and at least a millionth of the duration");
         }
+        if (untilLeader && startsRunning) {
+            throw new IllegalArgumentException("a trial that ends with the first leader must begin without one:"
+                    + " remove measure.until or measure.start");
+        }
+    }
+
+    /** Creates the specification of a trial with a cold start: everything starts at time 0. */
+    public MeasureSpec(long durationNanos, long warmupNanos, long intervalNanos, boolean untilLeader) {
+        this(durationNanos, warmupNanos, intervalNanos, untilLeader, false);
     }
 
     /** Returns the part of the trial that is measured. */

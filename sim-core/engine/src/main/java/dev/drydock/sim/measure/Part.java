@@ -26,6 +26,23 @@ public interface Part {
     /** Starts at time 0. */
     void start();
 
+    /**
+     * Returns true while the trial should wait for this part to be at work. It is asked after each second of the
+     * {@linkplain dev.drydock.sim.Simulation#prelude prelude}, if there is one, and must give up in bounded time.
+     */
+    default boolean isStarting() {
+        return false;
+    }
+
+    /**
+     * Marks the end of the prelude, if there is one.
+     *
+     * @return what is not at work although the trial begins, each in a few words
+     */
+    default List<String> markRunning() {
+        return List.of();
+    }
+
     /** Marks the end of the warm-up. */
     default void markWarmup() {}
 

@@ -143,7 +143,7 @@ public final class Network extends Entity {
             }
         }
         if (witness != null) {
-            witness.sent(simulation.now(), number(from), number(to), message);
+            witness.sent(simulation.main().now(), number(from), number(to), message);
         }
         tracing.hash().fold(((long) size << 32) | (from * count + to));
         long left = link.leaves(leavesCard(from, size), size) + delayNanos;
@@ -155,7 +155,7 @@ public final class Network extends Entity {
         if (from < nodes && to < nodes && chance(now.duplicate())) {
             tracing.tell(What.DUPLICATE, name(from), name(to), message);
             if (witness != null) {
-                witness.duplicated(simulation.now(), number(from), number(to), message);
+                witness.duplicated(simulation.main().now(), number(from), number(to), message);
             }
             carry(link, left, message);
         }
@@ -168,7 +168,7 @@ public final class Network extends Entity {
             drop(link, payload);
         } else {
             if (witness != null && link.to >= nodes) {
-                witness.answered(simulation.now(), number(link.from), payload);
+                witness.answered(simulation.main().now(), number(link.from), payload);
             }
             receivers[link.to].receive(link.from, payload);
         }
@@ -260,7 +260,7 @@ public final class Network extends Entity {
     private void drop(Link link, Object message) {
         tracing.tell(What.DROP, name(link.from), name(link.to), message);
         if (witness != null) {
-            witness.lost(simulation.now(), number(link.from), number(link.to), message);
+            witness.lost(simulation.main().now(), number(link.from), number(link.to), message);
         }
         int client = Math.max(link.from, link.to);
         if (client >= nodes && receivers[client] != null) {

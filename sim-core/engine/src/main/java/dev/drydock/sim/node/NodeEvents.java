@@ -23,7 +23,7 @@ final class NodeEvents<S> {
     private final int count;
 
     NodeEvents(NodeId id, Surroundings around, NodeObserver<S> observer, NodeTimers<?> timers) {
-        this.simulation = around.simulation();
+        this.simulation = around.simulation().main();
         this.tracing = around.tracing();
         this.witness = tracing.witness();
         this.observer = observer;

@@ -81,12 +81,13 @@ final class NodeTimers<M extends Message> {
         return Math.max(0, ticks * clock.trueNanos(tickNanos) - sinceTick);
     }
 
-    /** Returns the timers that are set. */
+    /** Returns the timers that are set, by the clock of the trial. */
     List<NodeMoment.Due> due() {
         List<NodeMoment.Due> due = new ArrayList<>();
+        long ahead = simulation.now() - simulation.main().now();
         for (Slot<M> slot : slots) {
             if (slot != null && slot.timer.isArmed()) {
-                due.add(new NodeMoment.Due(slot.input.timer(), slot.timer.dueNanos()));
+                due.add(new NodeMoment.Due(slot.input.timer(), slot.timer.dueNanos() - ahead));
             }
         }
         return due;

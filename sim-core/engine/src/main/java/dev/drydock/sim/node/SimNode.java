@@ -180,10 +180,12 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         return following > 0;
     }
 
-    /** Returns everything that the node has, for another driver. */
+    /** Returns everything that the node has, for another driver; times are by the clock of the trial. */
     public NodeMoment<S, M> moment() {
+        NodeClock shifted =
+                clock.countingFrom(simulation.now() - simulation.main().now());
         return new NodeMoment<>(
-                up ? Optional.of(state) : Optional.empty(), disk.content(), effects, timers.due(), clock);
+                up ? Optional.of(state) : Optional.empty(), disk.content(), effects, timers.due(), shifted);
     }
 
     /** True if the node has been restarted and has not booted yet. */

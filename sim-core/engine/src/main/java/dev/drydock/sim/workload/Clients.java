@@ -62,7 +62,7 @@ public final class Clients extends Entity implements Network.Receiver {
      */
     public Clients(Surroundings around, WorkloadSpec spec, long until, OperationObserver observer) {
         super(around.simulation());
-        this.simulation = around.simulation();
+        this.simulation = around.simulation().main();
         this.network = around.network();
         this.spec = spec;
         this.search = new LeaderSearch(
@@ -97,6 +97,11 @@ public final class Clients extends Entity implements Network.Receiver {
         } else {
             scheduleArrival();
         }
+    }
+
+    /** Lets the clients know which node leads, as they would from earlier operations. */
+    public void knowLeader(int node) {
+        search.answered(node, false);
     }
 
     /** Returns the number of operations in progress. */

@@ -12,7 +12,7 @@ final class LastingLeader {
 
     private static final long NEVER = -1;
 
-    private final long end;
+    private long end;
     private long first = NEVER;
     private long since = NEVER;
     private long term = NEVER;
@@ -22,6 +22,16 @@ final class LastingLeader {
      */
     LastingLeader(long end) {
         this.end = end;
+    }
+
+    /** Moves the end of the load. */
+    void endsAt(long nanos) {
+        end = nanos;
+    }
+
+    /** Returns true if the present leader has led long enough to count as lasting. */
+    boolean lasts(long now) {
+        return since != NEVER && now - since >= LASTS_NANOS;
     }
 
     /** Records that there is a leader of this term, which may be the same as before. */

@@ -41,6 +41,11 @@ public final class Leadership {
     private long firstStood = NEVER;
     private long firstTimeout = NEVER;
     private long firstLeader = NEVER;
+    /** How long before time 0 the nodes started; the times of the first election count from then. */
+    private long earlier;
+    /** Whether the present period without a leader began in the trial, with the loss of one. */
+    private boolean leaderLost;
+
     private long standingLed;
     private boolean present;
     private boolean played;
@@ -102,7 +107,31 @@ public final class Leadership {
         return leader;
     }
 
-    /** Returns when a node first became leader, or -1. */
+    /** Sets how long before time 0 the nodes started. That grows during a prelude, in which all times given are 0. */
+    public void startedEarlier(long nanos) {
+        earlier = nanos;
+        lasting.endsAt(end + nanos);
+    }
+
+    /** Marks the end of a prelude. Its elections count, but the leaders that it lost do not. */
+    public void markRunning() {
+        leaderLost = false;
+        losses = 0;
+        lostMessages = 0;
+        lostBytes = 0;
+    }
+
+    /** Returns true if any node has had a role. */
+    public boolean hasRoles() {
+        return played;
+    }
+
+    /** Returns true if, this long after the nodes started, the leader has led for long enough that all follow it. */
+    public boolean hasLastingLeader(long sinceStart) {
+        return lasting.lasts(sinceStart);
+    }
+
+    /** Returns how long after the start of the nodes one first became leader, or -1. */
     public long firstLeader() {
         return firstLeader;
     }
@@ -119,15 +148,15 @@ public final class Leadership {
                 if (led.add(term) && stood.contains(term)) {
                     standingLed++;
                 }
-                firstLeader = firstLeader == NEVER ? now : firstLeader;
+                firstLeader = firstLeader == NEVER ? now + earlier : firstLeader;
             }
             case CANDIDATE -> {
                 stood.add(term);
                 highestStood = Math.max(highestStood, term);
                 firstStood = firstStood == NEVER ? term : Math.min(firstStood, term);
-                firstTimeout = firstTimeout == NEVER ? now : firstTimeout;
+                firstTimeout = firstTimeout == NEVER ? now + earlier : firstTimeout;
             }
-            case PRE_CANDIDATE -> firstTimeout = firstTimeout == NEVER ? now : firstTimeout;
+            case PRE_CANDIDATE -> firstTimeout = firstTimeout == NEVER ? now + earlier : firstTimeout;
             case FOLLOWER, LEARNER -> {}
         }
         update(now);
@@ -199,13 +228,13 @@ public final class Leadership {
             return;
         }
         if (firstLeader == NEVER) {
-            times.put(Measures.FIRST_LEADER, (double) until);
+            times.put(Measures.FIRST_LEADER, (double) (until + earlier));
             if (firstTimeout == NEVER) {
-                times.put(Measures.FIRST_TIMEOUT, (double) until);
+                times.put(Measures.FIRST_TIMEOUT, (double) (until + earlier));
             }
         }
         if (lasting.first() == NEVER) {
-            times.put(Measures.LASTING_LEADER, (double) until);
+            times.put(Measures.LASTING_LEADER, (double) (until + earlier));
         }
         if (openAtEnd != NEVER && openAtEnd == longest) {
             times.put(Measures.LEADERLESS_LONGEST, (double) longest);
@@ -227,14 +256,15 @@ public final class Leadership {
             place.leads(now, found ? leader() : -1);
         }
         if (found) {
-            lasting.start(now, highestLed);
+            lasting.start(now + earlier, highestLed);
         } else {
-            lasting.end(now);
+            lasting.end(now + earlier);
         }
         if (found && !present) {
             account(now, now >= end);
         } else if (!found && present) {
             since = now;
+            leaderLost = now + earlier > 0;
             messagesBefore = sent.messages();
             bytesBefore = sent.bytes();
         }
@@ -252,8 +282,7 @@ public final class Leadership {
         longest = Math.max(longest, counted);
         boolean atEnd = open && since < end;
         openAtEnd = atEnd ? counted : openAtEnd;
-        boolean lost = highestLed != NEVER && since > 0 && since < end;
-        if (lost && firstLeader < now) {
+        if (leaderLost && since < end && firstLeader < now + earlier) {
             losses++;
             lostAtEnd |= atEnd;
             lostTotal += Math.min(now, end) - since;
@@ -314,7 +343,7 @@ public final class Leadership {
                                 Measure.period(
                                                 Measures.FIRST_TIMEOUT,
                                                 "First election timeout",
-                                                "Time from the start of the trial until a node first stood for"
+                                                "Time from the start of the nodes until a node first stood for"
                                                         + " election.")
                                         .phrased("time until the first election timeout")
                                         .preferring(Better.NEITHER)
@@ -322,7 +351,7 @@ public final class Leadership {
                                 Measure.period(
                                                 Measures.FIRST_LEADER,
                                                 "First leader",
-                                                "Time from the start of the trial until a node first became leader.")
+                                                "Time from the start of the nodes until a node first became leader.")
                                         .phrased("time until the first leader")
                                         .stated("the first leader was elected after %s")
                                         .with(traits -> traits.ifUnended("there was no leader within %s"))
@@ -332,7 +361,7 @@ public final class Leadership {
                                 Measure.period(
                                                 Measures.LASTING_LEADER,
                                                 "First lasting leader",
-                                                "Time from the start of the trial until the election of the first"
+                                                "Time from the start of the nodes until the election of the first"
                                                         + " lasting leader, which led for at least a second or to the end"
                                                         + " of the load.")
                                         .phrased("time until the first lasting leader")
@@ -342,8 +371,8 @@ public final class Leadership {
                                 Measure.count(
                                                 Measures.ELECTIONS,
                                                 "Elections",
-                                                "Number of terms in which a node stood for election, over the whole"
-                                                        + " trial.")
+                                                "Number of terms in which a node stood for election, including the"
+                                                        + " first election.")
                                         .phrased("number of elections")
                                         .ranked(370)
                                         .answering(120)
@@ -356,8 +385,8 @@ public final class Leadership {
                                 Measure.count(
                                                 Measures.SPLIT_VOTES,
                                                 "Split votes",
-                                                "Number of terms in which nodes stood but none became leader, over the"
-                                                        + " whole trial.")
+                                                "Number of terms in which nodes stood but none became leader, since the"
+                                                        + " nodes started.")
                                         .phrased("number of split votes"),
                                 Measure.indicator(
                                                 Measures.SPLIT,

@@ -4,7 +4,9 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Collects the timeline and the faults of a trial, up to the number that a record can hold. */
 public final class TimelineRecorder {
@@ -23,6 +25,8 @@ public final class TimelineRecorder {
         private final String what;
         private final long from;
         private long until = Long.MAX_VALUE;
+        /** Whether it ended before time 0. */
+        private boolean past;
 
         Band(String what, long from) {
             this.what = what;
@@ -37,6 +41,32 @@ public final class TimelineRecorder {
         } else if (events.size() == MOST) {
             events.add(new TimelineEvent(now, Kind.REMARK, "-", 0, FULL));
         }
+    }
+
+    /**
+     * Keeps only what still holds, at the end of a prelude: of each node whether it runs, its role and its members,
+     * and the faults that have not ended.
+     */
+    public void keepPresentState() {
+        Set<String> seen = new HashSet<>();
+        List<TimelineEvent> kept = new ArrayList<>();
+        for (int i = events.size() - 1; i >= 0; i--) {
+            TimelineEvent event = events.get(i);
+            String aspect = switch (event.kind()) {
+                case LEARNER, FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER -> "role";
+                case STARTED, CRASHED, HALTED -> "process";
+                case PAUSED, RESUMED -> "pause";
+                default -> event.kind().name();
+            };
+            if (!event.text().equals(FULL) && seen.add(event.node() + " " + aspect)) {
+                kept.add(event);
+            }
+        }
+        events.clear();
+        for (int i = kept.size() - 1; i >= 0; i--) {
+            events.add(kept.get(i));
+        }
+        bands.forEach(band -> band.past = band.until != Long.MAX_VALUE);
     }
 
     /** Starts a fault and returns its number for {@link #close}; -1 if there are too many. */
@@ -63,6 +93,7 @@ public final class TimelineRecorder {
     /** Returns all faults; those that have not ended last until {@code end}. */
     public List<FaultBand> bands(long end) {
         return bands.stream()
+                .filter(band -> !band.past)
                 .map(band -> new FaultBand(band.what, band.from, Math.max(band.from, Math.min(band.until, end))))
                 .toList();
     }

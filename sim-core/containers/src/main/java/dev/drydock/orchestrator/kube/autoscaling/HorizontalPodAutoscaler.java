@@ -56,6 +56,10 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
                 long first = simulation.stream("orchestrator/autoscaler")
                         .nextLong(options.autoscalerSync().toNanos());
                 simulation.schedule(this, first, SYNC, 0, workload);
+                if (simulation.inPrelude()) {
+                    // The trial must wait for the autoscaler's minimum, not only for the replicas of the manifest.
+                    sync(workload, autoscaler);
+                }
             } else if (!before.equals(autoscaler)) {
                 normalisations.remove(workload.name());
             }
@@ -75,9 +79,13 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
             // Autoscaling is switched off.
             return;
         }
+        if (simulation.inPrelude() && isWithinBounds(current, autoscaler)) {
+            // There is no load yet, which says nothing about the replicas that the trial needs.
+            return;
+        }
         Normalisation normalisation = normalisations.computeIfAbsent(
                 workload.name(), name -> new Normalisation(autoscaler, current, api.now()));
-        if (current > autoscaler.max() || current < autoscaler.min()) {
+        if (!isWithinBounds(current, autoscaler)) {
             int bounded = Math.max(autoscaler.min(), Math.min(autoscaler.max(), current));
             scale(workload, normalisation, bounded, "its bounds");
             return;
@@ -87,6 +95,10 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
             Outcome outcome = normalisation.normalise(current, recommended.get().replicas(), api.now());
             scale(workload, normalisation, outcome.replicas(), recommended.get().why());
         }
+    }
+
+    private static boolean isWithinBounds(int replicas, Autoscaler autoscaler) {
+        return replicas >= autoscaler.min() && replicas <= autoscaler.max();
     }
 
     private record Recommended(int replicas, String why) {}

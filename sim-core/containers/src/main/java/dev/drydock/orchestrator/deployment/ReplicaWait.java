@@ -1,0 +1,41 @@
+package dev.drydock.orchestrator.deployment;
+
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.sim.Simulation;
+import java.util.List;
+
+/** Decides how long a trial waits for the replicas of its workloads to serve. */
+final class ReplicaWait {
+    /** The wait ends if no further replica comes to serve for this long: Kubernetes' default deadline for progress. */
+    private static final long PATIENCE_NANOS = 600_000_000_000L;
+
+    private final Simulation prelude;
+    private final List<ReplicaMeter> meters;
+    /** The sum over the workloads of the most replicas that have served at once. */
+    private long reached;
+
+    private long reachedAt;
+
+    ReplicaWait(Simulation prelude, List<ReplicaMeter> meters) {
+        this.prelude = prelude;
+        this.meters = meters;
+    }
+
+    /** Returns true while replicas are missing and may still come. */
+    boolean goesOn() {
+        long now = meters.stream().mapToLong(ReplicaMeter::most).sum();
+        if (now > reached) {
+            reached = now;
+            reachedAt = prelude.now();
+        }
+        return meters.stream().anyMatch(ReplicaMeter::isStarting) && prelude.now() - reachedAt < PATIENCE_NANOS;
+    }
+
+    /** Names the workloads for which the wait was in vain. */
+    List<String> inVain() {
+        return meters.stream()
+                .filter(ReplicaMeter::isStarting)
+                .map(meter -> meter.shortage() + " after " + TimeText.seconds(prelude.now()))
+                .toList();
+    }
+}
