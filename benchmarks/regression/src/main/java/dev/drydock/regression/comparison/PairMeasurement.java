@@ -55,7 +55,7 @@ final class PairMeasurement implements Measurement {
     /** What a pair that did not count suggests; it is shown as long as no pair has counted. */
     private Optional<Answer> glimpse = Optional.empty();
 
-    private Optional<String> oldBuildHangs = Optional.empty();
+    private Optional<String> unfinished = Optional.empty();
     private boolean cutInWarmup;
 
     /** @param clock in nanoseconds */
@@ -115,9 +115,8 @@ final class PairMeasurement implements Measurement {
             cutInWarmup |= !pair.warm();
             return Optional.of(pair.turns());
         }
-        if (limit.hangs(state, 0)) {
-            oldBuildHangs = Optional.of(RoundLimit.hanging(state, 0));
-        } else {
+        unfinished = RoundLimit.unfinished(state);
+        if (!limit.hangs(state, 0)) {
             TurnRatios.median(pair.turns(), 0, 1, Clock.WALL)
                     .ifPresent(ratio -> glimpse = Optional.of(new Answer(
                             new Pairs.Answer(
@@ -194,7 +193,7 @@ final class PairMeasurement implements Measurement {
 
     @Override
     public String whyNotChecked() {
-        return oldBuildHangs.orElseGet(Measurement.super::whyNotChecked);
+        return unfinished.orElseGet(Measurement.super::whyNotChecked);
     }
 
     @Override

@@ -5,6 +5,8 @@ import dev.drydock.regression.RoundState.Progress;
 import dev.drydock.regression.RoundWatch;
 import dev.drydock.regression.decision.ShortPair;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Cuts a round short if it has shown enough, if a build hangs, or if the budget has no time for it. Times are in seconds.
@@ -114,7 +116,17 @@ record RoundLimit(double left, double share, double usual, boolean wanted) imple
                 && (state.seconds() >= left || own.working() >= patience(own));
     }
 
-    /** Describes the turn of a side that {@link #hangs}. */
+    /** Describes a long turn that only one side has finished; empty if there is none. */
+    static Optional<String> unfinished(RoundState state) {
+        return IntStream.of(0, 1)
+                .filter(side -> state.sides().get(side).working() >= GRACE
+                        && state.sides().get(1 - side).turns()
+                                > state.sides().get(side).turns())
+                .mapToObj(side -> hanging(state, side))
+                .findFirst();
+    }
+
+    /** Describes the current turn of a side, beside those of the other side. */
     static String hanging(RoundState state, int side) {
         Progress own = state.sides().get(side);
         Progress other = state.sides().get(1 - side);

@@ -116,6 +116,12 @@ class LongOperationsTest {
     }
 
     @Test
+    void aTurnThatIsNotYetOverwhelminglyLongIsNamed() {
+        assertThat(((NotChecked) check(withFixture(0, 5), HANGS, 25, "NotChecked", 37)).reason())
+                .matches("new did not finish its setup and first turn in \\d+ s; old needed 5.2 s at most");
+    }
+
+    @Test
     void twoSlowBuildsStayUndecided() {
         Compared compared = (Compared) check(turn -> 3, turn -> 3, 100, "UNCLEAR", 101);
 

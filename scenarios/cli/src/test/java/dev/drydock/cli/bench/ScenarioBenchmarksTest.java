@@ -7,6 +7,8 @@ import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.ProcessTurn;
+import dev.drydock.regression.Round;
+import dev.drydock.regression.RoundWatch.Step;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.regression.scenario.ScenarioRace;
 import dev.drydock.scenario.text.Mistakes;
@@ -65,6 +67,21 @@ class ScenarioBenchmarksTest {
             });
             assertThat(turns).filteredOn(turn -> !turn.warmup()).hasSize(4);
             assertThat(race.notes()).isEmpty();
+        }
+    }
+
+    @Test
+    void aRoundThatIsCutShortStillHasItsEvents() throws Exception {
+        Path file = Files.writeString(folder.resolve("demanding.yaml"), DEMANDING);
+        MeasuredScenario scenario = ScenarioBenchmarks.of(file.toString(), new ScenarioOptions());
+        try (ScenarioRace race = race(scenario)) {
+            Round round =
+                    race.round(scenario.benchmark(), state -> state.turns().isEmpty() ? Step.GO_ON : Step.END);
+
+            assertThat(round.cut()).isPresent();
+            assertThat(round.turns())
+                    .singleElement()
+                    .matches(turn -> turn.counts().get("events") > 0);
         }
     }
 
