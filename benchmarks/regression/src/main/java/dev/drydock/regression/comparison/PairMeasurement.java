@@ -11,13 +11,10 @@ import dev.drydock.regression.Race;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.RoundState;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
-import dev.drydock.regression.decision.Clock;
 import dev.drydock.regression.decision.DecisionRule;
-import dev.drydock.regression.decision.Pairs;
 import dev.drydock.regression.decision.Series;
 import dev.drydock.regression.decision.Series.Answer;
 import dev.drydock.regression.decision.ShortPair;
-import dev.drydock.regression.decision.TurnRatios;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,11 +114,7 @@ final class PairMeasurement implements Measurement {
         }
         unfinished = RoundLimit.unfinished(state);
         if (!limit.hangs(state, 0)) {
-            TurnRatios.median(pair.turns(), 0, 1, Clock.WALL)
-                    .ifPresent(ratio -> glimpse = Optional.of(new Answer(
-                            new Pairs.Answer(
-                                    rule.judge(Clock.WALL, List.of(ratio)), Optional.empty(), Optional.empty()),
-                            new TreeMap<>())));
+            glimpse = pair.estimate(rule).or(() -> glimpse);
         }
         return Optional.empty();
     }

@@ -4,6 +4,8 @@ import dev.drydock.regression.ProcessTurn;
 import dev.drydock.stats.Samples;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -99,6 +101,15 @@ public record ShortPair(List<ProcessTurn> turns, boolean warm) {
         return own.length > 0
                 && other.length > 0
                 && Samples.of(own).quantile(0) >= factor * Samples.of(other).quantile(0.5);
+    }
+
+    /** Returns the change of the totals as an answer that is unclear; empty if a build has no turn. */
+    public Optional<Series.Answer> estimate(DecisionRule rule) {
+        return TurnRatios.total(turns, 0, 1, ProcessTurn::wallNanos).stream()
+                .mapToObj(ratio ->
+                        new Pairs.Answer(rule.judge(Clock.WALL, List.of(ratio)), Optional.empty(), Optional.empty()))
+                .map(score -> new Series.Answer(score, new TreeMap<>()))
+                .findFirst();
     }
 
     private double[] nanos(int side) {

@@ -122,6 +122,13 @@ class LongOperationsTest {
     }
 
     @Test
+    void theEstimateOfAnUnfinishedPairIncludesRareCosts() {
+        Compared compared = (Compared) check(QUICK, turn -> turn % 10 == 5 ? 6 : 0.003, 25, "UNCLEAR", 37);
+
+        assertThat(compared.result().time().orElseThrow().value()).isGreaterThan(10);
+    }
+
+    @Test
     void twoSlowBuildsStayUndecided() {
         Compared compared = (Compared) check(turn -> 3, turn -> 3, 100, "UNCLEAR", 101);
 
