@@ -4,6 +4,7 @@ import dev.drydock.record.BusyNote;
 import dev.drydock.record.ExactNumbers;
 import dev.drydock.record.Json;
 import dev.drydock.record.LiveComparison;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
@@ -94,6 +95,9 @@ public record JsonReport(
         @Json(name = "record", value = "Folder of the stored run.")
         Optional<String> folder,
 
+        @Json("Absent if every trial was simulated for this run.")
+        Optional<Reuse> reused,
+
         @Json("Rankings, one for each combination of the other swept settings.")
         Optional<List<ComparisonJson>> comparisons,
 
@@ -149,17 +153,22 @@ public record JsonReport(
 
     /** Like the other method, for a live run with its comparison. */
     public static String of(RunRecord record, Optional<LiveComparison> beside, Path folder) {
-        return JsonTree.text(results(record, beside, folder));
+        return of(record, beside, folder, Optional.empty());
+    }
+
+    /** Like the other methods, for a run that may have taken stored trials. */
+    public static String of(RunRecord record, Optional<LiveComparison> beside, Path folder, Optional<Reuse> reused) {
+        return JsonTree.text(results(record, beside, folder, reused));
     }
 
     /** Returns the results of a run that was not saved, to be included in a larger document. */
     public static JsonReport results(RunRecord record) {
-        return results(record, Optional.empty(), null);
+        return results(record, null);
     }
 
     /** Like the other method, for a run that was saved in this folder. */
     public static JsonReport results(RunRecord record, Path folder) {
-        return results(record, Optional.empty(), folder);
+        return results(record, Optional.empty(), folder, Optional.empty());
     }
 
     /** Returns the results of a run of {@code drydock rollout}, whose answer is about the updates of these workloads. */
@@ -168,19 +177,22 @@ public record JsonReport(
                 Places.in(record),
                 Optional.empty(),
                 null,
+                Optional.empty(),
                 Optional.of(UpdateAnswer.of(record, workloads)),
                 UpdateVerdict.status(record, workloads) == Verdict.Status.HELD);
     }
 
-    private static JsonReport results(RunRecord recorded, Optional<LiveComparison> beside, Path folder) {
+    private static JsonReport results(
+            RunRecord recorded, Optional<LiveComparison> beside, Path folder, Optional<Reuse> reused) {
         RunRecord record = Places.in(recorded);
-        return results(record, beside, folder, Answer.of(record, beside), RunVerdict.isAsExpected(record));
+        return results(record, beside, folder, reused, Answer.of(record, beside), RunVerdict.isAsExpected(record));
     }
 
     private static JsonReport results(
             RunRecord record,
             Optional<LiveComparison> beside,
             Path folder,
+            Optional<Reuse> reused,
             Optional<String> answer,
             boolean asExpected) {
         Optional<String> busy = BusyNote.of(record, beside);
@@ -207,6 +219,7 @@ public record JsonReport(
                 asExpected,
                 record.variants().stream().allMatch(each -> each.expectations().isEmpty()),
                 Optional.ofNullable(folder).map(Path::toString),
+                reused,
                 Optional.ofNullable(record.comparing()).map(any -> ComparisonJson.of(record)),
                 Optional.ofNullable(record.search()).map(SearchJson::of),
                 record.variants().stream()

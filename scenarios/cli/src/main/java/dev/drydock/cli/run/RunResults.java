@@ -37,7 +37,7 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
     void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder, Optional<Reuse> reused) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            out.println(JsonReport.of(record, beside, folder == null ? null : folder.path()));
+            out.println(JsonReport.of(record, beside, folder == null ? null : folder.path(), reused));
         } else if (!quiet) {
             Optional<String> play = PlayerCommand.ofStory(record, folder == null ? null : folder.path());
             out.print(TextReport.render(record, beside, play, Console.style()));

@@ -4,6 +4,7 @@ import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
+import dev.drydock.cli.PrintedJson;
 import dev.drydock.record.Reuse;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
@@ -194,6 +195,11 @@ class StaleTrialsTest {
         assertThat(reuse("b"))
                 .isEqualTo(new Reuse(
                         8, 2, List.of(new Reuse.Source(folder.resolve("a").toString(), 8))));
-        assertThat(again.status()).isZero();
+        PrintedJson.assertMatchesSchema("run", again.out());
+        assertThat(again.json().at("/reused/trials").intValue()).isEqualTo(8);
+        assertThat(again.json().at("/reused/from/0/folder").asString())
+                .isEqualTo(folder.resolve("a").toString());
+        assertThat(drydock("report", folder.resolve("b"), "--json").json().path("reused"))
+                .isEqualTo(again.json().path("reused"));
     }
 }

@@ -52,6 +52,7 @@ class StoredSequencesTest {
     }
 
     @Test
+    @Tag("simulation")
     void endAsAFreshRunDoesOrInARefusal() throws Exception {
         play(1, 4, false);
     }
