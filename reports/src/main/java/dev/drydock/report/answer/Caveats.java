@@ -9,12 +9,13 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.QueueMeasures;
-import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.ClientTimeout;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
+import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.PooledPercentile;
@@ -231,7 +232,7 @@ final class Caveats {
 
     private static Stream<Measure> overturned(VariantRecord variant) {
         return variant.expectations().stream()
-                .flatMap(expectation -> Bound.of(expectation.text(), variant).stream())
+                .flatMap(expectation -> WrittenBound.of(expectation.text(), variant).stream())
                 .filter(bound -> PooledPercentile.of(bound.measure(), variant)
                         .filter(pooled -> bound.isMetBy(pooled.nanos())
                                 != bound.isMetBy(pooled.summary().mean().value()))

@@ -8,10 +8,11 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Completeness;
-import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Endings;
 import dev.drydock.verdict.Variants;
 import java.util.List;
@@ -103,9 +104,9 @@ public final class FailureAnswer {
     /** Compares the measured value with the bound, if every trial has one and that is what broke the bound. */
     private static Optional<String> measured(RunRecord run, Failure failure) {
         VariantRecord variant = run.variants().get(failure.variant());
-        return Bound.of(failure.what(), variant)
+        return WrittenBound.of(failure.what(), variant)
                 .flatMap(bound -> summary(variant, bound)
-                        .map(summary -> Findings.mean(variant, summary) + " instead of " + bound.words()));
+                        .map(summary -> Findings.mean(variant, summary) + " instead of " + WrittenBound.words(bound)));
     }
 
     private static Optional<MeasureSummary> summary(VariantRecord variant, Bound bound) {

@@ -124,8 +124,12 @@ final class SearchAnswer {
 
     private String boundary(Series series, int index, String key) {
         Boundary boundary = series.boundaries().get(index);
+        Point broken = point(series, boundary.breaks());
         return range(boundary, key)
-                + guard(point(series, boundary.breaks()))
+                + guard(broken)
+                        .or(() -> search.measures().stream()
+                                .filter(List.of(broken.reason().split(", "))::contains)
+                                .findFirst())
                         .map(cause -> ", limited by " + cause)
                         .orElse("");
     }
@@ -140,7 +144,7 @@ final class SearchAnswer {
     /** Names what breaks a point, if that is not a bound but what makes a latency meaningless. */
     private Optional<String> guard(Point broken) {
         String evidence = " (" + broken.reason() + " at " + broken.value().text() + ")";
-        if (broken.reason().equals(SearchWords.NO_STEADY_STATE)) {
+        if (broken.reason().endsWith(SearchWords.NO_STEADY_STATE)) {
             return Optional.of("a growing backlog" + evidence);
         }
         return words.measures().stream()

@@ -6,9 +6,10 @@ import static j2html.TagCreator.span;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.DivTag;
@@ -25,7 +26,7 @@ final class BoundFigure {
 
     /** Draws the failure of an expectation; empty if it is not about a measure, or its mean is not what broke it. */
     static Optional<DomContent> of(RunRecord run, Failure failure) {
-        return Bound.of(failure.what(), run.variants().get(failure.variant()))
+        return WrittenBound.of(failure.what(), run.variants().get(failure.variant()))
                 .flatMap(bound -> Variants.summary(
                                 run.variants().get(failure.variant()),
                                 bound.measure().name())
@@ -42,7 +43,7 @@ final class BoundFigure {
         double scale = full > 0 ? 100 / full : 0;
         String value = Quantities.value(mean, bound.measure().unit());
         return div(
-                        label(bound.value() * scale, "expected " + bound.words())
+                        label(bound.value() * scale, "expected " + WrittenBound.words(bound))
                                 .withClass("expected"),
                         div(
                                         at("allowed", allowedFrom(bound) * scale, allowed(bound, full) * scale),
@@ -53,16 +54,18 @@ final class BoundFigure {
                         label(mean.value() * scale, value).withClass("measured"))
                 .withClass("bound")
                 .attr("role", "img")
-                .attr("aria-label", "Expected " + bound.words() + ", measured " + value);
+                .attr("aria-label", "Expected " + WrittenBound.words(bound) + ", measured " + value);
     }
 
     private static double allowedFrom(Bound bound) {
-        return bound.sign().startsWith(">") ? bound.value() : 0;
+        return bound.comparison().sign().startsWith(">") ? bound.value() : 0;
     }
 
     /** Length of the part of the scale that satisfies the bound; 0 if it is a point. */
     private static double allowed(Bound bound, double full) {
-        return bound.sign().startsWith("<") ? bound.value() : bound.sign().startsWith(">") ? full - bound.value() : 0;
+        return bound.comparison().sign().startsWith("<")
+                ? bound.value()
+                : bound.comparison().sign().startsWith(">") ? full - bound.value() : 0;
     }
 
     private static SpanTag at(String name, double left, double width) {

@@ -13,10 +13,10 @@ import dev.drydock.report.svg.HeatMap;
 import dev.drydock.report.svg.LineChart;
 import dev.drydock.report.svg.Scale;
 import dev.drydock.report.svg.Value;
-import dev.drydock.report.wording.Bound;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.VariantWords;
+import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -203,10 +203,10 @@ public final class SweepFigures {
         return Stream.ofNullable(run.search())
                 .flatMap(search -> search.conditions().stream())
                 .flatMap(condition -> run.variants().stream()
-                        .flatMap(variant -> Bound.of(condition, variant).stream())
+                        .flatMap(variant -> WrittenBound.of(condition, variant).stream())
                         .limit(1)
                         .filter(bound -> bound.measure().name().equals(measure.name()))
-                        .map(bound -> new LineChart.Level("bound: " + bound.words(), bound.value())))
+                        .map(bound -> new LineChart.Level("bound: " + WrittenBound.words(bound), bound.value())))
                 .toList();
     }
 

@@ -16,8 +16,12 @@ public final class LeftOutWords {
 
     /** Returns words such as {@code 12.5 % of the requests failed}. */
     public static String clause(LeftOut out) {
-        Measure measure = out.summary().measure();
-        return Words.owned(measure, measure.traits().clause().replace("%s", percentage(out)));
+        return Words.owned(out.summary().measure(), withoutOwner(out));
+    }
+
+    /** Like {@link #clause}, without the name of the service. */
+    public static String withoutOwner(LeftOut out) {
+        return out.summary().measure().traits().clause().replace("%s", percentage(out));
     }
 
     /** Returns true if a text has this share of the same service's requests, or of the group's operations. */

@@ -10,6 +10,9 @@ import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Outcome of a run in words. */
 public final class RunOutcome {
@@ -48,10 +51,9 @@ public final class RunOutcome {
         String judged = run.interrupted()
                 ? Interrupted.when(run) + "; so far: " + judged(Variants.begun(run))
                 : capital(judged(run));
-        return judged
-                + EndingWords.sentence(Variants.begun(run))
-                        .map(ending -> " " + ending)
-                        .orElse("");
+        return Stream.of(Optional.of(judged), EndingWords.sentence(Variants.begun(run)), CloseCall.of(run))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(" "));
     }
 
     private static String judged(RunRecord run) {

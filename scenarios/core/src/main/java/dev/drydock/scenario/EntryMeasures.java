@@ -19,11 +19,16 @@ public final class EntryMeasures {
     private final MeasureCatalogue measures;
 
     public EntryMeasures(List<ServiceSpec> services, MeasureCatalogue measures) {
-        this.entry = services.stream()
+        this.entry = entry(services);
+        this.measures = measures;
+    }
+
+    /** Returns the name of the service or queue whose measures have no prefix; empty if nothing has traffic. */
+    public static Optional<String> entry(List<ServiceSpec> services) {
+        return services.stream()
                 .filter(each -> each.traffic().isPresent())
                 .map(ServiceSpec::name)
                 .findFirst();
-        this.measures = measures;
     }
 
     /** Returns the name under which a measure is recorded. A workload with the same name keeps its own measures. */
@@ -44,7 +49,8 @@ public final class EntryMeasures {
                         bound.text(),
                         measures.named(plain(bound.measure().name())).orElseThrow(),
                         bound.comparison(),
-                        bound.bound());
+                        bound.bound(),
+                        bound.unnamed());
             case Expect.With with -> new Expect.With(with.text(), plain(with.claim()), with.settings());
             default -> expect;
         };

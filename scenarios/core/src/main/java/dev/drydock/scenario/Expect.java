@@ -2,6 +2,7 @@ package dev.drydock.scenario;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.VariantNames;
+import dev.drydock.verdict.Bound.Comparison;
 import java.util.Map;
 
 /** An expectation of a scenario about its trials. */
@@ -38,11 +39,17 @@ public sealed interface Expect {
     }
 
     /**
-     * The mean of a measure over the trials must satisfy a bound: {@code p99(write) < 400ms}.
+     * A measure must satisfy a bound: {@code p99(write) < 400ms}.
      *
      * @param bound in the unit of the measure
+     * @param unnamed true if it is written without the name of a service
      */
-    record Bound(String text, Measure measure, Comparison comparison, double bound) implements Expect {}
+    record Bound(String text, Measure measure, Comparison comparison, double bound, boolean unnamed) implements Expect {
+        /** Returns what the judge needs of it. */
+        public dev.drydock.verdict.Bound rule() {
+            return new dev.drydock.verdict.Bound(measure, comparison, bound, unnamed);
+        }
+    }
 
     /**
      * An expectation about some variants of a sweep: {@code errors > 10% with least-outstanding and no ejection}.
@@ -80,38 +87,6 @@ public sealed interface Expect {
             String wanted = text.strip();
             String shown = VariantNames.shown(value);
             return wanted.equals(value) || wanted.equals(shown) || WrittenOptions.include(shown, wanted);
-        }
-    }
-
-    /** Comparisons of a measure with its bound. */
-    enum Comparison {
-        LESS("<"),
-        AT_MOST("<="),
-        MORE(">"),
-        AT_LEAST(">="),
-        EQUAL("="),
-        OTHER("!=");
-
-        private final String sign;
-
-        Comparison(String sign) {
-            this.sign = sign;
-        }
-
-        public String sign() {
-            return sign;
-        }
-
-        /** True if the value satisfies the bound. */
-        public boolean holds(double value, double bound) {
-            return switch (this) {
-                case LESS -> value < bound;
-                case AT_MOST -> value <= bound;
-                case MORE -> value > bound;
-                case AT_LEAST -> value >= bound;
-                case EQUAL -> value == bound;
-                case OTHER -> value != bound;
-            };
         }
     }
 }

@@ -9,8 +9,8 @@ import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.form.ScalarForm;
 import dev.drydock.scenario.text.Nearest;
+import dev.drydock.verdict.Bound.Comparison;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -91,12 +91,10 @@ public final class ExpectParser {
             throw new IllegalArgumentException(noComparison(text, measures));
         }
         Measure measure = measure(matcher.group(1).strip(), measures);
-        Expect.Comparison comparison = Arrays.stream(Expect.Comparison.values())
-                .filter(c -> c.sign().equals(matcher.group(2).replace("==", "=")))
-                .findFirst()
-                .orElseThrow();
+        Comparison comparison = Comparison.of(matcher.group(2));
         double bound = bound(measure, matcher.group(3).strip());
-        return new Expect.Bound(text, measure, comparison, bound);
+        return new Expect.Bound(
+                text, measure, comparison, bound, measure.owner().isEmpty());
     }
 
     private static String noComparison(String text, MeasureCatalogue measures) {

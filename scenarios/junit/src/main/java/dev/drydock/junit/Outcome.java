@@ -17,7 +17,7 @@ record Outcome(RunRecord run, int number) {
 
     /** Returns true if every expectation was met and no check failed. */
     boolean isAsExpected() {
-        return failures().isEmpty();
+        return RunVerdict.isFine(variant());
     }
 
     private VariantRecord variant() {

@@ -3,13 +3,18 @@ package dev.drydock.record;
 import java.util.function.UnaryOperator;
 
 /**
- * A condition of the scenario and whether it held. It is evaluated for the mean over the trials; the detail says if the
- * confidence interval extends across the bound.
+ * A condition of the scenario and whether it held.
  *
  * @param text the condition as written in the scenario, such as {@code p99(write) < 400ms}
  * @param detail a sentence with the measured result
+ * @param grounds what decided a bound; null for a check, and in records of versions up to 0.3.0
  */
-public record Expectation(String text, Verdict.Status status, String detail) {
+public record Expectation(String text, Verdict.Status status, String detail, Grounds grounds) {
+    /** Creates a result without grounds. */
+    public Expectation(String text, Verdict.Status status, String detail) {
+        this(text, status, detail, null);
+    }
+
     /** Returns the result of a condition that is the name of this verdict. */
     public static Expectation of(Verdict verdict) {
         return new Expectation(verdict.name(), verdict.status(), verdict.detail());
@@ -17,6 +22,6 @@ public record Expectation(String text, Verdict.Status status, String detail) {
 
     /** Returns this result in other words. */
     Expectation reworded(UnaryOperator<String> words) {
-        return new Expectation(text, status, words.apply(detail));
+        return new Expectation(text, status, words.apply(detail), grounds);
     }
 }

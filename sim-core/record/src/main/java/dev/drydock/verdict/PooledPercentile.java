@@ -45,11 +45,11 @@ public record PooledPercentile(MeasureSummary summary, double nanos, long reques
         if (!isPercentile(summary.measure())) {
             return Optional.empty();
         }
-        int dot = name.lastIndexOf('.');
-        return histogram(name.substring(0, dot), latencies)
+        return together(histograms(summary.measure(), latencies))
                 .filter(all -> all.getTotalCount() > 0)
                 .map(all -> {
-                    long nanos = all.getValueAtPercentile(Measures.percentileOf(name.substring(dot + 1)));
+                    long nanos =
+                            all.getValueAtPercentile(Measures.percentileOf(name.substring(name.lastIndexOf('.') + 1)));
                     return new PooledPercentile(
                             summary,
                             (double) nanos,
@@ -58,12 +58,19 @@ public record PooledPercentile(MeasureSummary summary, double nanos, long reques
                 });
     }
 
-    private static Optional<Histogram> histogram(String kind, Map<String, Histogram> latencies) {
-        if (!kind.equals("all")) {
-            return Optional.ofNullable(latencies.get(kind));
+    /** Returns the histograms of the requests that a latency is about. */
+    static List<Histogram> histograms(Measure latency, Map<String, Histogram> latencies) {
+        String kind = latency.name().substring(0, latency.name().lastIndexOf('.'));
+        return (kind.equals("all") ? OPERATIONS : List.of(kind))
+                .stream().filter(latencies::containsKey).map(latencies::get).toList();
+    }
+
+    private static Optional<Histogram> together(List<Histogram> parts) {
+        if (parts.size() < 2) {
+            return parts.stream().findFirst();
         }
         Histogram all = new Histogram(3);
-        OPERATIONS.stream().filter(latencies::containsKey).forEach(each -> all.add(latencies.get(each)));
+        parts.forEach(all::add);
         return Optional.of(all);
     }
 

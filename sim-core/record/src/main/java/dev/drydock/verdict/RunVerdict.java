@@ -38,10 +38,28 @@ public final class RunVerdict {
         return run.search() != null && !run.search().foundAll();
     }
 
-    /** An undecided expectation counts as failed; other checks may be undecided. */
-    private static boolean isFine(VariantRecord variant) {
+    /** Returns true if a variant met every expectation and no check failed. Checks may be undecided, expectations not. */
+    public static boolean isFine(VariantRecord variant) {
         return variant.verdicts().stream().noneMatch(verdict -> verdict.status() == Verdict.Status.BROKEN)
                 && variant.expectations().stream().allMatch(expectation -> expectation.status() == Verdict.Status.HELD);
+    }
+
+    /** Returns true if more trials could turn the result: a bound held narrowly, or nothing failed but narrowly. */
+    public static boolean isClose(RunRecord run) {
+        List<Expectation> all = run.variants().stream()
+                .flatMap(variant -> variant.expectations().stream())
+                .toList();
+        return status(run) == Verdict.Status.BROKEN
+                ? !checks(run).contains(Verdict.Status.BROKEN)
+                        && all.stream()
+                                .filter(each -> each.status() == Verdict.Status.BROKEN)
+                                .allMatch(RunVerdict::isClose)
+                : all.stream().anyMatch(RunVerdict::isClose);
+    }
+
+    /** Returns true if more trials could turn an expectation. */
+    public static boolean isClose(Expectation expectation) {
+        return expectation.grounds() != null && expectation.grounds().isClose();
     }
 
     /** Returns true if a check failed in this trial. */

@@ -15,24 +15,25 @@ import java.util.function.Function;
  *
  * <p>A check holds if it held in every trial; it is undecided if no trial violated it but at least one was undecided,
  * or if nothing was checked. An expected failure is met if the check failed in some trial. Bounds on measures are
- * decided by {@link BoundCheck}.
+ * decided by {@link dev.drydock.verdict.BoundJudge}.
  */
 final class Judgement {
     private Judgement() {}
 
     /** @param expects without conditions */
-    static List<Expectation> of(List<Expect> expects, BoundCheck bounds, List<Verdict> verdicts, int trials) {
+    static List<Expectation> of(List<Expect> expects, BoundWords bounds, List<Verdict> verdicts, int trials) {
         Evidence evidence = new Evidence(trials, "trial");
         return expects.stream()
                 .map(expect -> switch (expect) {
-                    case Expect.Holds holds -> check(holds, meant(holds.check(), verdicts));
-                    case Expect.Fails fails -> contrary(fails, meant(fails.check(), verdicts), evidence);
-                    case Expect.Either either -> either(either, meant(either.check(), verdicts), evidence);
-                    case Expect.Bound bound -> bounds.judge(bound);
+                    case Expect.Holds holds -> Expectation.of(check(holds, meant(holds.check(), verdicts)));
+                    case Expect.Fails fails ->
+                        Expectation.of(contrary(fails, meant(fails.check(), verdicts), evidence));
+                    case Expect.Either either ->
+                        Expectation.of(either(either, meant(either.check(), verdicts), evidence));
+                    case Expect.Bound bound -> bounds.result(bound);
                     case Expect.With with ->
                         throw new IllegalArgumentException("still has a condition: " + with.text());
                 })
-                .map(Expectation::of)
                 .toList();
     }
 

@@ -1,7 +1,5 @@
 package dev.drydock.scenario.run;
 
-import dev.drydock.record.Measure;
-import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Scenario;
@@ -10,9 +8,9 @@ import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Setting;
+import dev.drydock.verdict.Finding;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -61,14 +59,9 @@ public final class PointRuns {
                 .toList();
     }
 
-    /** Summarises a measure that the last variant of a run bounds, with the requests that were never answered. */
-    public static Optional<MeasureSummary> withUnanswered(Run run, String measure) {
-        return run.withUnanswered(measure);
-    }
-
-    /** Returns true if some expectations say how many of the requests of a latency may be lost. */
-    public static boolean isLossBounded(List<Expect> expects, Measure latency) {
-        return BoundCheck.isLossBounded(expects, latency);
+    /** Returns what the judge says about a bound of the last variant of a run. */
+    public static List<Finding> findings(Run run, Expect.Bound bound) {
+        return run.findings(bound.rule());
     }
 
     /** Returns the record of a run whose trials began earlier than it did. */

@@ -4,7 +4,6 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.History;
-import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialCommand;
 import dev.drydock.record.TrialOutcome;
@@ -15,12 +14,13 @@ import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.TrialSpec;
+import dev.drydock.verdict.Bound;
+import dev.drydock.verdict.Finding;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -316,9 +316,9 @@ public abstract class Run {
         new TrialTable(record).write(tallies, out);
     }
 
-    /** Summarises a measure that the last variant bounds, with the requests that were never answered. */
-    final synchronized Optional<MeasureSummary> withUnanswered(String measure) {
-        return tallies.getLast().withUnanswered(measure);
+    /** Returns what the judge says about a bound of the last variant. */
+    final synchronized List<Finding> findings(Bound bound) {
+        return tallies.getLast().judge().findings(bound);
     }
 
     /** The operations of the clients in the very first trial; of a long one, only the first. */

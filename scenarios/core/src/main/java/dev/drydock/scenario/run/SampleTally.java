@@ -99,6 +99,11 @@ final class SampleTally {
         });
     }
 
+    /** Returns the names of the measures that any trial has. */
+    List<String> names() {
+        return List.copyOf(samples.keySet());
+    }
+
     /** Summarises a measure over the trials so far; empty if none has a value. */
     Optional<MeasureSummary> summary(String name) {
         return Optional.ofNullable(samples.get(name))

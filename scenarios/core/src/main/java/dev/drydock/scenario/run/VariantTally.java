@@ -12,15 +12,14 @@ import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.theory.Theory;
+import dev.drydock.verdict.BoundJudge;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Accumulates the trials of one variant, in their order. */
@@ -32,10 +31,7 @@ final class VariantTally {
 
     private final TrialRows rows;
     private final SampleTally samples;
-
-    /** The measures that have bounds, with the requests that were never answered. */
-    private final SampleTally withUnanswered;
-
+    private final BoundTally bounds;
     private final List<Expect> expects;
     private final SortedMap<String, Histogram> latencies = new TreeMap<>();
     private final VerdictTally verdicts = new VerdictTally();
@@ -55,7 +51,7 @@ final class VariantTally {
         double confidence = variant.scenario().measure().confidence();
         long durationNanos = variant.scenario().durationNanos();
         this.samples = new SampleTally(measures, confidence, durationNanos, blocks);
-        this.withUnanswered = new SampleTally(measures, confidence, durationNanos, blocks);
+        this.bounds = new BoundTally(variant, measures, blocks, samples, latencies);
         named(number -> "trial " + number + " (seed " + seedOf(number) + ")");
     }
 
@@ -83,7 +79,7 @@ final class VariantTally {
         hashes.add(record.traceHash());
         rows.add(record);
         samples.add(record.measures(), record.censored());
-        withUnanswered.add(bounded(trial), Map.of());
+        bounds.add(trial);
         trial.latencies().forEach((kind, histogram) -> latencies.merge(kind, histogram, VariantTally::sum));
         verdicts.add(record);
         if (trials == 1) {
@@ -95,19 +91,6 @@ final class VariantTally {
             brokenKept++;
             kept.add(withFirstConflict(record));
         }
-    }
-
-    private Map<String, Double> bounded(CheckedTrial trial) {
-        Map<String, Double> values = new TreeMap<>();
-        for (Expect expect : expects) {
-            if (expect instanceof Expect.Bound bound) {
-                String name = bound.measure().name();
-                Stream.of(trial.record().measures(), trial.record().censored(), trial.withUnanswered())
-                        .filter(each -> each.containsKey(name))
-                        .forEach(each -> values.merge(name, each.get(name), Math::max));
-            }
-        }
-        return values;
     }
 
     /** Keeps the reason of the first violation only, because the others are usually alike. */
@@ -142,9 +125,9 @@ final class VariantTally {
         return samples.missing(measure);
     }
 
-    /** Like {@link #summary}, for a measure with a bound, and with the requests that were never answered. */
-    Optional<MeasureSummary> withUnanswered(String measure) {
-        return withUnanswered.summary(measure);
+    /** Returns the judge of the variant's bounds, for the trials so far. */
+    BoundJudge judge() {
+        return bounds.judge();
     }
 
     long events() {
@@ -178,7 +161,7 @@ final class VariantTally {
                         ? unjudged()
                         : Judgement.of(
                                 expects,
-                                new BoundCheck(expects, samples::summary, withUnanswered::summary, latencies, trials),
+                                new BoundWords(judge(), variant.scenario().services()),
                                 all,
                                 trials),
                 kept,

@@ -68,8 +68,13 @@ public final class BoundarySearch {
      */
     public record Found(RunRecord record, Runner run) {}
 
-    /** A value that was tried, with the results of its last look. */
-    private record Tried(Line line, String value, Look look, int trials, List<String> failed) {
+    /**
+     * A value that was tried, with the results of its last look.
+     *
+     * @param failed names of checks
+     * @param deciding names of the measures that broke a bound
+     */
+    private record Tried(Line line, String value, Look look, int trials, List<String> failed, List<String> deciding) {
         String point() {
             return line.point(value);
         }
@@ -180,7 +185,7 @@ public final class BoundarySearch {
         Runner run = host.run(all);
         SearchRecord search = new SearchRecord(
                 goal.conditions(),
-                measures(),
+                measures(points),
                 goal.key(),
                 goal.range(),
                 looks.confidence(),
@@ -206,7 +211,7 @@ public final class BoundarySearch {
         Look look = looks.decide(trials -> {
             Runner run = host.run(point.withTrials(first.isPresent() ? List.of(1, trials) : List.of(trials)));
             records.add(run.records().getLast());
-            return conditions.judge(records.getLast(), name -> PointRuns.withUnanswered(run, name));
+            return conditions.judge(records.getLast(), bound -> PointRuns.findings(run, bound));
         });
         VariantRecord last = records.getLast();
         host.tried(new Variant(labels(line, value), line.variant().scenario())
@@ -221,6 +226,10 @@ public final class BoundarySearch {
                 last.verdicts().stream()
                         .filter(verdict -> verdict.status() == Verdict.Status.BROKEN)
                         .map(Verdict::name)
+                        .toList(),
+                last.expectations().stream()
+                        .filter(each -> each.status() == Verdict.Status.BROKEN && each.grounds() != null)
+                        .map(each -> each.grounds().measure())
                         .toList());
     }
 
@@ -292,10 +301,12 @@ public final class BoundarySearch {
         };
     }
 
-    private List<String> measures() {
-        return expects.stream()
-                .filter(Expect.Bound.class::isInstance)
-                .map(BoundarySearch::subject)
+    /** Returns the bounded measures, and those of other services that broke a bound which covers them. */
+    private List<String> measures(List<Tried> points) {
+        Stream<String> written =
+                expects.stream().filter(Expect.Bound.class::isInstance).map(BoundarySearch::subject);
+        return Stream.concat(written, points.stream().flatMap(point -> point.deciding().stream()))
+                .distinct()
                 .toList();
     }
 

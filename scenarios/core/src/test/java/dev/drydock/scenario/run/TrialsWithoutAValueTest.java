@@ -3,6 +3,7 @@ package dev.drydock.scenario.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Expectation;
+import dev.drydock.record.Grounds;
 import dev.drydock.record.History;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.TrialOutcome;
@@ -102,7 +103,11 @@ class TrialsWithoutAValueTest {
         VariantRecord variant = made("p99(cas) < 1s", Map.of("elections", 1.0), Map.of(), 0);
 
         assertThat(variant.expectations())
-                .containsExactly(new Expectation("p99(cas) < 1s", Status.UNDECIDED, "none of 10 trials had a value"));
+                .containsExactly(new Expectation(
+                        "p99(cas) < 1s",
+                        Status.UNDECIDED,
+                        "none of 10 trials had a value",
+                        new Grounds("cas.p99", Grounds.Cause.NO_VALUE, null, 0)));
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.drydock.scenario.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
+import dev.drydock.record.Grounds;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.SearchRecord.Boundary;
@@ -21,6 +21,7 @@ import dev.drydock.scenario.run.Shard;
 import dev.drydock.scenario.run.StoredRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.stats.Summaries;
+import dev.drydock.verdict.Finding;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,19 +71,20 @@ class CoverageTest {
 
     private static Look judge(Conditions conditions, Expect.Bound bound, List<Double> samples) {
         MeasureSummary summary = Summaries.summarise(bound.measure(), samples, 0.95);
-        Verdict verdict = summary.mean().value() < bound.bound()
-                ? Verdict.held(BOUND, new Evidence(samples.size(), "trial"), "")
-                : Verdict.broken(BOUND, "");
+        Verdict.Status status = summary.mean().value() < bound.bound() ? Verdict.Status.HELD : Verdict.Status.BROKEN;
         VariantRecord point = new VariantRecord(
                 new TreeMap<>(),
                 "",
                 samples.size(),
                 List.of(summary),
                 List.of(),
-                List.of(Expectation.of(verdict)),
+                List.of(new Expectation(BOUND, status, "")),
                 List.of(),
                 new TreeMap<>());
-        return conditions.judge(point, name -> Optional.of(summary));
+        return conditions.judge(
+                point,
+                any -> List.of(
+                        new Finding(bound.rule(), Grounds.Cause.VALUE, status, Optional.of(summary), bound.bound())));
     }
 
     /** Gives the figures of docs/find.md. */

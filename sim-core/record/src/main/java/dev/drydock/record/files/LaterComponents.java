@@ -18,6 +18,7 @@ final class LaterComponents {
                 ((ObjectNode) variant).put("durationNanos", 0);
             }
             variant.path("verdicts").forEach(verdict -> nulls(verdict, "evidence", "endings"));
+            variant.path("expectations").forEach(expectation -> nulls(expectation, "grounds"));
             for (JsonNode summary : variant.path("summary")) {
                 lists(summary, "censored");
                 nulls(summary.path("measure"), "owner", "traits");

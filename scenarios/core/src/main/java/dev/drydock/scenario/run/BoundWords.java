@@ -1,0 +1,175 @@
+package dev.drydock.scenario.run;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Estimate;
+import dev.drydock.record.Expectation;
+import dev.drydock.record.Grounds.Cause;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measure.Unit;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Verdict.Status;
+import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.report.wording.Means;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Words;
+import dev.drydock.scenario.EntryMeasures;
+import dev.drydock.scenario.Expect;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.verdict.Bound;
+import dev.drydock.verdict.BoundJudge;
+import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.PooledPercentile;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Puts what the judge says about a bound into the words that the record keeps.
+ *
+ * @param services of the scenario, with its queues
+ */
+record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
+    private static final int MAX_NAMED = 3;
+
+    Expectation result(Expect.Bound expect) {
+        List<Finding> findings = judge.findings(expect.rule());
+        Finding decisive = findings.getFirst();
+        String detail = where(decisive) + detail(decisive) + leftOut(decisive) + alsoHolds(findings);
+        return new Expectation(expect.text(), decisive.status(), detail, decisive.grounds());
+    }
+
+    /** Names the service, unless the bound does or there is only one. */
+    private String where(Finding finding) {
+        Measure measure = finding.bound().measure();
+        boolean open = finding.bound().unnamed()
+                && measure.traits().ownable()
+                && (!measure.owner().isEmpty()
+                        || (services.size() > 1 && finding.samples().isPresent()));
+        return open ? "in " + owner(finding) + ", " : "";
+    }
+
+    private String owner(Finding finding) {
+        String owner = finding.bound().measure().owner();
+        return owner.isEmpty() ? EntryMeasures.entry(services).orElse("") : owner;
+    }
+
+    private String alsoHolds(List<Finding> findings) {
+        String named = owner(findings.getFirst());
+        List<String> others = findings.stream()
+                .map(this::owner)
+                .filter(owner -> !owner.equals(named))
+                .distinct()
+                .sorted()
+                .toList();
+        if (others.isEmpty() || findings.getFirst().status() != Status.HELD) {
+            return "";
+        }
+        return "; also holds in "
+                + (others.size() > MAX_NAMED ? others.size() + " others" : Words.listed(others, "and"));
+    }
+
+    private String detail(Finding finding) {
+        Bound bound = finding.bound();
+        if (finding.samples().isEmpty()) {
+            return trials() == 1 ? "the trial had no value" : "none of " + trials() + " trials had a value";
+        }
+        MeasureSummary samples = finding.samples().get();
+        return switch (finding.cause()) {
+            case VALUE -> seen(samples) + doubt(finding);
+            case UNANSWERED ->
+                (bound.measure().unit() == Unit.NANOSECONDS ? "more than " : "")
+                        + Quantities.format(
+                                samples.mean().value(), bound.measure().unit())
+                        + ", counting the requests that were never answered";
+            case NOT_OVER -> notOver(samples);
+            case BACKLOG -> measured(bound) + backlog(finding, samples);
+            case LOST ->
+                measured(bound) + LeftOutWords.withoutOwner(new LeftOut(samples)) + allowed(finding) + close(finding);
+            case LATE -> measured(bound) + late(bound, samples) + allowed(finding) + close(finding);
+            case UNFINISHED ->
+                measured(bound)
+                        + LeftOutWords.withoutOwner(LeftOut.all(bound.measure(), judge.observed()::summary)
+                                .orElseThrow());
+            case NO_VALUE -> samples.samples().size() + " of " + trials() + " trials had a value; " + seen(samples);
+            case FEW_REQUESTS -> measured(bound) + "all trials together have too few requests for this percentile";
+        };
+    }
+
+    /** Says if all trials together are on the other side of the bound, or else if the interval reaches across it. */
+    private String doubt(Finding finding) {
+        boolean held = finding.status() == Status.HELD;
+        return PooledPercentile.of(
+                        finding.samples().orElseThrow(), judge.observed().latencies())
+                .filter(pooled -> finding.bound().isMetBy(pooled.nanos()) != held)
+                .map(pooled ->
+                        ", but " + Means.pooled(pooled) + ", which would " + (held ? "break" : "meet") + " the bound")
+                .orElse(close(finding));
+    }
+
+    private static String close(Finding finding) {
+        return finding.isClose() ? "; the interval reaches across the bound, run more trials to be sure" : "";
+    }
+
+    private String notOver(MeasureSummary samples) {
+        String open = trials() == 1
+                ? "it was not over when the trial ended"
+                : "in " + samples.censored().size() + " of " + trials() + " trials it was not over at the end";
+        return (trials() == 1 ? "at least " : "mean above ")
+                + Quantities.value(samples.mean(), samples.measure().unit()) + ": " + open;
+    }
+
+    private String backlog(Finding finding, MeasureSummary overloaded) {
+        long growing = overloaded.samples().stream().filter(value -> value == 1).count();
+        String where = growing == trials() ? "" : " in " + growing + " of " + CountText.grouped(trials(), "trial");
+        return "there is no steady state" + where
+                + switch (finding.status()) {
+                    case BROKEN -> ": longer trials would break the bound";
+                    case UNDECIDED ->
+                        ", so it may not last; if the overload is intended, add overloaded = 100% to expect";
+                    case HELD -> "";
+                };
+    }
+
+    private String late(Bound bound, MeasureSummary share) {
+        boolean loses = judge.countsLosses(bound)
+                && LeftOut.all(bound.measure(), judge.observed()::summary).isPresent();
+        return Quantities.format(share.mean().value(), Unit.SHARE) + " of the "
+                + (bound.measure().traits().ownable() ? "requests" : "operations")
+                + (trials() == 1 ? "" : " of all trials") + (loses ? " were lost or" : "") + " took longer than "
+                + Quantities.plainTime(Math.round(bound.value()));
+    }
+
+    private static String allowed(Finding finding) {
+        return ", and the bound allows " + (finding.limit() == 0 ? "none" : Quantities.percent(finding.limit()));
+    }
+
+    /** Names the requests that the measure leaves out, unless the finding is about them. */
+    private String leftOut(Finding finding) {
+        return List.of(Cause.UNANSWERED, Cause.LOST, Cause.UNFINISHED).contains(finding.cause())
+                ? ""
+                : LeftOut.of(finding.bound().measure(), judge.observed()::summary)
+                        .map(out -> "; " + LeftOutWords.withoutOwner(out))
+                        .orElse("");
+    }
+
+    /** Gives the value of the measure before what speaks against it. */
+    private String measured(Bound bound) {
+        return summary(bound).map(found -> seen(found) + ", but ").orElse("");
+    }
+
+    private Optional<MeasureSummary> summary(Bound bound) {
+        return judge.observed().summary(bound.measure().name());
+    }
+
+    private int trials() {
+        return judge.observed().trials();
+    }
+
+    private static String seen(MeasureSummary summary) {
+        Estimate mean = summary.mean();
+        Unit unit = summary.measure().unit();
+        return mean.samples() < 2
+                ? Quantities.value(mean, unit) + " in one trial"
+                : "mean " + Quantities.value(mean, unit) + " (" + Quantities.interval(mean, unit) + ")";
+    }
+}

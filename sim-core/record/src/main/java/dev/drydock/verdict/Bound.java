@@ -1,0 +1,117 @@
+package dev.drydock.verdict;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureCatalogue;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A bound on a measure, such as {@code p99(write) < 400ms}.
+ *
+ * @param value in the unit of the measure
+ * @param unnamed true if it is written without the name of a service
+ */
+public record Bound(Measure measure, Comparison comparison, double value, boolean unnamed) {
+
+    /** Comparisons of a measure with its bound. */
+    public enum Comparison {
+        LESS("<"),
+        AT_MOST("<="),
+        MORE(">"),
+        AT_LEAST(">="),
+        EQUAL("="),
+        OTHER("!=");
+
+        private final String sign;
+
+        Comparison(String sign) {
+            this.sign = sign;
+        }
+
+        /** Returns the comparison that is written like this; {@code ==} is the same as {@code =}. */
+        public static Comparison of(String written) {
+            return Arrays.stream(values())
+                    .filter(each -> each.sign.equals(written.replace("==", "=")))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        public String sign() {
+            return sign;
+        }
+
+        /** True if the value satisfies the bound. */
+        public boolean holds(double value, double bound) {
+            return switch (this) {
+                case LESS -> value < bound;
+                case AT_MOST -> value <= bound;
+                case MORE -> value > bound;
+                case AT_LEAST -> value >= bound;
+                case EQUAL -> value == bound;
+                case OTHER -> value != bound;
+            };
+        }
+    }
+
+    /** Returns true if a value satisfies it. */
+    public boolean isMetBy(double measured) {
+        return comparison.holds(measured, value);
+    }
+
+    /** Returns true if a large enough value breaks it. */
+    public boolean isUpper() {
+        return comparison == Comparison.LESS || comparison == Comparison.AT_MOST || comparison == Comparison.EQUAL;
+    }
+
+    /** Returns true for {@code =} and {@code !=}. */
+    public boolean isOfEquality() {
+        return comparison == Comparison.EQUAL || comparison == Comparison.OTHER;
+    }
+
+    /**
+     * Returns true if it asks the system to be good enough, as {@code errors < 1%} and {@code goodput > 50/s} do. Others,
+     * such as {@code errors > 30%} and {@code recovered = 0}, show how bad it gets.
+     */
+    public boolean isDemand() {
+        return measure.better() == Measure.Better.HIGHER ? !isMetBy(0) : isUpper();
+    }
+
+    /**
+     * Returns true if it applies to every service, queue or workload that has the measure. That is so for a demand without
+     * a name. A rate, or an exact value such as {@code deadLetters = 1}, makes sense for only one of them.
+     */
+    public boolean coversAll() {
+        boolean exact = comparison == Comparison.EQUAL
+                && value != 0
+                && value != measure.unit().most();
+        return unnamed
+                && measure.traits().ownable()
+                && isDemand()
+                && measure.unit() != Measure.Unit.PER_SECOND
+                && !exact;
+    }
+
+    /**
+     * Returns this bound, and the same for each other service that it covers.
+     *
+     * @param measured names of measures that have a value
+     */
+    public List<Bound> covered(Collection<String> measured, MeasureCatalogue catalogue) {
+        if (!coversAll()) {
+            return List.of(this);
+        }
+        // A service that loses every request has no latency, but it has losses.
+        List<String> signs = List.of(measure.name(), measure.traits().leavesOut());
+        Stream<Bound> others = measured.stream()
+                .filter(name -> name.contains(".") && signs.contains(name.substring(name.indexOf('.') + 1)))
+                .flatMap(name -> catalogue.named(name).stream())
+                .map(Measure::owner)
+                .filter(owner -> !owner.isEmpty())
+                .distinct()
+                .flatMap(owner -> catalogue.named(owner + "." + measure.name()).stream())
+                .map(own -> new Bound(own, comparison, value, true));
+        return Stream.concat(Stream.of(this), others).toList();
+    }
+}
