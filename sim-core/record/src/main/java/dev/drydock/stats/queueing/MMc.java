@@ -74,10 +74,11 @@ public record MMc(double arrivals, double service, int servers) implements Queue
     private double sojournTail(double waits, double time) {
         double drain = drain();
         double alone = FastMath.exp(-service * time);
-        double gap = (drain - service) * time;
+        double apart = Math.abs(drain - service);
+        double slower = FastMath.exp(-Math.min(drain, service) * time);
         // (exp(-drain t) - exp(-service t)) / (service - drain), which becomes t exp(-service t) if the rates are
-        // equal.
-        double both = Math.abs(gap) < 1e-9 ? time * alone : -FastMath.expm1(-gap) / (drain - service) * alone;
+        // equal. The slower term is factored out, so that nothing overflows close to the capacity.
+        double both = apart * time < 1e-9 ? time * alone : -FastMath.expm1(-apart * time) / apart * slower;
         return alone + waits * service * both;
     }
 }

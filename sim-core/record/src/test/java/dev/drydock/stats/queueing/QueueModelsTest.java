@@ -36,6 +36,11 @@ class QueueModelsTest {
     }
 
     @Test
+    void quantilesExistJustBelowTheCapacity() {
+        assertThat(new MMc(0.999, 1, 1).sojournQuantile(0.99)).hasValueCloseTo(4605.170, digits(3));
+    }
+
+    @Test
     void leastWorkOverAllServersIsOneQueue() {
         assertThat(new MMc(9, 1, 10).meanSojourn()).isCloseTo(1.66873, digits(5));
     }
