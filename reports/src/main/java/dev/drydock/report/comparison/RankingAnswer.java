@@ -75,7 +75,8 @@ public final class RankingAnswer {
     }
 
     /**
-     * Says first which variants failed a check, lose more requests or have no steady state, then names the best of the others, such as {@code jsq has
+     * Says first which variants failed a check, lose more requests or have no steady state, then names the best of the
+     * others, such as {@code jsq has
      * the lowest 99th percentile of the sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 ms). All others are significantly
      * worse.}
      */

@@ -99,7 +99,7 @@ public record TextStyle(boolean colour, boolean unicode, int width) {
         return colour && !text.isBlank() ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
     }
 
-    /** Returns a command after its opening words, ending with a line break. If it needs several lines, it can still be pasted into a shell. */
+    /** Returns the lines of a command after its opening words. Even several lines can be pasted into a shell as they are. */
     public String command(String opening, String command) {
         String shown = shown(command);
         return opening.length() + 1 + shown.length() <= width

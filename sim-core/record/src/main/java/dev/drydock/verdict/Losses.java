@@ -59,8 +59,10 @@ public record Losses(Measure measure) {
         return more > PLAIN
                 || of(other)
                         .filter(theirs -> Pairs.exist(one, ours, other, theirs))
-                        .map(theirs -> Pairs.paired(theirs, ours).pValue()
-                                < 1 - ours.mean().confidence())
+                        .map(theirs -> Pairs.paired(theirs, ours)
+                                        .at(1 - ours.mean().confidence())
+                                        .low()
+                                > 0)
                         .orElse(true);
     }
 }
