@@ -6,6 +6,7 @@ import static j2html.TagCreator.dl;
 import static j2html.TagCreator.dt;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.h2;
+import static j2html.TagCreator.iff;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
 
@@ -14,6 +15,7 @@ import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.VariantWords;
 import j2html.tags.DomContent;
 import java.util.List;
+import java.util.Optional;
 
 /** Section with the scenario's question and set-up, and the size of the run. */
 final class AboutSection {
@@ -25,6 +27,7 @@ final class AboutSection {
                 each(paragraphs(run.about()), paragraph -> p(paragraph).withClass("about")),
                 dl(
                                 fact(live ? "Duration" : "Simulated time", VariantWords.durations(run)),
+                                iff(start(run), start -> fact("Start", start)),
                                 fact("Warm-up", Quantities.plainTime(run.warmupNanos())),
                                 fact("Trials", trials(run)),
                                 fact("Seed", Long.toString(run.seed())))
@@ -34,6 +37,16 @@ final class AboutSection {
                                 .filter(note -> !run.warnings().contains(note))
                                 .toList(),
                         note -> p(note).withClass("note")));
+    }
+
+    /** Says how long before time 0 the system was started; empty if it never was. */
+    private static Optional<String> start(RunRecord run) {
+        return run.variants().stream()
+                .flatMap(variant -> variant.trials().stream())
+                .filter(trial -> trial.beginning() != null)
+                .map(trial -> trial.beginning().earlierNanos())
+                .max(Long::compare)
+                .map(nanos -> "up to " + Quantities.plainTime(nanos) + " before time 0");
     }
 
     private static List<String> paragraphs(String about) {

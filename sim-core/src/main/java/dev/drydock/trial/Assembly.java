@@ -4,7 +4,6 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.ClusterRun;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.measure.Part;
-import dev.drydock.sim.measure.Prelude;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.RegisteredService;
@@ -48,15 +47,14 @@ public final class Assembly {
                 trial.parts.subList(trial.parts.size() - spec.further().size(), trial.parts.size()));
         DeploymentKind.connect(spec, trial);
         trial.parts.sort(Comparator.comparing(part -> !(part instanceof ClusterRun)));
-        return new TrialRun(
-                simulation, tracing, spec.measure(), Prelude.after(trial.parts, simulation), (part, measures) -> {
-                    int at = further.indexOf(part);
-                    if (at < 0) {
-                        part.measure(measures);
-                    } else {
-                        DeclaredValues.add(spec.further().get(at).kind(), part, measures);
-                    }
-                });
+        return new TrialRun(simulation, tracing, spec.measure(), trial.parts, (part, measures) -> {
+            int at = further.indexOf(part);
+            if (at < 0) {
+                part.measure(measures);
+            } else {
+                DeclaredValues.add(spec.further().get(at).kind(), part, measures);
+            }
+        });
     }
 
     /** Returns the simulation, which is at time 0. */

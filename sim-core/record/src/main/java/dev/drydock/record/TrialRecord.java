@@ -24,6 +24,7 @@ import java.util.TreeMap;
  * @param conflict why the history is not linearizable; null if it is, and in all but the first such trials of a variant
  * @param tracks further quantities over time
  * @param bottlenecks the services and queues that could not keep up; empty if all had a steady state
+ * @param beginning what preceded time 0; null if everything started then
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -44,7 +45,8 @@ public record TrialRecord(
         List<MachineReplicas> machines,
         Conflict conflict,
         List<Track> tracks,
-        List<Bottleneck> bottlenecks) {
+        List<Bottleneck> bottlenecks,
+        Beginning beginning) {
     public TrialRecord {
         bottlenecks = bottlenecks == null ? List.of() : List.copyOf(bottlenecks);
         tracks = tracks == null ? List.of() : List.copyOf(tracks);
@@ -95,6 +97,7 @@ public record TrialRecord(
                 machines,
                 conflict,
                 tracks,
+                null,
                 null);
     }
 

@@ -2,6 +2,7 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.IgnoredInFiles;
 import dev.drydock.scenario.LimitsAsRequests;
@@ -31,6 +32,7 @@ final class RunRecords {
         Scenario scenario = loaded.scenario();
         ScenarioText text = asked.source();
         String resolved = asked.resolved();
+        List<VariantRecord> variants = run.allRecords();
         return new RunRecord(
                 RunFolder.FORMAT,
                 DrydockVersion.number(),
@@ -47,16 +49,20 @@ final class RunRecords {
                 run.trials(),
                 run.isInterrupted(),
                 machine,
-                run.allRecords(),
-                notes(run),
+                variants,
+                notes(run, variants),
                 asked.comparing().orElse(null),
                 scenario.answer(),
                 warnings(),
                 List.of());
     }
 
-    private List<String> notes(Run run) {
-        return Stream.of(warnings().stream(), assumed().stream(), run.notes().stream())
+    private List<String> notes(Run run, List<VariantRecord> variants) {
+        return Stream.of(
+                        warnings().stream(),
+                        assumed().stream(),
+                        StartNotes.of(loaded.variants(), variants),
+                        run.notes().stream())
                 .flatMap(each -> each)
                 .toList();
     }

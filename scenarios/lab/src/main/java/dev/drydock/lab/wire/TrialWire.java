@@ -1,6 +1,7 @@
 package dev.drydock.lab.wire;
 
 import dev.drydock.record.Action;
+import dev.drydock.record.Beginning;
 import dev.drydock.record.Bottleneck;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Conflict;
@@ -89,6 +90,7 @@ public final class TrialWire {
         out.nullable(trial.conflict(), each -> write(out, each));
         out.list(trial.tracks(), each -> write(out, each));
         out.list(trial.bottlenecks(), each -> write(out, each));
+        out.nullable(trial.beginning(), each -> out.number(each.earlierNanos()).list(each.notAtWork(), out::text));
     }
 
     private static void write(Output out, Bottleneck bottleneck) {
@@ -188,7 +190,8 @@ public final class TrialWire {
                 in.list(() -> new MachineReplicas(in.text(), in.text(), in.integer(), in.integer())),
                 in.nullable(() -> conflict(in)),
                 in.list(() -> track(in)),
-                in.list(() -> new Bottleneck(in.text(), in.text(), in.real(), in.list(in::text))));
+                in.list(() -> new Bottleneck(in.text(), in.text(), in.real(), in.list(in::text))),
+                in.nullable(() -> new Beginning(in.number(), in.list(in::text))));
     }
 
     private static Verdict verdict(Input in) {

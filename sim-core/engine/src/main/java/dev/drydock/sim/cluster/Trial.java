@@ -4,7 +4,6 @@ import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.measure.Prelude;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.sim.trace.Tracing;
 import java.util.List;
@@ -49,10 +48,7 @@ public final class Trial {
         Tracing tracing = new Tracing(simulation, trace);
         tracing.hashEvents();
         return new TrialRun(
-                        simulation,
-                        tracing,
-                        spec.measure(),
-                        Prelude.after(List.of(ClusterRun.of(spec, simulation, tracing, null)), simulation))
+                        simulation, tracing, spec.measure(), List.of(ClusterRun.of(spec, simulation, tracing, null)))
                 .run(seed, number, unwanted);
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.sim.measure;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Beginning;
 import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.History;
@@ -34,8 +35,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
-/** One trial: runs the parts of a simulation through the warm-up, the load, and the time after it. */
+/** One trial: runs the parts of a simulation through their start, the warm-up, the load, and the time after it. */
 public final class TrialRun {
+    /**
+     * A prelude lasts whole seconds. If it ended at an event, such as an election, heartbeats and probes would have the
+     * same phase in every trial, and so would a fault among them.
+     */
+    private static final long LOOK_NANOS = 1_000_000_000;
+
     private final Simulation simulation;
     private final Tracing tracing;
     private final MeasureSpec measure;
@@ -44,9 +51,16 @@ public final class TrialRun {
     private Map<String, Long> counts = Collections.emptySortedMap();
     private List<Ending> endings = List.of();
     private Stage stage = Stage.NEW;
+    /** When the parts are next asked whether they are at work, by the clock of the prelude. */
+    private long look = LOOK_NANOS;
+
+    /** Null unless there was a prelude. */
+    private Beginning beginning;
 
     private enum Stage {
         NEW,
+        /** A group and containers start, while the clock of the trial stays at 0. */
+        PRELUDE,
         WARM_UP,
         LOAD,
         /** Nothing new starts; what is in progress may end. */
@@ -84,6 +98,9 @@ public final class TrialRun {
     /** Processes one event. Returns false when the trial is over. */
     public boolean step() {
         while (stage != Stage.REST) {
+            if (stage == Stage.PRELUDE && stepInPrelude()) {
+                return true;
+            }
             long end = stageEnd();
             if (end > 0 && !endsEarly() && simulation.stepUntil(end)) {
                 return true;
@@ -93,6 +110,21 @@ public final class TrialRun {
         return isBusy() && simulation.step();
     }
 
+    /** Processes one event of the prelude. Returns false once no part is starting. */
+    private boolean stepInPrelude() {
+        while (!simulation.prelude().stepUntil(look)) {
+            boolean starting = false;
+            for (Part part : parts) {
+                starting |= part.isStarting();
+            }
+            if (!starting) {
+                return false;
+            }
+            look += LOOK_NANOS;
+        }
+        return true;
+    }
+
     /** Returns the parts of the simulation. */
     public List<Part> parts() {
         return parts;
@@ -100,7 +132,7 @@ public final class TrialRun {
 
     private long stageEnd() {
         return switch (stage) {
-            case NEW -> 0;
+            case NEW, PRELUDE -> 0;
             case WARM_UP -> measure.warmupNanos();
             case LOAD, REST -> measure.durationNanos();
         };
@@ -110,6 +142,14 @@ public final class TrialRun {
         switch (stage) {
             case NEW -> {
                 parts.forEach(Part::start);
+                stage = simulation.inPrelude() ? Stage.PRELUDE : Stage.WARM_UP;
+            }
+            case PRELUDE -> {
+                simulation.endPrelude();
+                simulation.counts().reset();
+                List<String> notAtWork = new ArrayList<>();
+                parts.forEach(part -> notAtWork.addAll(part.markRunning()));
+                beginning = new Beginning(look, notAtWork);
                 stage = Stage.WARM_UP;
             }
             case WARM_UP -> {
@@ -160,7 +200,7 @@ public final class TrialRun {
         simulation.giveUpWhen(aborted);
         return located(seed, number, () -> {
             while (step()) {
-                if (stage != Stage.REST && !measure.untilLeader()) {
+                if (stage != Stage.PRELUDE && stage != Stage.REST && !measure.untilLeader()) {
                     simulation.runUntil(stageEnd());
                 }
             }
@@ -272,7 +312,8 @@ public final class TrialRun {
                 machines,
                 recording.check().flatMap(RunningCheck::conflict).orElse(null),
                 recording.tracks(),
-                recording.bottlenecks());
+                recording.bottlenecks(),
+                beginning);
         return new TrialOutcome(
                 record,
                 new History(operations, places, recording.omitted()),

@@ -30,7 +30,7 @@ final class LaterComponents {
     /** @throws ClassCastException if the tree is not that of a trial */
     static void fillTrial(JsonNode trial) {
         lists(trial, "loads", "replicas", "machines", "tracks", "bottlenecks");
-        nulls(trial, "conflict", "censored");
+        nulls(trial, "beginning", "conflict", "censored");
         trial.path("verdicts").forEach(verdict -> nulls(verdict, "evidence", "endings"));
         trial.path("series").forEach(point -> nulls(point, "delay"));
     }
