@@ -3,6 +3,7 @@ package dev.drydock.scenario.run;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.keys.ScenarioKeys;
 import dev.drydock.scenario.text.YamlPrinter;
@@ -41,6 +42,8 @@ record RunPrint(String version, String code, String scenario) {
         keys.put("measure", without(keys.get("measure"), OF_THE_STATISTICS));
         Digest digest = new Digest();
         digest.add(YamlPrinter.flow(keys));
+        // The keys of the run decide this much: a question about the start makes it cold.
+        digest.add("\0" + TrialStart.isRunning(scenario));
         scenario.nodes().flatMap(Nodes::deployed).stream()
                 .flatMap(Deployed::revisions)
                 .forEach(files -> digest.add("\0" + files.content()));

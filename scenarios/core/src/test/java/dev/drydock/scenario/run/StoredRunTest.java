@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Measures;
 import dev.drydock.record.Reuse;
 import dev.drydock.record.TrialId;
 import dev.drydock.record.TrialOrder;
@@ -100,6 +101,15 @@ class StoredRunTest {
         assertThat(reused(read(SERVICE))).isZero();
 
         assertThat(reused(read(SERVICE, setting))).isEqualTo(reused);
+    }
+
+    @Test
+    void aQuestionAboutTheStartGivesTheTrialsOtherNames() {
+        List<RunPrint> running = RunPrint.of(read(GROUP), "code");
+
+        assertThat(RunPrint.of(read(GROUP, "answer=[" + Measures.FIRST_LEADER + "]"), "code"))
+                .isNotEqualTo(running);
+        assertThat(RunPrint.of(read(GROUP, "expect=[errors < 1%]"), "code")).isEqualTo(running);
     }
 
     @Test
