@@ -34,7 +34,7 @@ public record Grounds(String measure, Cause cause, Estimate mean, int trialsToDe
     }
 
     /** Returns true if more trials could change the result. */
-    public boolean isClose() {
+    public boolean couldChange() {
         return trialsToDecide > 0;
     }
 }

@@ -59,7 +59,7 @@ public final class RunVerdict {
 
     /** Returns true if more trials could turn an expectation. */
     public static boolean isClose(Expectation expectation) {
-        return expectation.grounds() != null && expectation.grounds().isClose();
+        return expectation.grounds() != null && expectation.grounds().couldChange();
     }
 
     /** Returns true if a check failed in this trial. */

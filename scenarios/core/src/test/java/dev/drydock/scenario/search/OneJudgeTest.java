@@ -115,7 +115,7 @@ class OneJudgeTest {
             assertThat(scenario.expect(inside, apparatus))
                     .as(apparatus)
                     .matches(judged ->
-                            judged.status() == Status.HELD || judged.grounds().isClose());
+                            judged.status() == Status.HELD || judged.grounds().couldChange());
         }
     }
 
