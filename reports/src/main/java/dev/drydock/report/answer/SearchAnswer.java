@@ -16,6 +16,7 @@ import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.Bottlenecks;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Overload;
 import java.util.Comparator;
@@ -125,6 +126,14 @@ final class SearchAnswer {
     private String boundary(Series series, int index, String key) {
         Boundary boundary = series.boundaries().get(index);
         Point broken = point(series, boundary.breaks());
+        double low = Math.min(boundary.meets().number(), boundary.breaks().number());
+        double high = Math.max(boundary.meets().number(), boundary.breaks().number());
+        if (series.points().stream()
+                .filter(point -> point.value().number() > low && point.value().number() < high)
+                .anyMatch(new ShortTrials(run)::affect)) {
+            return "at " + key + boundary.meets().text() + " and is broken at "
+                    + boundary.breaks().text() + ", but the boundary between them was not found";
+        }
         return range(boundary, key)
                 + guard(broken)
                         .or(() -> search.measures().stream()
@@ -206,7 +215,22 @@ final class SearchAnswer {
                 .map(words::variant)
                 .toList();
         Optional<String> percentile = Caveats.percentile(run, lastMet.isEmpty() ? met : lastMet, words.measures());
-        return Stream.of(losses, overload, percentile, idle, Caveats.warmup(run, false))
+        Optional<String> endless = words.measures().stream()
+                .flatMap(measure -> Optional.of(run.variants().stream()
+                                .filter(variant -> Bottlenecks.isEndless(measure, variant))
+                                .toList())
+                        .filter(some -> !some.isEmpty())
+                        .map(some -> Caveats.with(run, some) + Findings.endless(measure))
+                        .stream())
+                .findFirst();
+        return Stream.of(
+                        endless,
+                        new ShortTrials(run).advice(),
+                        losses,
+                        overload,
+                        percentile,
+                        idle,
+                        Caveats.warmup(run, false))
                 .flatMap(Optional::stream);
     }
 

@@ -22,7 +22,7 @@ public final class Bottlenecks {
                 .forEach(found -> byTier.computeIfAbsent(found.tier(), tier -> new ArrayList<>())
                         .add(found));
         return byTier.values().stream()
-                .filter(all -> all.size() >= 0.5 * variant.trials().size())
+                .filter(all -> all.size() >= Overload.MOST * variant.trials().size())
                 .map(all -> all.stream()
                         .filter(found -> !found.load().isEmpty())
                         .findFirst()
@@ -42,8 +42,6 @@ public final class Bottlenecks {
     }
 
     private static boolean isMost(VariantRecord variant, String indicator) {
-        return Variants.summary(variant, indicator)
-                .filter(share -> share.mean().value() >= 0.5)
-                .isPresent();
+        return Variants.summary(variant, indicator).filter(Overload::isMost).isPresent();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.report.answer.Answer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,26 @@ class BottleneckAnswerTest {
                         .answer())
                 .containsIgnoringCase("with count = 1, the consumers never catch up at this rate")
                 .containsIgnoringCase("with count = 4, the consumers did not catch up within");
+    }
+
+    /** 300 messages take 7.5 s with two consumers, and 3.3 s with three. */
+    @Test
+    void aSearchSaysWhichDurationItNeedsAndThenFindsTheBoundary() {
+        String scenario = """
+                duration: 2s
+                measure: { trials: 3 }
+                queues: { jobs: { rabbitmq: { prefetch: 1 }, backlog: 300, publish: { constant: 60/s }, consumers: { work: 20ms } } }
+                """;
+        List<String> find = List.of("--find", "catchUp < 5s", "--over", "queues.jobs.consumers.count=1..8");
+
+        assertThat(Answered.by(folder, "run", scenario, find.toArray()).answer())
+                .contains(
+                        "the boundary between them was not found",
+                        "With count = 1, the consumers never catch up at this rate.",
+                        "too short to tell: add --set duration=10s.");
+        assertThat(Answered.by(folder, "run", scenario.replace("2s", "10s"), find.toArray())
+                        .answer())
+                .contains("holds from queues.jobs.consumers.count = 3 on");
     }
 
     @Test

@@ -1,0 +1,58 @@
+package dev.drydock.report.answer;
+
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.SearchRecord.Point;
+import dev.drydock.record.SearchRecord.Side;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.SearchWords;
+import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Variants;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The points of a search at which a time had neither ended nor passed its bound when the trials were over. */
+record ShortTrials(RunRecord run) {
+    /** The time has to pass the bound clearly, and may begin later in other trials. */
+    private static final double MARGIN = 1.25;
+
+    /** Returns true if longer trials would decide a point. */
+    boolean affect(Point point) {
+        return neededNanos(point) > 0;
+    }
+
+    /** Says which points these are, and which duration they need. */
+    Optional<String> advice() {
+        List<Point> affected = run.search().series().stream()
+                .flatMap(series -> series.points().stream())
+                .filter(this::affect)
+                .toList();
+        return affected.stream()
+                .max(Comparator.comparingDouble(this::neededNanos))
+                .map(most -> Caveats.with(
+                                run,
+                                affected.stream()
+                                        .map(new SearchWords(run)::variant)
+                                        .toList())
+                        + "the trials are too short to tell: add --set duration="
+                        + (long) Math.ceil(neededNanos(most) / 1e10) * 10 + "s");
+    }
+
+    /** Returns a duration in which each such time ends or passes its bound; 0 if there is none. */
+    private double neededNanos(Point point) {
+        if (point.side() != Side.NOT_CHECKED) {
+            return 0;
+        }
+        VariantRecord variant = new SearchWords(run).variant(point);
+        long duration = variant.durationNanos() > 0 ? variant.durationNanos() : run.durationNanos();
+        return run.search().conditions().stream()
+                .flatMap(condition -> WrittenBound.of(condition, variant).stream())
+                .flatMap(bound -> Variants.summary(variant, bound.measure().name())
+                        .filter(summary -> summary.hasLowerBounds() && summary.min() < bound.value())
+                        .map(summary -> MARGIN * (duration + bound.value() - summary.min()))
+                        .stream())
+                .mapToDouble(Double::doubleValue)
+                .max()
+                .orElse(0);
+    }
+}
