@@ -1,5 +1,6 @@
 package dev.drydock.live.outcome;
 
+import dev.drydock.record.Ending;
 import dev.drydock.record.History;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
@@ -71,7 +72,9 @@ public final class LiveOutcome {
     }
 
     private TrialOutcome outcome() {
-        events.forEach(replay::replay);
+        events.stream().filter(event -> event.time() <= window.endNanos()).forEach(replay::replay);
+        List<Ending> endings = replay.ending(window.endNanos()).stream().toList();
+        events.stream().filter(event -> event.time() > window.endNanos()).forEach(replay::replay);
         replay.begin();
         long end = Math.max(
                 window.endNanos(), events.isEmpty() ? 0 : events.getLast().time());
@@ -81,7 +84,7 @@ public final class LiveOutcome {
         replay.operations.ifPresent(operations -> operations.record(data.operationsOffered(), 0, recording));
         services.forEach(service -> service.record(recording));
         data.lists().ifPresent(lists -> lists.tracks().forEach(recording::add));
-        List<Verdict> verdicts = verdicts();
+        List<Verdict> verdicts = verdicts(endings);
         recording.accounted().ifPresent(verdict -> verdicts.add(verdicts.size() - 1, verdict));
         TrialRecord record = new TrialRecord(
                 data.number(),
@@ -159,13 +162,13 @@ public final class LiveOutcome {
         return times;
     }
 
-    private List<Verdict> verdicts() {
+    private List<Verdict> verdicts(List<Ending> endings) {
         List<Verdict> verdicts = new ArrayList<>();
         replay.operations.ifPresent(
                 operations -> verdicts.add(replay.progress().verdict(operations, window.endNanos())));
         List<String> missing = new ArrayList<>(MissingParts.in(data));
         replay.leadership.missing().ifPresent(missing::add);
-        verdicts.add(Completeness.verdict(missing));
+        verdicts.add(Completeness.verdict(missing, endings));
         return verdicts;
     }
 

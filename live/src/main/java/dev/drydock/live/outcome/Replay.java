@@ -2,8 +2,10 @@ package dev.drydock.live.outcome;
 
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.Role;
+import dev.drydock.record.Ending;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.course.ClientProgress;
+import dev.drydock.record.course.GroupEnding;
 import dev.drydock.record.course.Leadership;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.TimelineRecorder;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Replays the events of a live trial in order to the same classes that measure a simulated one. */
 final class Replay {
@@ -83,12 +86,23 @@ final class Replay {
 
     /** Returns whether clients had to make progress, considering faults and the majority. */
     ClientProgress progress() {
-        long running = members.stream()
-                .filter(member -> nodes.contains(member) && up[nodes.indexOf(member)])
-                .count();
-        boolean majority = 2 * running > members.size();
+        boolean majority = 2 * membersUp().count() > members.size();
         boolean cut = cuts.values().stream().anyMatch(open -> open > 0);
         return new ClientProgress(lastDisturbance, !majority || cut, operated ? "fault or change" : "fault");
+    }
+
+    private Stream<String> membersUp() {
+        return members.stream().filter(member -> nodes.contains(member) && up[nodes.indexOf(member)]);
+    }
+
+    /** Returns how the events so far leave the group, by its processes alone; empty if all members run. */
+    Optional<Ending> ending(long now) {
+        int running =
+                (int) membersUp().filter(member -> !isOpen("pause " + member)).count();
+        boolean answers = operations
+                .filter(each -> GroupEnding.answers(each, lastDisturbance, now))
+                .isPresent();
+        return new GroupEnding(members.size(), running, 2 * running > members.size(), answers, false).ending("", false);
     }
 
     private void onProcessEvent(long now, LiveEvent event) {

@@ -66,7 +66,6 @@ class CompletenessTest {
             delimiter = '|',
             value = {
                 "8 | | web never had all replicas serving: at most 0 of 3",
-                "0.5 | { at: 5s, update: web, with: { start: 60s } } | update web at 5 s was not finished at the end: updating",
                 "0.5 | { at: 5s, scale: web, to: 50 } | scale web to 50 at 5 s was not finished at the end: 12 available",
                 "0.5 | { at: 45s, update: web } | update web is planned for 45 s, but the trial ends at 30 s",
                 "0.5 | { at: 29900ms, drain: m1 } | drain m1 at 29.9 s was not finished at the end: 1 container left",
@@ -100,6 +99,15 @@ class CompletenessTest {
         assertThat(complete(group))
                 .satisfies(verdict -> assertThat(verdict.detail()).startsWith(reason))
                 .satisfies(verdict -> assertThat(verdict.status()).isEqualTo(Status.BROKEN));
+    }
+
+    @Test
+    void anUpdateThatOutlastsTheTrialIsNotDecided() throws Mistakes {
+        Verdict verdict =
+                complete(CONTAINERS.formatted("swarm", "0.5", "{ at: 5s, update: web, with: { start: 60s } }"));
+
+        assertThat(verdict.status()).isEqualTo(Status.UNDECIDED);
+        assertThat(verdict.detail()).startsWith("update web at 5 s was not finished at the end: updating");
     }
 
     @Test

@@ -30,7 +30,10 @@ import picocli.CommandLine.Spec;
         name = "report",
         header = "Render the report of a run again from its record.",
         description = {"", "Useful after an update of Drydock, or for a run with --no-report."},
-        exitCodeList = {Exit.SUCCESS},
+        exitCodeList = {
+            "0:the report is written, and the run passed; with --quiet, whatever its outcome",
+            "1:the report is written, and the run failed or was interrupted"
+        },
         footer = {
             "  drydock report runs/leader-crash-five-regions-42",
             "  drydock report runs/leader-crash-five-regions-42 --out /tmp/page",
@@ -68,7 +71,9 @@ public final class ReportCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the results as JSON instead of a table.")
     private boolean json;
 
-    @Option(names = "--quiet", description = "Write the report and print nothing.")
+    @Option(
+            names = "--quiet",
+            description = "Write the report, print nothing, and end with status 0 even if the run failed.")
     private boolean quiet;
 
     @Spec
@@ -118,7 +123,7 @@ public final class ReportCommand implements Callable<Integer> {
                 to,
                 json ? RunHead.of(from).flatMap(RunHead::reused) : Optional.empty());
         output.ifPresent(each -> each.report(results, to));
-        return Exit.OK;
+        return quiet ? Exit.OK : Exit.of(run);
     }
 
     private static boolean isOther(RunFolder from, RunFolder to) {

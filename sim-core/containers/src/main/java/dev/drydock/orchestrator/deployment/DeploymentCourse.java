@@ -40,6 +40,8 @@ final class DeploymentCourse implements Course, MachineObserver {
 
     private final SortedMap<String, Rollouts> rollouts = new TreeMap<>();
 
+    private Consumer<String> killed = workload -> {};
+
     /** The updates of one workload. */
     private static final class Rollouts {
         private long since = -1;
@@ -64,6 +66,14 @@ final class DeploymentCourse implements Course, MachineObserver {
     @Override
     public void probed(String workload, ProbeEvent event) {
         probes.count(workload, event);
+        if (event == ProbeEvent.KILLED) {
+            killed.accept(workload);
+        }
+    }
+
+    /** Sets what learns the workload of each container that is stopped because of failed checks. */
+    void onKill(Consumer<String> listener) {
+        killed = listener;
     }
 
     @Override

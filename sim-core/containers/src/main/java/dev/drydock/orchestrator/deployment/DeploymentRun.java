@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.MachineReplicas;
 import dev.drydock.record.Measure;
@@ -17,6 +18,7 @@ import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.container.UnmetNeed;
 import dev.drydock.sim.machine.MachineFaults;
 import dev.drydock.sim.machine.Machines;
+import dev.drydock.sim.measure.EndState;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.orchestration.Change;
 import dev.drydock.sim.orchestration.Decision;
@@ -41,7 +43,7 @@ import java.util.stream.Stream;
  * A deployment in a simulation that it may share with services and a consensus group. The code that runs the simulation
  * starts it, marks the end of the load and then reads the results.
  */
-public final class DeploymentRun extends Entity implements Part, ContainerObserver {
+public final class DeploymentRun extends Entity implements Part, EndState, ContainerObserver {
     private static final int CHANGE = 0;
     private static final int LOOK = 1;
     private static final long LOOK_NANOS = 500_000_000;
@@ -63,9 +65,17 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
     private final ReplicaLocations locations;
     private final ChangeProgress changes;
     private final MachineUpgrades upgrades;
+    private final DeploymentEndings watch;
     /** Null if no check can wait or fail because of others. */
     private ContainerChecks checks;
 
+    /** Null unless something runs in the containers, or depends on them. */
+    private Serving serving;
+
+    /** Null if the scenario has none. */
+    private ClusterRun<?, ?> group;
+
+    private List<Ending> endings = List.of();
     private List<String> missing = List.of();
     private final SortedMap<String, Double> censored = new TreeMap<>();
 
@@ -107,6 +117,10 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
                 .map(plan ->
                         new MachineUpgrade(plan, simulation, machines, orchestrator, this::ask, course, changes::left))
                 .toList());
+        watch = new DeploymentEndings(world, engine, orchestrator, spec.workloads());
+        engine.observe(watch);
+        machines.observe(watch);
+        course.onKill(watch::killed);
         engine.observe(this);
     }
 
@@ -128,6 +142,7 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
      * @throws InputException if a workload needs something that it cannot get
      */
     public void carry(Services services, List<Binding> bindings, ClusterRun<?, ?> group, NeedGraph needs) {
+        this.group = group;
         needs.error().ifPresent(message -> {
             throw new InputException(message);
         });
@@ -140,7 +155,7 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
         if (bindings.isEmpty() && checked.isEmpty() && (group == null || !group.runsInContainers())) {
             return;
         }
-        Serving serving = new Serving(world, engine, spec, services, group, bindings);
+        serving = new Serving(world, engine, spec, services, group, bindings);
         serving.start(orchestrator, routes);
         if (!checked.isEmpty()) {
             checked.forEach(probes::watch);
@@ -224,6 +239,7 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
     /** Passes a change to the orchestrator. */
     private void ask(Change change) {
         locations.beforeChange();
+        watch.asked(change);
         orchestrator.change(change);
     }
 
@@ -267,6 +283,11 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
                         prefix(workload) + Measures.ROLLOUT, (double) Math.max(open, course.longestRollout(workload)));
             }
         }
+        if (serving != null && serving.placed() != null) {
+            serving.placed().markEnd(watch::isAway);
+        }
+        endings = watch.now(
+                meters.stream().map(ReplicaMeter::counts).toList(), changes, group != null && !group.hasQuorum());
         missing = missingNow();
     }
 
@@ -312,6 +333,11 @@ public final class DeploymentRun extends Entity implements Part, ContainerObserv
     @Override
     public List<String> missing() {
         return missing;
+    }
+
+    @Override
+    public List<Ending> endings() {
+        return endings;
     }
 
     @Override

@@ -93,6 +93,10 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
         return ofContainers.now() - simulation.now();
     }
 
+    ReplicaCounts counts() {
+        return new ReplicaCounts(workload, wanted, serving, most, complete >= 0, least == 0);
+    }
+
     String workload() {
         return workload;
     }

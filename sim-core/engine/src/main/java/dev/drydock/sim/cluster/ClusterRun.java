@@ -2,6 +2,7 @@ package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
+import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -16,6 +17,7 @@ import dev.drydock.record.course.OperationMeasures;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.measure.EndState;
 import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.network.Network;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** A cluster in a simulation, which may contain other parts. */
-public final class ClusterRun<S, M extends Message> implements Part {
+public final class ClusterRun<S, M extends Message> implements Part, EndState {
     private static final long PROMPT_NANOS = 1_000_000_000;
 
     private final ClusterSpec spec;
@@ -261,6 +263,16 @@ public final class ClusterRun<S, M extends Message> implements Part {
     @Override
     public List<String> missing() {
         return missing;
+    }
+
+    @Override
+    public List<Ending> endings() {
+        return ClusterEnding.of(cluster).stream().toList();
+    }
+
+    /** True if some node exchanges messages with a majority now. */
+    public boolean hasQuorum() {
+        return ClusterEnding.hasQuorum(cluster);
     }
 
     private List<String> missingNow() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.drydock.record.Action;
 import dev.drydock.record.Block;
 import dev.drydock.record.Conflict;
+import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -101,6 +102,9 @@ final class RunJson {
     interface VerdictWithEvidence {
         @JsonInclude(JsonInclude.Include.NON_NULL)
         Evidence evidence();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Ending> endings();
     }
 
     interface PointWithDelay {
