@@ -119,21 +119,24 @@ final class SearchAnswer {
                         + points.getFirst().reason();
             case UNDECIDED ->
                 "has no boundary that could be shown among " + tried + ": " + SearchWords.sides(series)
-                        + onlyGuards(series, "; where it is broken, that is because of ");
+                        + onlyGuards(series, "; where it is broken, that is because of ")
+                        + whyNotChecked(series);
         };
+    }
+
+    /** Gives the reason of the first point that could not be checked, unless a caveat says that the trials are too short. */
+    private String whyNotChecked(Series series) {
+        return series.points().stream()
+                .filter(point -> point.side() == Side.NOT_CHECKED)
+                .filter(point -> !new ShortTrials(run).affect(point))
+                .findFirst()
+                .map(point -> ". At " + point.value().text() + ": " + point.reason())
+                .orElse("");
     }
 
     private String boundary(Series series, int index, String key) {
         Boundary boundary = series.boundaries().get(index);
         Point broken = point(series, boundary.breaks());
-        double low = Math.min(boundary.meets().number(), boundary.breaks().number());
-        double high = Math.max(boundary.meets().number(), boundary.breaks().number());
-        if (series.points().stream()
-                .filter(point -> point.value().number() > low && point.value().number() < high)
-                .anyMatch(new ShortTrials(run)::affect)) {
-            return "at " + key + boundary.meets().text() + " and is broken at "
-                    + boundary.breaks().text() + ", but the boundary between them was not found";
-        }
         return range(boundary, key)
                 + guard(broken)
                         .or(() -> search.measures().stream()

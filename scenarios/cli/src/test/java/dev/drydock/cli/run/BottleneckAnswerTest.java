@@ -74,7 +74,7 @@ class BottleneckAnswerTest {
 
         assertThat(Answered.by(folder, "run", scenario, find.toArray()).answer())
                 .contains(
-                        "the boundary between them was not found",
+                        "has no boundary that could be shown",
                         "With count = 1, the consumers never catch up at this rate.",
                         "too short to tell: add --set duration=10s.");
         assertThat(Answered.by(folder, "run", scenario.replace("2s", "10s"), find.toArray())

@@ -224,7 +224,7 @@ final class Bisection {
     }
 
     Result result() {
-        int boundaries = brackets().size();
+        int boundaries = boundaries().size();
         if (boundaries > 0) {
             return boundaries == 1 ? Result.BOUNDARY : Result.SEVERAL_BOUNDARIES;
         }
@@ -237,8 +237,12 @@ final class Bisection {
         };
     }
 
+    /** Returns none if a value inside any could not be checked: nothing says on which side of that the boundary is. */
     List<SearchRecord.Boundary> boundaries() {
-        return brackets().stream().map(this::boundary).toList();
+        boolean unknown = brackets().stream()
+                .flatMap(bracket -> points.subMap(bracket.low(), bracket.high()).values().stream())
+                .anyMatch(look -> look.side() == Side.NOT_CHECKED);
+        return unknown ? List.of() : brackets().stream().map(this::boundary).toList();
     }
 
     private SearchRecord.Boundary boundary(Bracket bracket) {
