@@ -1,10 +1,13 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Bottleneck;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.verdict.Bottlenecks;
+import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -51,9 +54,26 @@ public final class RunOutcome {
         String judged = run.interrupted()
                 ? Interrupted.when(run) + "; so far: " + judged(Variants.begun(run))
                 : capital(judged(run));
-        return Stream.of(Optional.of(judged), EndingWords.sentence(Variants.begun(run)), CloseCall.of(run))
+        return Stream.of(
+                        Optional.of(judged),
+                        EndingWords.sentence(Variants.begun(run)),
+                        overload(run),
+                        CloseCall.of(run))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Keeps a run without a sweep from ending on a plain pass while a part of it has no steady state. */
+    private static Optional<String> overload(RunRecord run) {
+        if (run.variants().size() > 1 || RunVerdict.status(run) == Verdict.Status.BROKEN) {
+            return Optional.empty();
+        }
+        VariantRecord variant = run.variants().getFirst();
+        List<String> tiers =
+                Bottlenecks.of(variant).stream().map(Bottleneck::tier).toList();
+        return Optional.of(
+                        "There is no steady state" + (tiers.isEmpty() ? "" : " in " + Words.listed(tiers, "and")) + ".")
+                .filter(any -> Overload.isAnywhere(variant));
     }
 
     private static String judged(RunRecord run) {

@@ -31,7 +31,7 @@ public enum Drawback {
         // Variants that are all overloaded can still be compared by their capacity, but not by what they lose: a
         // growing backlog only puts that off.
         boolean backlogCounts =
-                measure.is(Traits.Kind.LOSS) || !standard.stream().allMatch(Drawback::hasBacklog);
+                measure.is(Traits.Kind.LOSS) || !standard.stream().allMatch(Overload::isAnywhere);
         return variants.stream()
                 .map(variant -> {
                     if (!Variants.failedChecks(variant).isEmpty()) {
@@ -39,15 +39,10 @@ public enum Drawback {
                     } else if (losses.isMore(variant, least)) {
                         return LOSES_MORE;
                     }
-                    return Overload.affects(measure, variant) || (backlogCounts && hasBacklog(variant))
+                    return Overload.affects(measure, variant) || (backlogCounts && Overload.isAnywhere(variant))
                             ? NO_STEADY_STATE
                             : NONE;
                 })
                 .toList();
-    }
-
-    private static boolean hasBacklog(VariantRecord variant) {
-        return Overload.of(variant)
-                || variant.summary().stream().anyMatch(each -> Overload.affects(each.measure(), variant));
     }
 }

@@ -68,6 +68,11 @@ public final class Overload {
                 .isPresent();
     }
 
+    /** Returns true if any service, queue or group had no steady state in most trials. */
+    public static boolean isAnywhere(VariantRecord variant) {
+        return variant.summary().stream().anyMatch(each -> isMeasure(each.measure()) && isMost(each));
+    }
+
     static boolean isMost(MeasureSummary share) {
         return share.mean().value() >= MOST;
     }

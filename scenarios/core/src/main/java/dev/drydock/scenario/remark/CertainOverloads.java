@@ -50,7 +50,8 @@ final class CertainOverloads {
                                 excess.tier().key(),
                                 (differs ? "is overloaded in every variant: at best, " : "is overloaded: ")
                                         + excess.arithmetic(),
-                                "lower the load or add capacity"))
+                                "lower the load or add capacity",
+                                true))
                         .toList();
     }
 

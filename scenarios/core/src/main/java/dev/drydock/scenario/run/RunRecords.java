@@ -82,7 +82,10 @@ final class RunRecords {
         List<Scenario> variants =
                 loaded.variants().stream().map(Variant::scenario).toList();
         return Stream.concat(
-                        loaded.remarks().stream().map(Remark::toString), IgnoredInFiles.warnings(variants).stream())
+                        loaded.remarks().stream()
+                                .filter(remark -> !remark.forecast())
+                                .map(Remark::toString),
+                        IgnoredInFiles.warnings(variants).stream())
                 .toList();
     }
 

@@ -147,6 +147,10 @@ public final class BoundarySearch {
                 >= loaded.scenario().measure().precision().maxTrials();
         List<Remark> remarks = new ArrayList<>();
         for (Remark remark : loaded.remarks()) {
+            if (remark.forecast()) {
+                // It is about the value in the file, which the search replaces.
+                continue;
+            }
             if (!remark.key().equals(MAX_TRIALS)) {
                 remarks.add(remark);
             } else if (!limits) {

@@ -134,6 +134,15 @@ class BoundsTest {
     }
 
     @Test
+    void aBoundOnAHealthyServicePassesButTheOverloadOfAnotherIsSaidOnce() {
+        RunRecord run = run(TWO + OVERLOADED, "front.errors < 1%");
+
+        assertThat(RunOutcome.word(run)).isEqualTo("Passed.");
+        assertThat(RunOutcome.sentence(run)).endsWith("There is no steady state in api.");
+        assertThat(run.warnings()).isEmpty();
+    }
+
+    @Test
     void theLastLineSaysHowCloseItWasUnlessTheRunFailsAnyway() {
         double mean = first(TIMES_OUT, "errors < 100%").grounds().mean().value();
         String met = "errors < " + (100 * mean + 0.02) + "%";

@@ -139,7 +139,8 @@ class BisectionTest {
         assertThat(within(FINE, noisy(0, x -> 1), 1, 100).result()).isEqualTo(Result.MET_NOWHERE);
         assertThat(within(FINE, noisy(0.5, x -> x / 90 - 1), 1, 100).result()).isEqualTo(Result.UNDECIDED);
         assertThat(within(FINE, partly, 1, 100).result()).isEqualTo(Result.UNDECIDED);
-        assertThat(within(FINE, x -> x > 70 ? Look.of(Side.BREAKS, "") : partly.apply(x), 1, 100).result())
+        assertThat(within(FINE, x -> x > 70 ? Look.of(Side.BREAKS, "") : partly.apply(x), 1, 100)
+                        .result())
                 .isEqualTo(Result.UNDECIDED);
         assertThat(around(FINE, nothing, 8, 0, 1_000).result()).isEqualTo(Result.NOT_CHECKED);
         assertThat(tried(around(FINE, nothing, 8, 0, 1_000))).containsExactly(4.0, 8.0, 16.0);
