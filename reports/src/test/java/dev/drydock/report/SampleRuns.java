@@ -271,7 +271,11 @@ public final class SampleRuns {
         return Measures.all().stream()
                 .filter(measure -> !measure.traits().ownable() && !measure.is(Traits.Kind.LOSS))
                 .filter(measure -> !measure.traits().group().equals("Replication"))
-                .filter(measure -> !List.of(Measures.OUTAGE, Measures.OPERATIONS_REFUSED, Measures.LEADER_ELSEWHERE)
+                .filter(measure -> !List.of(
+                                Measures.OUTAGE,
+                                Measures.OPERATIONS_REFUSED,
+                                Measures.LEADER_ELSEWHERE,
+                                Measures.OVERLOADED_OPERATIONS)
                         .contains(measure.name()))
                 .toList();
     }
