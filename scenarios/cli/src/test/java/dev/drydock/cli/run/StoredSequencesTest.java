@@ -137,15 +137,18 @@ class StoredSequencesTest {
         }
 
         private void change() throws IOException {
-            int what = random.nextInt(8);
+            int what = random.nextInt(10);
+            List<Integer> jars = switch (what) {
+                case 2, 3 -> now.jars().reversed();
+                case 4, 5 -> List.of((now.jars().getFirst() + 2) % 4, now.jars().getLast());
+                default -> now.jars();
+            };
             set(new Inputs(
                     what == 0 ? 130 - now.rate() : now.rate(),
                     what == 1 ? 20 - now.work() : now.work(),
-                    what == 2
-                            ? now.jars().reversed()
-                            : what == 3 ? List.of(3 - now.jars().getFirst()) : now.jars(),
-                    what >= 4 && what <= 6 ? 4 - now.hidden() : now.hidden(),
-                    what == 7 ? 10 - now.trials() : now.trials()));
+                    jars,
+                    what >= 6 && what <= 8 ? 4 - now.hidden() : now.hidden(),
+                    what == 9 ? 10 - now.trials() : now.trials()));
         }
 
         private List<Path> jars() throws IOException {
