@@ -110,6 +110,21 @@ class EndingsTest {
     }
 
     @Test
+    void aMemberThatAFaultOfItsMachineDisplacesIsOnlySaid() {
+        RunRecord run = run("""
+                duration: 80s
+                machines: { count: 3, faults: [{ at: 10s, crash: m1, for: 40s }] }
+                nodes:
+                  orchestrator: swarm
+                  group: { protocol: raft, count: 3, containers: store }
+                  containers: { store: { replicas: 3 } }
+                """);
+
+        assertEnds(run, State.SHORT, false);
+        assertThat(endings(run).getFirst().reason()).contains("stays out: its disk is on m1");
+    }
+
+    @Test
     void aMemberWhoseMachineStaysDrainedFailsNothing() {
         RunRecord run = drained("local", "");
 

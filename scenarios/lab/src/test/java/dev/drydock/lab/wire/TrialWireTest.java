@@ -65,6 +65,7 @@ class TrialWireTest {
             return any(oneOf(plain.getPermittedSubclasses()));
         }
         return switch (plain.getSimpleName()) {
+            case "boolean" -> random.nextBoolean();
             case "int", "Integer" -> random.nextInt() >> random.nextInt(32);
             case "long" -> random.nextLong() >> random.nextInt(64);
             case "double", "Double" -> random.nextInt(8) == 0 ? -0.0 : random.nextGaussian();

@@ -23,6 +23,10 @@ final class DeploymentEndings implements ContainerObserver, MachineObserver {
     private final Orchestrator orchestrator;
     private final SortedMap<String, VersionWatch> versions = new TreeMap<>();
     private final boolean[] drained;
+
+    /** Machines that a fault has crashed or cut off at some time. */
+    private final boolean[] hit;
+
     private long lastMachineEvent;
 
     DeploymentEndings(World world, Docker engine, Orchestrator orchestrator, List<WorkloadSpec> workloads) {
@@ -30,6 +34,7 @@ final class DeploymentEndings implements ContainerObserver, MachineObserver {
         this.engine = engine;
         this.orchestrator = orchestrator;
         this.drained = new boolean[world.machines().size()];
+        this.hit = new boolean[drained.length];
         workloads.forEach(each -> versions.put(each.name(), new VersionWatch(world, orchestrator, each)));
     }
 
@@ -70,17 +75,29 @@ final class DeploymentEndings implements ContainerObserver, MachineObserver {
     }
 
     @Override
+    public void crashed(int machine) {
+        // A drained machine is switched off for its upgrade.
+        hit[machine] |= !drained[machine];
+    }
+
+    @Override
     public void restored(int machine) {
         lastMachineEvent = world.simulation().now();
     }
 
     @Override
     public void cut(int machine, boolean off) {
+        hit[machine] = true;
         lastMachineEvent = world.simulation().now();
     }
 
+    /** True if the scenario accounts for the loss of what was on a machine: it is away, or a fault has hit it. */
+    boolean explainsLoss(int machine) {
+        return hit[machine] || isAway(machine);
+    }
+
     /** True if a machine is off, cut off or drained, or the orchestrator has not yet noticed its return. */
-    boolean isAway(int machine) {
+    private boolean isAway(int machine) {
         return drained[machine] || !world.machines().isReachable(machine) || !orchestrator.isReady(machine);
     }
 

@@ -284,7 +284,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
             }
         }
         if (serving != null && serving.placed() != null) {
-            serving.placed().markEnd(watch::isAway);
+            serving.placed().markEnd(watch::explainsLoss);
         }
         endings = watch.now(
                 meters.stream().map(ReplicaMeter::counts).toList(), changes, group != null && !group.hasQuorum());

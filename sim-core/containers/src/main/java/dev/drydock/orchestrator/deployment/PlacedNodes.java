@@ -186,12 +186,12 @@ final class PlacedNodes implements Serving.Tenant {
     /**
      * Tells the group at the end of the load about a node whose container runs on another machine than its disk.
      *
-     * @param isAway true for a machine that the scenario keeps away
+     * @param isExplained true for a machine that the scenario keeps away, or has hit with a fault
      */
-    void markEnd(IntPredicate isAway) {
+    void markEnd(IntPredicate isExplained) {
         if (!idle.isEmpty()) {
             OptionalInt lost =
-                    homeless().filter(node -> !isAway.test(disks[node])).findFirst();
+                    homeless().filter(node -> !isExplained.test(disks[node])).findFirst();
             (lost.isPresent() ? lost : homeless().findFirst())
                     .ifPresent(node -> nodes.absent(
                             staysOut(node, idle.getFirst()) + "; with volume: network the disk would follow it",

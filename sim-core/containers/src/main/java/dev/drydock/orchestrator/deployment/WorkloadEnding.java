@@ -42,7 +42,7 @@ record WorkloadEnding(
             return Optional.empty();
         }
         // Without restarts there is no loop: the replicas are simply gone.
-        boolean restarts = !(isShort() && isBlocked());
+        boolean restarts = !isBlocked() || crashes.count() > counts.wanted() - counts.serving();
         return Optional.of(Ending.of(
                 name(),
                 State.CRASHING,
