@@ -132,7 +132,7 @@ class MonitorTest {
             series("drydock_role", node, "\"leader\"")
                     .forEach((time, value) -> leaders.merge(time, value, Double::sum));
         }
-        assertThat(leaders.values()).containsExactly(0.0, 1.0, 0.0, 1.0, 1.0);
+        assertThat(leaders.values()).containsExactly(1.0, 1.0, 0.0, 1.0, 1.0);
         assertThat(series("drydock_operations_total", "\"ok\"").get("4"))
                 .isPositive()
                 .isEqualTo(
