@@ -9,6 +9,8 @@ import dev.drydock.record.Block;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
+import dev.drydock.record.Expectation;
+import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -51,6 +53,7 @@ final class RunJson {
             .addMixIn(SeriesPoint.class, PointWithDelay.class)
             .addModule(new SimpleModule("measures").addSerializer(Measure.class, new ShortMeasure()))
             .addMixIn(Verdict.class, VerdictWithEvidence.class)
+            .addMixIn(Expectation.class, ExpectationWithGrounds.class)
             .addMixIn(Action.class, ActionByName.class)
             .addMixIn(Block.class, BlockByKind.class)
             .addModule(new SimpleModule().addSerializer(Double.class, new ShortestNumber()))
@@ -105,6 +108,11 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<Ending> endings();
+    }
+
+    interface ExpectationWithGrounds {
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        Grounds grounds();
     }
 
     interface PointWithDelay {
