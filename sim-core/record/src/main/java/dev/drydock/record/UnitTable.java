@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The units in which people write numbers, by kind. Keys of scenarios, ranges of sweeps, bounds and the axes of charts all take
@@ -26,8 +27,7 @@ public enum UnitTable {
     DRIFT(1, "ppm=1e-6");
 
     /** Other unambiguous spellings of units. */
-    public static final Map<String, String> SPELLINGS =
-            Map.of("µs", "us", "μs", "us", "Ki", "KiB", "Mi", "MiB", "Gi", "GiB", "Ti", "TiB");
+    public static final Map<String, String> SPELLINGS = spellings("µs=us μs=us Ki=KiB Mi=MiB Gi=GiB Ti=TiB");
 
     /** The size of the unit in which values are stored. */
     private final BigDecimal stored;
@@ -43,6 +43,14 @@ public enum UnitTable {
         }
         this.stored = BigDecimal.valueOf(stored);
         this.sizes = Collections.unmodifiableMap(table);
+    }
+
+    private static Map<String, String> spellings(String pairs) {
+        Map<String, String> usual = new TreeMap<>();
+        for (String pair : pairs.split(" ", -1)) {
+            usual.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
+        }
+        return Collections.unmodifiableMap(usual);
     }
 
     /** Returns the kind of a unit in any spelling; empty if it is unknown. */
