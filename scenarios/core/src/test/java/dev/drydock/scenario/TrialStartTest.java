@@ -78,6 +78,8 @@ class TrialStartTest {
         Map<String, Double> measures = measures(ETCD + CLIENTS + "faults: [ { at: 0s, crash: leader } ]\n");
 
         assertThat(measures.get("leaderless.mean")).isBetween(0.8e9, 2.1e9).isEqualTo(measures.get("leaderless.total"));
+        assertThat(measures.get("outage")).isGreaterThan(0.8e9);
+        assertThat(measures.get("unavailability")).isGreaterThan(0.8e9);
     }
 
     @Test

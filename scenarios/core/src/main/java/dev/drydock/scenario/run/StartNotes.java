@@ -19,8 +19,9 @@ final class StartNotes {
 
     private static Optional<String> chosenCold(List<Variant> variants) {
         return variants.stream().map(Variant::scenario).anyMatch(TrialStart::measuresLoadDuringStart)
-                ? Optional.of("The scenario is about the start, so trials start cold, and latencies and errors include"
-                        + " the start. To leave it out, set measure.start to running.")
+                ? Optional.of(
+                        "The scenario is about the start, so trials start cold, and latencies and errors include"
+                                + " the start. Outages count only from the first answer. To leave the start out, set measure.start to running.")
                 : Optional.empty();
     }
 

@@ -62,6 +62,9 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         leadership.expectLeaderAmong(spec.group().leaders());
         this.operations =
                 spec.workload().isPresent() ? new OperationStats(measure.window(), spec.clientPlaces()) : null;
+        if (operations != null && measure.startsRunning()) {
+            operations.markRunning();
+        }
         this.downBands = new int[nodes.size()];
         this.pauseBands = new int[nodes.size()];
         Arrays.fill(downBands, -1);

@@ -175,6 +175,11 @@ public final class OperationStats {
         }
     }
 
+    /** Notes that the group is at work at time 0, so that an outage can begin before its first answer. */
+    public void markRunning() {
+        waiting.markRunning();
+    }
+
     /** Records the start of a fault. */
     public void startFault(long now) {
         if (now >= warmup && now < end && (disturbances.isEmpty() || disturbances.getLast() < now)) {
@@ -288,7 +293,7 @@ public final class OperationStats {
     private void succeed(long now) {
         if (now > warmup && now <= end) {
             succeeded++;
-            if (lastInLoad >= 0 || warmup > 0) {
+            if (lastInLoad >= 0 || waiting.countsFirstWait(warmup)) {
                 longestGap = Math.max(longestGap, now - gapFrom());
             }
         }

@@ -16,6 +16,7 @@ final class Waiting {
     private final BitSet answered = new BitSet();
     private int size;
     private int summarizeAt = MANY;
+    private boolean running;
 
     // The summary. Times of answers are -1 if it has none.
     private EarlyWaits early;
@@ -89,7 +90,17 @@ final class Waiting {
         summarizeAt = Math.max(MANY, 2 * size);
     }
 
-    /** Returns the longest outage between two times. From time 0, the wait for the very first answer is none. */
+    /** Notes that the group was at work before time 0. */
+    void markRunning() {
+        running = true;
+    }
+
+    /** Returns true if the time before the first answer counts, which it does not if it is that of a cold start. */
+    boolean countsFirstWait(long from) {
+        return running || from > 0;
+    }
+
+    /** Returns the longest outage between two times. */
     Outage longest(long from, long until) {
         return longest(from, until, Integer.MAX_VALUE);
     }
@@ -97,7 +108,7 @@ final class Waiting {
     /** Counts only the outages that one of the first {@code count} operations ends; all for the largest number. */
     private Outage longest(long from, long until, int count) {
         long first = firstEarlyAnswer >= 0 || answered.isEmpty() ? firstEarlyAnswer : ends[answered.nextSetBit(0)];
-        long since = from == 0 && first >= 0 && first < until ? first : from;
+        long since = !countsFirstWait(from) && first >= 0 && first < until ? first : from;
         Outage longest = new Outage(0, false);
         long earliest = Long.MAX_VALUE;
         long nextAnswer = Long.MAX_VALUE;
