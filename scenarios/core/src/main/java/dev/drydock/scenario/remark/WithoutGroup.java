@@ -42,6 +42,9 @@ final class WithoutGroup implements RemarkRule {
                     "describe machines under machines, or add nodes.group");
         }
         view.remark("measure.until", "it waits for the leader of " + NO_GROUP, "remove the key");
+        if (view.trial().deployment().isEmpty()) {
+            view.remark("measure.start", "only groups and containers take time to start", "remove the key");
+        }
     }
 
     /** The keys that take the faults of what the scenario has. */
