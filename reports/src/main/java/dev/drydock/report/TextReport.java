@@ -245,7 +245,10 @@ public final class TextReport {
         }
         if (passed > 0 && run.search() == null) {
             String who = passed == labels.size() ? "all " + passed : passed + " of " + labels.size();
-            verdict(Verdict.Status.HELD, who + " variants: every expectation met, every check held");
+            verdict(
+                    Verdict.Status.HELD,
+                    who + " variants: " + (RunVerdict.expectations(run).isEmpty() ? "" : "every expectation met, ")
+                            + "every check held");
             line("");
         }
     }
