@@ -7,6 +7,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.Measures;
+import dev.drydock.record.course.OperationMeasures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,7 +58,10 @@ class MeanDifferenceTest {
 
     @Test
     void losingEveryRequestInsteadOfNoneIsSignificant() {
-        Measure lost = Measures.named(Measures.LOST_OPERATIONS).orElseThrow();
+        Measure lost = OperationMeasures.all().stream()
+                .filter(each -> each.name().equals(Measures.LOST_OPERATIONS))
+                .findFirst()
+                .orElseThrow();
 
         assertThat(MeanDifference.paired(lost, new double[] {0, 0, 0}, new double[] {1, 1, 1})
                         .pValue())

@@ -30,7 +30,7 @@ class CompletedScenariosTest {
 
     /** Texts, quantities, and names that the author of the scenario chose. */
     private static final String FREE =
-            "scenario|about|model|services KEY|nodes\\.containers KEY|sweep\\..* KEY|.*\\.labels KEY|.*(file|columns|image\\.name)";
+            "scenario|about|model|(services|queues) KEY|nodes\\.containers KEY|sweep\\..* KEY|.*\\.labels KEY|.*(file|columns|image\\.name)";
 
     private static final List<Word> WORDS = words();
 
