@@ -97,7 +97,7 @@ class LatencyByPlaceTest {
 
         assertThat(run.variants().getFirst().expectations())
                 .extracting(each -> each.status())
-                .containsExactly(Verdict.Status.BROKEN, Verdict.Status.UNDECIDED, Verdict.Status.HELD);
+                .containsExactly(Verdict.Status.BROKEN, Verdict.Status.BROKEN, Verdict.Status.HELD);
         assertThat(text(run)).containsPattern("write from us/a( +–)+ +100 %");
     }
 
@@ -110,7 +110,7 @@ class LatencyByPlaceTest {
 
         assertThat(run.variants().getFirst().expectations())
                 .extracting(each -> each.status())
-                .containsExactly(Verdict.Status.UNDECIDED, Verdict.Status.HELD);
+                .containsExactly(Verdict.Status.BROKEN, Verdict.Status.HELD);
     }
 
     @Test

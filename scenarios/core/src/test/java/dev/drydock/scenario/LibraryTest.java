@@ -130,7 +130,8 @@ class LibraryTest {
                         "up to", "at most", "at least", "Not checked", "has a value for", "could not be decided")
                 .hasSizeLessThan(450)
                 .satisfies(answer -> assertThat(answer.split("\\. "))
-                        .as("sentences, apart from those about losses")
+                        .as("sentences, apart from those about losses or a missing steady state")
+                        .filteredOn(sentence -> !sentence.contains("there is no steady state"))
                         .filteredOn(sentence -> !sentence.matches(".* % of the (requests|operations) [a-z ]*\\.?"))
                         .hasSizeLessThan(3));
         for (VariantRecord variant : run.variants()) {

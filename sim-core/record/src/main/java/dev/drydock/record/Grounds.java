@@ -19,10 +19,10 @@ public record Grounds(String measure, Cause cause, Estimate mean, int trialsToDe
         VALUE,
         /** The measure, which is a time that had not ended in some trials. */
         NOT_OVER,
-        /** The share of trials without a steady state. */
-        BACKLOG,
         /** The share of requests that a latency leaves out, because they failed or got no answer. */
         LOST,
+        /** The share of trials without a steady state. */
+        BACKLOG,
         /** The share of requests that were slower than the bound on a percentile, or lost. */
         LATE,
         /** The share of requests that were under way at the end, and could still fail. */

@@ -10,19 +10,25 @@ import java.util.List;
 final class Allowances {
     private Allowances() {}
 
-    /** Returns true if the bounds say how many of the requests of a latency may be lost. */
-    static boolean ofLosses(List<Bound> bounds, Measure latency) {
+    /** Returns the bounds that say how many of the requests of a latency may be lost. */
+    static List<Bound> ofLosses(List<Bound> bounds, Measure latency) {
         return bounds.stream()
                 .filter(bound -> bound.coversAll() || bound.measure().owner().equals(latency.owner()))
-                .map(Bound::measure)
-                .filter(other -> other.traits().ownable() == latency.traits().ownable())
-                .filter(other -> PlaceMeasures.placeOf(other.name()).equals(PlaceMeasures.placeOf(latency.name())))
-                .anyMatch(
-                        other -> other.is(Traits.Kind.LOSS) || other.plainName().equals(Measures.ERRORS));
+                .filter(bound -> isOfLosses(bound.measure(), latency))
+                .toList();
     }
 
-    /** Returns true if the scenario is about overload, because one of its bounds allows it in every trial. */
+    private static boolean isOfLosses(Measure measure, Measure latency) {
+        return measure.traits().ownable() == latency.traits().ownable()
+                && PlaceMeasures.placeOf(measure.name()).equals(PlaceMeasures.placeOf(latency.name()))
+                && (measure.is(Traits.Kind.LOSS) || measure.plainName().equals(Measures.ERRORS));
+    }
+
+    /** Returns true if the scenario is about overload: a bound allows it in every trial, or expects no recovery. */
     static boolean ofOverload(List<Bound> bounds) {
-        return bounds.stream().anyMatch(bound -> Overload.isMeasure(bound.measure()) && bound.isMetBy(1));
+        return bounds.stream()
+                .anyMatch(bound -> Overload.isMeasure(bound.measure())
+                        ? bound.isMetBy(1)
+                        : bound.measure().plainName().equals(Measures.RECOVERED) && !bound.isDemand());
     }
 }

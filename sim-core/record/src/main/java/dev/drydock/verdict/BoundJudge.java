@@ -52,11 +52,19 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
                         .toList();
     }
 
-    /** Returns true if lost requests count against a bound. */
+    /** Returns true if lost requests count against a bound: they have no bound of their own, or exceed it. */
     public boolean countsLosses(Bound bound) {
+        Measure measure = bound.measure();
+        List<Bound> allowing = Allowances.ofLosses(bounds, measure);
         return bound.isUpper()
-                && bound.measure().is(Traits.Kind.LATENCY)
-                && !Allowances.ofLosses(bounds, bound.measure());
+                && measure.is(Traits.Kind.LATENCY)
+                && (allowing.isEmpty() || allowing.stream().anyMatch(loss -> isExceeded(loss, measure)));
+    }
+
+    private boolean isExceeded(Bound loss, Measure latency) {
+        return observed.summary(latency.sibling(loss.measure().plainName()))
+                .filter(share -> exceeds(share.mean().value(), loss))
+                .isPresent();
     }
 
     private Optional<MeasureSummary> summary(Bound bound) {

@@ -51,7 +51,7 @@ public final class LateShare {
             long from = times.nextNonEquivalentValue((long) Math.min(bound.value(), (double) times.getMaxValue()));
             slow += from > times.getMaxValue() ? 0 : times.getCountBetweenValues(from, times.getMaxValue());
         }
-        double lost = Allowances.ofLosses(all, measure)
+        double lost = !Allowances.ofLosses(all, measure).isEmpty()
                 ? 0
                 : measures.getOrDefault(measure.sibling(measure.traits().leavesOut()), 0.0);
         return successes == 0

@@ -148,8 +148,9 @@ class HeadlineTest {
         Answered accepted = run(scenario + "expect: [sojourn.p99 < 300ms, errors > 90%]");
 
         assertThat(alone.answer())
-                .matches("9\\d.\\d % of the requests failed\\. Of the others, the 99th .* Not checked: sojourn.p99 <"
-                        + " 300ms.");
+                .matches("Failed: sojourn.p99 < 300ms was not met: .*, but 9\\d.\\d % of the requests failed.*");
+        assertThat(run(scenario + "answer: sojourn.p99").answer())
+                .matches("9\\d.\\d % of the requests failed\\. Of the others, the 99th .*");
         assertThat(alone.measure("sojourn.p99").path("leftOut").doubleValue()).isGreaterThan(0.9);
         assertThat(alone.status()).isEqualTo(1);
         assertThat(accepted.expectations().findFirst().orElseThrow())
@@ -364,7 +365,7 @@ class HeadlineTest {
     void lossesOfAnotherServiceAreNamed() {
         Answered run = run("""
             duration: 3s
-            expect: [ lost < 1% ]
+            expect: [ web.lost < 1% ]
             services:
               web: { traffic: { arrivals: { poisson: 20/s } }, servers: { count: 2 }, balancer: { policy: random } }
               api: { traffic: { arrivals: { poisson: 20/s } }, servers: { faults: [ { at: 0s, sinkhole: all } ] }, balancer: { policy: random } }

@@ -123,7 +123,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
         String where = growing == trials() ? "" : " in " + growing + " of " + CountText.grouped(trials(), "trial");
         return "there is no steady state" + where
                 + switch (finding.status()) {
-                    case BROKEN -> ": longer trials would break the bound";
+                    case BROKEN -> ", and no such bound holds while the backlog grows";
                     case UNDECIDED ->
                         ", so it may not last; if the overload is intended, add overloaded = 100% to expect";
                     case HELD -> "";
@@ -154,7 +154,10 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
 
     /** Gives the value of the measure before what speaks against it. */
     private String measured(Bound bound) {
-        return summary(bound).map(found -> seen(found) + ", but ").orElse("");
+        return summary(bound)
+                .map(found -> "measured "
+                        + Quantities.value(found.mean(), found.measure().unit()) + ", but ")
+                .orElse("");
     }
 
     private Optional<MeasureSummary> summary(Bound bound) {

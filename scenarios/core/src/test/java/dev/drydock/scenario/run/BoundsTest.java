@@ -68,6 +68,7 @@ class BoundsTest {
         overloaded = 100%                   | HELD      | VALUE
         goodput > 45/s, overloaded = 100%   | HELD      | VALUE
         errors < 1%, overloaded <= 100%     | HELD      | VALUE
+        errors < 1%, recovered = 0          | HELD      | VALUE
         errors < 1%, overloaded < 50%       | BROKEN    | BACKLOG
         """)
     void noDemandIsMetWithoutASteadyStateUnlessTheScenarioExpectsThat(String expect, Status status, Cause cause) {
@@ -85,6 +86,7 @@ class BoundsTest {
         sojourn.p95 < 66ms                  | HELD   | VALUE
         sojourn.mean < 30ms                 | HELD   | VALUE
         sojourn.p99 < 1s, errors < 3%       | HELD   | VALUE
+        sojourn.p99 < 1s, errors < 1%       | BROKEN | LOST
         sojourn.p95 < 56ms, errors < 3%     | HELD   | VALUE
         """)
     void aPercentileCountsLostRequestsUnlessTheyHaveABoundOfTheirOwn(String expect, Status status, Cause cause) {
@@ -98,7 +100,7 @@ class BoundsTest {
     @CsvSource(delimiter = '|', textBlock = """
         errors < 1%             | BROKEN | admin.errors       | in admin, mean
         sojourn.mean < 5ms      | BROKEN | admin.sojourn.mean | in admin, mean
-        sojourn.p99 < 1s        | BROKEN | admin.sojourn.p99  | in admin, mean
+        sojourn.p99 < 1s        | BROKEN | admin.sojourn.p99  | in admin, measured
         errors < 10%            | HELD   | admin.errors       | also holds in front
         front.errors < 1%       | HELD   | errors             | mean 0
         goodput > 90/s          | HELD   | goodput            | in front, mean
