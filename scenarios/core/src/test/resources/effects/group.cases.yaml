@@ -5,7 +5,7 @@
     - live: { cpu: -> 1, memory: -> 1GiB }
     - monitor: { scrape_interval: -> 15s, startTime: '-> 2026-01-01T00:00:00Z', trials: -> 2, write: -> openmetrics }
     - measure: { warmup: -> 1s, trials: -> 3, interval: -> 1s, confidence: -> 90%, until: -> leader, maxTrials: -> 50 }
-    - measure.start: -> cold
+    - measure.start: cold -> running
     - measure.precision: '-> { errors: 1% }'
     - sweep: { duration: { from: 1s -> 2s, to: 2s -> 3s, step: 1s -> 500ms } }
     - sweep: { duration: { from: 1s, to: 2s, factor: 2 -> 1.5 } }
