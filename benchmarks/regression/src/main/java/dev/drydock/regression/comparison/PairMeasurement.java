@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * Measures one benchmark in two builds: times and exact counts. Fresh pairs must confirm a slowdown, and any
@@ -240,10 +241,10 @@ final class PairMeasurement implements Measurement {
 
     /** Returns false if the first answer rests on few pairs, and the fresh ones so far show less than half of it. */
     private boolean stillStands(Answer first) {
-        double size = Math.log1p(first.deciding().value());
+        double size = FastMath.log1p(first.deciding().value());
         return !DecisionRule.isOverwhelming(first.deciding())
                 || answer.isEmpty()
-                || answer.get().changes().anyMatch(fresh -> Math.log1p(fresh.value()) / size >= 0.5);
+                || answer.get().changes().anyMatch(fresh -> FastMath.log1p(fresh.value()) / size >= 0.5);
     }
 
     private List<String> remarks(boolean unconfirmed) {
