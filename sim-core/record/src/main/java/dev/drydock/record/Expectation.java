@@ -20,6 +20,11 @@ public record Expectation(String text, Verdict.Status status, String detail, Gro
         return new Expectation(verdict.name(), verdict.status(), verdict.detail());
     }
 
+    /** Returns the result of a bound that is the name of this verdict. */
+    public static Expectation of(Verdict verdict, Grounds grounds) {
+        return new Expectation(verdict.name(), verdict.status(), verdict.detail(), grounds);
+    }
+
     /** Returns this result in other words. */
     Expectation reworded(UnaryOperator<String> words) {
         return new Expectation(text, status, words.apply(detail), grounds);

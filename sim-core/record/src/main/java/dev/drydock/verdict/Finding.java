@@ -22,6 +22,9 @@ public record Finding(Bound bound, Cause cause, Status status, Optional<MeasureS
     /** At this distance from the limit, in standard errors, a run is likely to be decided. */
     private static final double DECIDING = 3;
 
+    /** A percentile of few requests comes out too low, but hardly by this factor. */
+    private static final double FAR = 3;
+
     private static final List<Status> BY_WEIGHT = List.of(Status.BROKEN, Status.UNDECIDED, Status.HELD);
 
     /** Puts first the finding that decides a bound: the surest failure, or else the narrowest success. */
@@ -67,11 +70,13 @@ public record Finding(Bound bound, Cause cause, Status status, Optional<MeasureS
 
     /** Returns true if the trials show that more of them could change the status. */
     public boolean isClose() {
-        return cause == Cause.FEW_REQUESTS
-                || (status != Status.UNDECIDED
-                        && mean().samples() > 1
-                        && !(isOfValue() && bound.isOfEquality())
-                        && !isSure());
+        if (cause == Cause.FEW_REQUESTS) {
+            return FAR * mean().value() > bound.value();
+        }
+        return status != Status.UNDECIDED
+                && mean().samples() > 1
+                && !(isOfValue() && bound.isOfEquality())
+                && !isSure();
     }
 
     /** Returns how far the mean is on the wrong side of the limit, relative to it; negative on the right side. */

@@ -145,7 +145,7 @@ class HeadlineTest {
                         "servers: { count: 1 }, balancer: { policy: random }, caller: { timeout: 250ms, tell: false }");
 
         Answered alone = run(scenario + "expect: [sojourn.p99 < 300ms]");
-        Answered accepted = run(scenario + "expect: [sojourn.p99 < 300ms, errors > 90%]");
+        Answered accepted = run(scenario + "expect: [sojourn.p99 < 300ms, errors > 90%, overloaded = 100%]");
 
         assertThat(alone.answer())
                 .matches("Failed: sojourn.p99 < 300ms was not met: .*, but 9\\d.\\d % of the requests failed.*");

@@ -66,6 +66,7 @@ class PlugInMeasureTest {
         Answered run = Answered.by(folder, "run", """
             duration: 3s
             answer: boots
+            measure: { start: cold }
             nodes: { group: { protocol: [idle, raft], count: 3 } }
             faults: [ { at: 1s, crash: n1, for: 1s } ]
             """, "--plugin", plugin);

@@ -21,14 +21,17 @@ class ShortTrialsTest {
     }
 
     @Test
-    void aBiasedPercentileIsNamedBesideTheAnswerAndTheBoundThatItMeets() {
+    void aBiasedPercentileIsNamedAndDoesNotMeetABound() {
         Answered run = run("70/s", RANDOM, "answer: goodput\nexpect: [sojourn.p99 < 100ms]");
 
-        assertThat(run.status()).isZero();
+        assertThat(run.status()).isEqualTo(1);
         assertThat(run.answer())
                 .matches(
                         ".*\\. The trials are too short for sojourn.p99, which is 1\\d\\d ms over all trials together: run longer trials, not more\\.");
-        assertThat(run.expectations()).singleElement().asString().endsWith("which would break the bound");
+        assertThat(run.expectations())
+                .singleElement()
+                .asString()
+                .contains("took longer than 100 ms, and the bound allows 1 %");
         assertThat(run.text()).contains("comes out too low");
     }
 

@@ -2,11 +2,13 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Estimate;
+import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Grounds.Cause;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Means;
@@ -35,7 +37,12 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
         List<Finding> findings = judge.findings(expect.rule());
         Finding decisive = findings.getFirst();
         String detail = where(decisive) + detail(decisive) + leftOut(decisive) + alsoHolds(findings);
-        return new Expectation(expect.text(), decisive.status(), detail, decisive.grounds());
+        Verdict verdict = switch (decisive.status()) {
+            case HELD -> Verdict.held(expect.text(), new Evidence(trials(), "trial"), detail);
+            case BROKEN -> Verdict.broken(expect.text(), detail);
+            case UNDECIDED -> Verdict.notChecked(expect.text(), detail);
+        };
+        return Expectation.of(verdict, decisive.grounds());
     }
 
     /** Names the service, unless the bound does or there is only one. */
