@@ -270,7 +270,11 @@ final class Caveats {
         return open.isEmpty()
                 ? Optional.empty()
                 : Optional.of("not checked: " + open.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                        + (open.size() > MOST_NAMED ? " and " + (open.size() - MOST_NAMED) + " more" : ""));
+                        + (open.size() > MOST_NAMED ? " and " + (open.size() - MOST_NAMED) + " more" : "")
+                        + new ShortTrials(run)
+                                .adviceForExpectations()
+                                .map(advice -> "; " + advice)
+                                .orElse(""));
     }
 
     /** Returns words such as {@code with count = 3, }; nothing for all variants. */

@@ -1,9 +1,11 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord.Point;
 import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Variants;
@@ -11,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The points of a search at which a time had neither ended nor passed its bound when the trials were over. */
+/** The variants, or the points of a search, in which a time had neither ended nor passed its bound when the trials were over. */
 record ShortTrials(RunRecord run) {
     /** The time has to pass the bound clearly, and may begin later in other trials. */
     private static final double MARGIN = 1.25;
@@ -34,18 +36,37 @@ record ShortTrials(RunRecord run) {
                                 affected.stream()
                                         .map(new SearchWords(run)::variant)
                                         .toList())
-                        + "the trials are too short to tell: add --set duration="
-                        + (long) Math.ceil(neededNanos(most) / 1e10) * 10 + "s");
+                        + advice(neededNanos(most)));
+    }
+
+    /** Says which duration decides the expectations that were not checked for this reason. */
+    Optional<String> adviceForExpectations() {
+        return run.variants().stream()
+                .map(variant -> neededNanos(
+                        variant,
+                        variant.expectations().stream()
+                                .filter(each -> each.status() == Verdict.Status.UNDECIDED)
+                                .map(Expectation::text)
+                                .toList()))
+                .filter(nanos -> nanos > 0)
+                .max(Double::compare)
+                .map(ShortTrials::advice);
+    }
+
+    private static String advice(double nanos) {
+        return "the trials are too short to tell: add --set duration=" + (long) Math.ceil(nanos / 1e10) * 10 + "s";
+    }
+
+    private double neededNanos(Point point) {
+        return point.side() == Side.NOT_CHECKED
+                ? neededNanos(new SearchWords(run).variant(point), run.search().conditions())
+                : 0;
     }
 
     /** Returns a duration in which each such time ends or passes its bound; 0 if there is none. */
-    private double neededNanos(Point point) {
-        if (point.side() != Side.NOT_CHECKED) {
-            return 0;
-        }
-        VariantRecord variant = new SearchWords(run).variant(point);
+    private double neededNanos(VariantRecord variant, List<String> conditions) {
         long duration = variant.durationNanos() > 0 ? variant.durationNanos() : run.durationNanos();
-        return run.search().conditions().stream()
+        return conditions.stream()
                 .flatMap(condition -> WrittenBound.of(condition, variant).stream())
                 .flatMap(bound -> Variants.summary(variant, bound.measure().name())
                         .filter(summary -> summary.hasLowerBounds() && summary.min() < bound.value())

@@ -83,6 +83,16 @@ class BottleneckAnswerTest {
     }
 
     @Test
+    void anExpectationSaysWhichDurationItNeeds() {
+        assertThat(run("""
+                        duration: 2s
+                        expect: [ catchUp < 5s ]
+                        queues: { jobs: { rabbitmq: { prefetch: 1 }, backlog: 300, publish: { constant: 60/s }, consumers: { count: 3, work: 20ms } } }
+                        """).answer())
+                .endsWith("Not checked: catchUp < 5s; the trials are too short to tell: add --set duration=10s.");
+    }
+
+    @Test
     void aGroupBesideServicesIsNamed() {
         assertThat(run("""
                 duration: 2s
