@@ -20,6 +20,8 @@ class SteadyStateTest {
             0 | load: 99%                                 | work: 10ms
             0 | arrivals: { closed: { clients: 5 } }      | work: 10ms
             0 | arrivals: { profile: [ { at: 0s, rate: 200/s }, { at: 1s, rate: 0/s } ] } | work: 10ms
+            1 | arrivals: { profile: [ { at: 0s, rate: 90/s }, { at: 1s, rate: 200/s } ] } | work: 10ms
+            0 | arrivals: { profile: [ { at: 0s, rate: 10/s }, { at: 1s, rate: 200/s } ] } | work: 10ms
             0 | load: 100%                                | work: 10ms, servers: { queue: 1000 }
             0 | load: 100%                                | work: 10ms, caller: { timeout: 10s }
             0 | load: 100%                                | work: 10ms, servers: { drift: [ { at: 1s, speed: 2 } ] }

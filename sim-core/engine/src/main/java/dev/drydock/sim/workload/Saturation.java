@@ -1,6 +1,7 @@
 package dev.drydock.sim.workload;
 
 import dev.drydock.sim.random.Distribution;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,14 +42,27 @@ public final class Saturation {
      */
     public static Optional<Double> lastingRate(ArrivalSpec arrivals, long end) {
         if (arrivals instanceof ArrivalSpec.Profile profile) {
-            ArrivalSpec.Point last = profile.points().getLast();
-            return last.atNanos() <= end ? Optional.of(last.perSecond()) : Optional.empty();
+            return rateAtEnd(profile.points(), end);
         } else if (arrivals instanceof ArrivalSpec.Trace trace) {
             return trace.atNanos().isEmpty() ? Optional.of(0.0) : Optional.empty();
         } else if (arrivals instanceof ArrivalSpec.Sine sine && sine.periodNanos() <= end) {
             return sine.meanPerSecond();
         }
         return isStationary(arrivals) ? arrivals.meanPerSecond() : Optional.empty();
+    }
+
+    /** A profile that goes on after the end counts with the rate that it has then, unless it falls again. */
+    private static Optional<Double> rateAtEnd(List<ArrivalSpec.Point> points, long end) {
+        List<ArrivalSpec.Point> later =
+                points.stream().filter(point -> point.atNanos() > end).toList();
+        ArrivalSpec.Point last = points.get(points.size() - later.size() - 1);
+        if (later.isEmpty()) {
+            return Optional.of(last.perSecond());
+        }
+        ArrivalSpec.Point next = later.getFirst();
+        double share = (double) (end - last.atNanos()) / (double) (next.atNanos() - last.atNanos());
+        double rate = last.perSecond() + share * (next.perSecond() - last.perSecond());
+        return Optional.of(rate).filter(any -> later.stream().allMatch(point -> point.perSecond() >= rate));
     }
 
     private static boolean isStationary(ArrivalSpec arrivals) {
