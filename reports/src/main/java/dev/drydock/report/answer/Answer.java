@@ -1,6 +1,7 @@
 package dev.drydock.report.answer;
 
 import dev.drydock.record.Checks;
+import dev.drydock.record.Grounds;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -11,6 +12,7 @@ import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
 import dev.drydock.report.sweep.SweepMeasures;
+import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.ShownMeasures;
@@ -59,7 +61,8 @@ public final class Answer {
                     followed(
                             FailureAnswer.of(run, failures),
                             Stream.concat(
-                                    DiskLossAnswer.of(failures.getFirst()).stream(), BottleneckAnswer.sentences(run))));
+                                    DiskLossAnswer.of(failures.getFirst()).stream(),
+                                    overload(run, failures.getFirst()))));
             return Optional.of(followed(
                     failed,
                     Stream.concat(
@@ -87,7 +90,19 @@ public final class Answer {
                         Caveats.warmup(run, ofOutages).stream(),
                         Caveats.notChecked(run).stream())
                 .flatMap(each -> each);
-        return Optional.of(followed(answer, caveats)).filter(text -> !text.isEmpty());
+        return Optional.of(followed(answer, caveats))
+                .filter(text -> !text.isEmpty())
+                .or(() -> EndingWords.sentence(run));
+    }
+
+    /** Names the overloaded tier, or else says that there is no steady state, unless that is why the bound failed. */
+    private static Stream<String> overload(RunRecord run, Failure first) {
+        List<String> tiers = BottleneckAnswer.sentences(run).toList();
+        boolean said = run.variants().get(first.variant()).expectations().stream()
+                .anyMatch(each -> each.text().equals(first.what())
+                        && each.grounds() != null
+                        && each.grounds().cause() == Grounds.Cause.BACKLOG);
+        return tiers.isEmpty() && !said ? Caveats.overload(run).stream() : tiers.stream();
     }
 
     private static Optional<String> ranking(RunRecord run) {

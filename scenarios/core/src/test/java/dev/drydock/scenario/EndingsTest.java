@@ -48,6 +48,14 @@ class EndingsTest {
         assertThat(RunVerdict.isAsExpected(run)).isEqualTo(!fails);
     }
 
+    @Test
+    void aRunThatMeasuresNothingElseAnswersWithItsEnding() {
+        RunRecord run = containers("compose", "", "exits: { after: 10s }", "");
+
+        assertThat(Answer.of(run))
+                .hasValueSatisfying(answer -> assertThat(answer).isEqualTo("web crashes, and is down at the end."));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

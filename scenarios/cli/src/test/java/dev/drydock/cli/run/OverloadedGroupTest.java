@@ -28,6 +28,14 @@ class OverloadedGroupTest {
     }
 
     @Test
+    void aFailureSaysSoToo() {
+        assertThat(Answered.by(folder, "run", GROUP, "--set", "expect=[p50(write) < 1ms]")
+                        .answer())
+                .startsWith("Failed: ")
+                .contains("there is no steady state");
+    }
+
+    @Test
     void itBreaksALatencyThatLooksFine() {
         Answered found = Answered.by(
                 folder, "run", GROUP, "--find", "p50(write) < 1h", "--over", "workload.arrivals.poisson=50/s..110/s");

@@ -47,7 +47,10 @@ record WorkloadEnding(
                 name(),
                 State.CRASHING,
                 isNew,
-                (isNew ? "the new version of " : "") + name() + (restarts ? " keeps crashing" : " crashes"),
+                (isNew ? "the new version of " : "")
+                        + name()
+                        + (restarts ? " keeps crashing" : " crashes")
+                        + (!isNew && !restarts && counts.serving() == 0 ? ", and is down at the end" : ""),
                 described(crashes) + (counts.wasDown() ? "; at times no replica serves" : "")));
     }
 
