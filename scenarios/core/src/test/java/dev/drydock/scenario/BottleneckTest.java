@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BottleneckTest {
     private static final String RANDOM = "balancer: { policy: random }";
 
-    /** Runs a scenario in which {@code RANDOM} stands for a balancer. */
+    /** Runs a scenario in which {@code RANDOM} is replaced by a balancer. */
     private static TrialRecord trial(String scenario, long seed) {
         return InlineTrials.trial(scenario.replace("RANDOM", RANDOM), seed);
     }

@@ -31,7 +31,7 @@ final class ReplicaWait {
         return meters.stream().anyMatch(ReplicaMeter::isStarting) && prelude.now() - reachedAt < PATIENCE_NANOS;
     }
 
-    /** Names the workloads for which the wait was in vain. */
+    /** Names the workloads that were not serving when the wait ended. */
     List<String> inVain() {
         return meters.stream()
                 .filter(ReplicaMeter::isStarting)

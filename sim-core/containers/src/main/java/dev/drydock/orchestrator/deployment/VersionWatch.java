@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Follows which version of a workload is deployed, and how its containers fail. It is told of those containers only. */
+/** Follows which version of a workload is deployed, and how its containers fail. It receives the events of those containers only. */
 final class VersionWatch implements ContainerObserver {
     private final World world;
     private final Orchestrator orchestrator;

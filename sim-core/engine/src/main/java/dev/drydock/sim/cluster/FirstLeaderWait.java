@@ -35,7 +35,7 @@ final class FirstLeaderWait {
                 && prelude.now() - since < (leadership.hasRoles() ? PATIENCE_NANOS : ROLES_NANOS);
     }
 
-    /** Says that the wait was in vain, if it was. */
+    /** Says what was missing, if the wait ended without it. */
     List<String> inVain() {
         if (!leadership.hasRoles() || leadership.hasLastingLeader(prelude.now())) {
             return List.of();

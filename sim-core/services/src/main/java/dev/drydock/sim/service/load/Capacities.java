@@ -30,7 +30,7 @@ final class Capacities {
 
     private final ServiceSpec service;
     private final Disturbances disturbances;
-    /** Those that serve in the long run; for containers, one that stands for each. */
+    /** Those that serve in the long run; for containers, one representative for each. */
     private final List<Server> servers = new ArrayList<>();
 
     private final double work;
