@@ -58,7 +58,8 @@ public enum TrialStart {
     }
 
     private static boolean isAboutTheStart(Scenario scenario) {
-        return scenario.measure().untilLeader()
+        return (scenario.measure().untilLeader()
+                        && scenario.nodes().flatMap(Nodes::group).isPresent())
                 || askedMeasures(scenario).anyMatch(TrialStart::measuresTheStart)
                 || scenario.nodes()
                         .flatMap(Nodes::group)
