@@ -91,9 +91,6 @@
 - reason: Under Compose health only matters to dependents, like under the real one.
   in: [compose]
   keys: [nodes.containers.web.health.retries, nodes.containers.web.health.startPeriod]
-- reason: These orchestrators replace a container whatever its exit code.
-  in: [kubernetes, placement]
-  keys: [nodes.containers.web.exits.code]
 - reason: It only names the image.
   in: [swarm, kubernetes, compose, placement, side-by-side, service-in-containers, group-in-containers]
   keys: [nodes.containers.web.image.name]

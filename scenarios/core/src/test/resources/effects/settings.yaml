@@ -1,5 +1,7 @@
 # The kinds of scenario in which EveryKeyTest tries each key, by name. Keys are paths.
+# Groups and containers start cold, so that the few seconds of a trial have an election and a deployment for keys to act on.
 group: &group
+  measure.start: cold
   nodes.group: { protocol: raft }
 clients: &clients
   <<: *group
@@ -7,6 +9,7 @@ clients: &clients
 service: &service
   services.api: { traffic: {}, work: { exponential: 30ms }, servers: { count: 4 }, balancer: { policy: random } }
 swarm: &swarm
+  measure.start: cold
   machines: { count: 3 }
   nodes.containers.web: { replicas: 3, start: 10ms, ready: 10ms }
   nodes.orchestrator: swarm

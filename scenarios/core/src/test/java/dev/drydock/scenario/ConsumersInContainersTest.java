@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class ConsumersInContainersTest {
     private static final String SCALE_DOWN = "nodes.changes=[{ at: 20s, scale: worker, to: 1 }]";
+    private static final String COLD = "measure.start=cold";
     private static final String SLOW = "queues.orders.consumers.work=8s";
     private static final String RARE = "queues.orders.publish={ constant: 0.2/s }";
 
@@ -50,7 +51,7 @@ class ConsumersInContainersTest {
     @Test
     void aPodThatIsNeverReadyConsumesOnceItsProcessCanWork() {
         ProbedTrial trial =
-                run("kubernetes", "start: 1s, ready: 4s, probes: { readiness: { initialDelay: 99s } }", KAFKA);
+                run("kubernetes", "start: 1s, ready: 4s, probes: { readiness: { initialDelay: 99s } }", KAFKA, COLD);
 
         assertThat(trial.measure("worker.serving.min")).isZero();
         assertThat(times(trial, "s1 joined")).singleElement().matches(time -> time > 5 && time < 5.5);
@@ -207,12 +208,13 @@ class ConsumersInContainersTest {
         assertThat(run("kubernetes", "replicas: 3", KAFKA).record().measures())
                 .containsEntry("rebalances", 0.0)
                 .containsEntry("pause.max", 0.0);
-        assertThat(warnings("replicas: 3", KAFKA)).isEmpty();
-        assertThat(warnings("replicas: 3", KAFKA, "measure.warmup=0s"))
+        assertThat(warnings("replicas: 3", KAFKA, "measure.warmup=0s")).isEmpty();
+        assertThat(warnings("replicas: 3", KAFKA, COLD)).isEmpty();
+        assertThat(warnings("replicas: 3", KAFKA, COLD, "measure.warmup=0s"))
                 .singleElement()
                 .asString()
                 .contains("about 7 s", "pause.max", "measure.warmup to 14s");
-        assertThat(warnings("image: { size: 250MB }", RABBITMQ, "machines.bandwidth=100Mb/s"))
+        assertThat(warnings("image: { size: 250MB }", RABBITMQ, COLD, "machines.bandwidth=100Mb/s"))
                 .singleElement()
                 .asString()
                 .contains("about 21 s");
