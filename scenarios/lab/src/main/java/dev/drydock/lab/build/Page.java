@@ -38,6 +38,10 @@ final class Page {
     private static final Pattern MODULE_SCRIPT = Pattern.compile("<script type=\"module\" src=\"([^\"]+)\"></script>");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import \\{[^}]*} from '\\./([^']+)';\n");
     private static final Pattern EXPORT = Pattern.compile("(?m)^export ");
+
+    /** A documentation comment that begins a line. The single file leaves them out of its modules, to stay small. */
+    private static final Pattern JSDOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
+
     private static final Pattern FOLDER = Pattern.compile("<.* (?:href|src)=\"([^\"]+)/\\*\\.(\\w+)\".*>\n");
     private static final Pattern POLICY = Pattern.compile("script-src [^;\"]*");
     private static final String MODULE = "lab.wasm";
@@ -180,7 +184,8 @@ final class Page {
             return "<script>" + script + "</script>";
         });
         page = replaced(page, MODULE_SCRIPT, (element, name) -> {
-            String script = joined(name.group(1)).replace("</script", "<\\/script");
+            String code = JSDOC.matcher(joined(name.group(1))).replaceAll("");
+            String script = code.replace("</script", "<\\/script");
             hashes.add(PageFrame.hash(script));
             return "<script type=\"module\">" + script + "</script>";
         });
