@@ -102,7 +102,11 @@ public final class LiveOutcome {
                 censored(measures),
                 null,
                 null,
-                recording.tracks());
+                recording.tracks(),
+                null,
+                null,
+                recording.causes(),
+                recording.times());
         return new TrialOutcome(record, history(), latencies(), counted(), recording.withUnanswered());
     }
 

@@ -25,6 +25,8 @@ import java.util.TreeMap;
  * @param tracks further quantities over time
  * @param bottlenecks the services and queues that could not keep up; empty if all had a steady state
  * @param beginning what preceded time 0; null if everything started then
+ * @param causes why requests were lost or repeated
+ * @param times where the time of successful requests went
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -46,8 +48,12 @@ public record TrialRecord(
         Conflict conflict,
         List<Track> tracks,
         List<Bottleneck> bottlenecks,
-        Beginning beginning) {
+        Beginning beginning,
+        List<CauseCount> causes,
+        List<TimeSpent> times) {
     public TrialRecord {
+        causes = causes == null ? List.of() : List.copyOf(causes);
+        times = times == null ? List.of() : List.copyOf(times);
         bottlenecks = bottlenecks == null ? List.of() : List.copyOf(bottlenecks);
         tracks = tracks == null ? List.of() : List.copyOf(tracks);
         verdicts = List.copyOf(verdicts);
@@ -62,7 +68,7 @@ public record TrialRecord(
         machines = machines == null ? List.of() : List.copyOf(machines);
     }
 
-    /** Creates a trial without bottlenecks. */
+    /** Creates a trial without bottlenecks and causes. */
     public TrialRecord(
             int number,
             long seed,
@@ -97,6 +103,8 @@ public record TrialRecord(
                 machines,
                 conflict,
                 tracks,
+                null,
+                null,
                 null,
                 null);
     }

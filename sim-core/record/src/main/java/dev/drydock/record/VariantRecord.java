@@ -18,6 +18,8 @@ import org.HdrHistogram.Histogram;
  *     ({@code read}, {@code write}, {@code cas}); stored in a separate file
  * @param known exact values from queueing theory; empty if the variant is not equivalent to a known queue
  * @param durationNanos of each trial; 0 if it is that of the run
+ * @param causes why requests were lost or repeated, the most frequent first; empty in runs of versions before 0.4
+ * @param times where the time of successful requests went
  */
 public record VariantRecord(
         SortedMap<String, String> settings,
@@ -29,13 +31,44 @@ public record VariantRecord(
         List<TrialRecord> trials,
         SortedMap<String, Histogram> latencies,
         List<KnownValue> known,
-        long durationNanos) {
+        long durationNanos,
+        List<CauseSummary> causes,
+        List<TimeSpent> times) {
     public VariantRecord {
+        causes = List.copyOf(causes);
+        times = List.copyOf(times);
         summary = List.copyOf(summary);
         verdicts = List.copyOf(verdicts);
         expectations = List.copyOf(expectations);
         trials = List.copyOf(trials);
         known = List.copyOf(known);
+    }
+
+    /** Creates a variant without causes. */
+    public VariantRecord(
+            SortedMap<String, String> settings,
+            String traceHash,
+            int trialsDone,
+            List<MeasureSummary> summary,
+            List<Verdict> verdicts,
+            List<Expectation> expectations,
+            List<TrialRecord> trials,
+            SortedMap<String, Histogram> latencies,
+            List<KnownValue> known,
+            long durationNanos) {
+        this(
+                settings,
+                traceHash,
+                trialsDone,
+                summary,
+                verdicts,
+                expectations,
+                trials,
+                latencies,
+                known,
+                durationNanos,
+                List.of(),
+                List.of());
     }
 
     /** Creates a variant whose trials have the duration of the run. */
@@ -65,6 +98,40 @@ public record VariantRecord(
         this(settings, traceHash, trialsDone, summary, verdicts, expectations, trials, latencies, List.of());
     }
 
+    /** Returns this variant with other summaries of its measures. */
+    public VariantRecord withSummary(List<MeasureSummary> other) {
+        return new VariantRecord(
+                settings,
+                traceHash,
+                trialsDone,
+                other,
+                verdicts,
+                expectations,
+                trials,
+                latencies,
+                known,
+                durationNanos,
+                causes,
+                times);
+    }
+
+    /** Returns this variant with other latencies. */
+    public VariantRecord withLatencies(SortedMap<String, Histogram> other) {
+        return new VariantRecord(
+                settings,
+                traceHash,
+                trialsDone,
+                summary,
+                verdicts,
+                expectations,
+                trials,
+                other,
+                known,
+                durationNanos,
+                causes,
+                times);
+    }
+
     /** Returns this variant with other words for the results of its expectations and checks. */
     public VariantRecord reworded(UnaryOperator<String> words) {
         return new VariantRecord(
@@ -79,7 +146,9 @@ public record VariantRecord(
                         .toList(),
                 latencies,
                 known,
-                durationNanos);
+                durationNanos,
+                causes,
+                times);
     }
 
     private static List<Verdict> reworded(List<Verdict> verdicts, UnaryOperator<String> words) {

@@ -78,19 +78,10 @@ final class VariantPair {
 
     /** Returns a variant with only the measures that the other has too. */
     private static VariantRecord shared(VariantRecord variant, VariantRecord other) {
-        return new VariantRecord(
-                variant.settings(),
-                variant.traceHash(),
-                variant.trialsDone(),
-                variant.summary().stream()
-                        .filter(summary -> Variants.summary(
-                                        other, summary.measure().name())
-                                .isPresent())
-                        .toList(),
-                variant.verdicts(),
-                variant.expectations(),
-                variant.trials(),
-                variant.latencies());
+        return variant.withSummary(variant.summary().stream()
+                .filter(summary ->
+                        Variants.summary(other, summary.measure().name()).isPresent())
+                .toList());
     }
 
     /** Returns the names of the measures that the first variant has and the second lacks. */

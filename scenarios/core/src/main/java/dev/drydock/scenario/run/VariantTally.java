@@ -35,6 +35,7 @@ final class VariantTally {
     private final List<Expect> expects;
     private final SortedMap<String, Histogram> latencies = new TreeMap<>();
     private final VerdictTally verdicts = new VerdictTally();
+    private final CauseTally causes = new CauseTally();
     private final Digest hashes = new Digest();
     private final List<TrialRecord> kept = new ArrayList<>();
     private History firstHistory = new History(List.of());
@@ -82,6 +83,7 @@ final class VariantTally {
         bounds.add(trial);
         trial.latencies().forEach((kind, histogram) -> latencies.merge(kind, histogram, VariantTally::sum));
         verdicts.add(record);
+        causes.add(record);
         if (trials == 1) {
             firstHistory = trial.history();
         }
@@ -167,7 +169,9 @@ final class VariantTally {
                 kept,
                 latencies,
                 Theory.of(variant.scenario(), summary),
-                variant.scenario().durationNanos());
+                variant.scenario().durationNanos(),
+                causes.causes(),
+                causes.times());
     }
 
     private List<Expectation> unjudged() {

@@ -91,6 +91,8 @@ public final class TrialWire {
         out.list(trial.tracks(), each -> write(out, each));
         out.list(trial.bottlenecks(), each -> write(out, each));
         out.nullable(trial.beginning(), each -> out.number(each.earlierNanos()).list(each.notAtWork(), out::text));
+        out.list(trial.causes(), each -> CauseWire.write(out, each));
+        out.list(trial.times(), each -> CauseWire.write(out, each));
     }
 
     private static void write(Output out, Bottleneck bottleneck) {
@@ -191,7 +193,9 @@ public final class TrialWire {
                 in.nullable(() -> conflict(in)),
                 in.list(() -> track(in)),
                 in.list(() -> new Bottleneck(in.text(), in.text(), in.real(), in.list(in::text))),
-                in.nullable(() -> new Beginning(in.number(), in.list(in::text))));
+                in.nullable(() -> new Beginning(in.number(), in.list(in::text))),
+                in.list(() -> CauseWire.count(in)),
+                in.list(() -> CauseWire.time(in)));
     }
 
     private static Verdict verdict(Input in) {

@@ -313,7 +313,9 @@ public final class TrialRun {
                 recording.check().flatMap(RunningCheck::conflict).orElse(null),
                 recording.tracks(),
                 recording.bottlenecks(),
-                beginning);
+                beginning,
+                recording.causes(),
+                recording.times());
         return new TrialOutcome(
                 record,
                 new History(operations, places, recording.omitted()),

@@ -1,10 +1,13 @@
 package dev.drydock.record.course;
 
 import dev.drydock.record.Bottleneck;
+import dev.drydock.record.CauseCount;
 import dev.drydock.record.RunningCheck;
+import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Track;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +19,8 @@ public final class Recording {
     private final List<Bottleneck> bottlenecks = new ArrayList<>();
     private final List<Accounting> accounts = new ArrayList<>();
     private final Map<String, Double> withUnanswered = new TreeMap<>();
+    private final Map<List<Object>, CauseCount> causes = new LinkedHashMap<>();
+    private final List<TimeSpent> times = new ArrayList<>();
     private RunningCheck check;
     private long omitted;
 
@@ -32,6 +37,36 @@ public final class Recording {
     /** Adds a service or queue that could not keep up. */
     public void add(Bottleneck bottleneck) {
         bottlenecks.add(bottleneck);
+    }
+
+    /** Adds things that met their fate for one cause. Counts of the same cause are added up, and keep the first words. */
+    public void add(CauseCount count) {
+        causes.merge(
+                count.identity(),
+                count,
+                (first, more) -> new CauseCount(
+                        first.of(),
+                        first.fate(),
+                        first.measure(),
+                        first.cause(),
+                        first.count() + more.count(),
+                        first.among(),
+                        Math.min(first.firstNanos(), more.firstNanos())));
+    }
+
+    /** Adds where the time of a part's requests went. */
+    public void add(TimeSpent time) {
+        times.add(time);
+    }
+
+    /** Returns the causes in the order in which they were added. */
+    public List<CauseCount> causes() {
+        return List.copyOf(causes.values());
+    }
+
+    /** Returns where the time went, in the order in which it was added. */
+    public List<TimeSpent> times() {
+        return times;
     }
 
     /** Returns the services and queues that could not keep up. */

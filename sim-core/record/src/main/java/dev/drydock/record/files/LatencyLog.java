@@ -109,7 +109,7 @@ final class LatencyLog {
         List<VariantRecord> variants = new ArrayList<>();
         for (int i = 0; i < run.variants().size(); i++) {
             SortedMap<String, Histogram> latencies = byVariant.getOrDefault("v" + (i + 1), new TreeMap<>());
-            variants.add(with(run.variants().get(i), latencies));
+            variants.add(run.variants().get(i).withLatencies(latencies));
         }
         return variants;
     }
@@ -131,20 +131,6 @@ final class LatencyLog {
                     .put(tag.substring(slash + 1), (Histogram) next);
         }
         return byVariant;
-    }
-
-    private static VariantRecord with(VariantRecord variant, SortedMap<String, Histogram> latencies) {
-        return new VariantRecord(
-                variant.settings(),
-                variant.traceHash(),
-                variant.trialsDone(),
-                variant.summary(),
-                variant.verdicts(),
-                variant.expectations(),
-                variant.trials(),
-                latencies,
-                variant.known(),
-                variant.durationNanos());
     }
 
     private static String tag(int variant, String operation) {

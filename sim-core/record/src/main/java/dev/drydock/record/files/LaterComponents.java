@@ -13,7 +13,7 @@ final class LaterComponents {
         nulls(run, "search", "comparing");
         lists(run, "notes", "answer", "warnings", "sections");
         for (JsonNode variant : run.path("variants")) {
-            lists(variant, "known");
+            lists(variant, "known", "causes", "times");
             if (!variant.has("durationNanos")) {
                 ((ObjectNode) variant).put("durationNanos", 0);
             }
@@ -29,7 +29,7 @@ final class LaterComponents {
 
     /** @throws ClassCastException if the tree is not that of a trial */
     static void fillTrial(JsonNode trial) {
-        lists(trial, "loads", "replicas", "machines", "tracks", "bottlenecks");
+        lists(trial, "loads", "replicas", "machines", "tracks", "bottlenecks", "causes", "times");
         nulls(trial, "beginning", "conflict", "censored");
         trial.path("verdicts").forEach(verdict -> nulls(verdict, "evidence", "endings"));
         trial.path("series").forEach(point -> nulls(point, "delay"));

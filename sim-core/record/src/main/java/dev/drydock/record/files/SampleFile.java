@@ -94,17 +94,7 @@ final class SampleFile {
                             reader.next(),
                             each.censored()));
                 }
-                variants.add(new VariantRecord(
-                        variant.settings(),
-                        variant.traceHash(),
-                        variant.trialsDone(),
-                        summaries,
-                        variant.verdicts(),
-                        variant.expectations(),
-                        variant.trials(),
-                        variant.latencies(),
-                        variant.known(),
-                        variant.durationNanos()));
+                variants.add(variant.withSummary(summaries));
             }
             return run.withVariants(variants);
         } catch (IOException problem) {

@@ -1,0 +1,120 @@
+package dev.drydock.scenario.run;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.CauseCount;
+import dev.drydock.record.CauseSummary;
+import dev.drydock.record.TimeSpent;
+import dev.drydock.record.TrialRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Accumulates the causes of a variant's trials, and where their time went. */
+final class CauseTally {
+    private final Map<List<Object>, Counts> counts = new LinkedHashMap<>();
+    private final Map<List<Object>, Times> times = new LinkedHashMap<>();
+    private int trials;
+
+    void add(TrialRecord trial) {
+        trials++;
+        for (CauseCount count : trial.causes()) {
+            counts.computeIfAbsent(count.identity(), key -> new Counts(count, trial.number()))
+                    .add(count);
+        }
+        for (TimeSpent spent : trial.times()) {
+            times.computeIfAbsent(List.of(spent.of(), spent.measure()), key -> new Times())
+                    .add(spent, trial.number());
+        }
+    }
+
+    /** Returns the causes, the most frequent first. */
+    List<CauseSummary> causes() {
+        return counts.values().stream()
+                .map(each -> each.summary(trials))
+                .sorted(Comparator.comparingDouble(summary -> -summary.perTrial()))
+                .toList();
+    }
+
+    List<TimeSpent> times() {
+        return times.values().stream().map(Times::mean).toList();
+    }
+
+    private static final class Counts {
+        private final CauseCount first;
+        private final int firstTrial;
+        private int trials;
+        private double count;
+        private double value;
+        private double squares;
+
+        Counts(CauseCount first, int firstTrial) {
+            this.first = first;
+            this.firstTrial = firstTrial;
+        }
+
+        void add(CauseCount more) {
+            double each = (double) more.count() / Math.max(1, more.among());
+            trials++;
+            count += (double) more.count();
+            value += each;
+            squares += each * each;
+        }
+
+        CauseSummary summary(int all) {
+            double variance = all == 1 ? 0 : Math.max(0, squares - value * value / all) / (all - 1);
+            return new CauseSummary(
+                    first.of(),
+                    first.fate(),
+                    first.measure(),
+                    first.cause(),
+                    count / all,
+                    first.among() == 0 ? 0 : value / all,
+                    Math.sqrt(variance / all),
+                    trials,
+                    firstTrial,
+                    first.firstNanos());
+        }
+    }
+
+    /** The times of one population. As in its latencies, a trial without a successful request does not count. */
+    private static final class Times {
+        private final Map<String, TimeSpent.Part> sums = new LinkedHashMap<>();
+
+        /** The first example for each part that was the largest of its trial, by the name of the part. */
+        private final Map<String, TimeSpent.Example> examples = new LinkedHashMap<>();
+
+        private TimeSpent first;
+        private int trials;
+
+        void add(TimeSpent spent, int trial) {
+            first = first == null ? spent : first;
+            trials++;
+            for (TimeSpent.Part part : spent.parts()) {
+                sums.merge(part.cause().name(), part, Times::sum);
+            }
+            TimeSpent.Example example = spent.example();
+            examples.putIfAbsent(
+                    spent.largest().cause().name(),
+                    new TimeSpent.Example(trial, example.beganNanos(), example.tookNanos()));
+        }
+
+        private static TimeSpent.Part sum(TimeSpent.Part sum, TimeSpent.Part more) {
+            Cause cause = sum.slowestNanos() > 0 ? sum.cause() : more.cause();
+            return new TimeSpent.Part(
+                    cause, sum.medianNanos() + more.medianNanos(), sum.slowestNanos() + more.slowestNanos());
+        }
+
+        TimeSpent mean() {
+            List<TimeSpent.Part> parts = new ArrayList<>();
+            for (TimeSpent.Part sum : sums.values()) {
+                parts.add(new TimeSpent.Part(sum.cause(), sum.medianNanos() / trials, sum.slowestNanos() / trials));
+            }
+            String largest = examples.keySet().stream()
+                    .max(Comparator.comparingDouble(name -> sums.get(name).slowestNanos()))
+                    .orElseThrow();
+            return new TimeSpent(first.of(), first.measure(), parts, examples.get(largest));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.drydock.lab.wire;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.CauseCount;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Population;
+import dev.drydock.record.TimeSpent;
+
+/** The causes of a trial and where its time went, as parts of a {@link TrialWire}. */
+final class CauseWire {
+    private CauseWire() {}
+
+    static void write(Output out, CauseCount count) {
+        write(out, count.of());
+        out.constant(count.fate()).text(count.measure());
+        write(out, count.cause());
+        out.number(count.count()).number(count.among()).number(count.firstNanos());
+    }
+
+    static void write(Output out, TimeSpent time) {
+        write(out, time.of());
+        out.text(time.measure());
+        out.list(time.parts(), part -> {
+            write(out, part.cause());
+            out.real(part.medianNanos()).real(part.slowestNanos());
+        });
+        TimeSpent.Example example = time.example();
+        out.number(example.trial()).number(example.beganNanos()).number(example.tookNanos());
+    }
+
+    private static void write(Output out, Population population) {
+        out.text(population.owner()).text(population.noun());
+    }
+
+    private static void write(Output out, Cause cause) {
+        out.text(cause.name()).text(cause.title()).text(cause.reason()).text(cause.key());
+    }
+
+    static CauseCount count(Input in) {
+        return new CauseCount(
+                population(in),
+                in.constant(Fate.values()),
+                in.text(),
+                cause(in),
+                in.number(),
+                in.number(),
+                in.number());
+    }
+
+    static TimeSpent time(Input in) {
+        return new TimeSpent(
+                population(in),
+                in.text(),
+                in.list(() -> new TimeSpent.Part(cause(in), in.real(), in.real())),
+                new TimeSpent.Example(in.integer(), in.number(), in.number()));
+    }
+
+    private static Population population(Input in) {
+        return new Population(in.text(), in.text());
+    }
+
+    private static Cause cause(Input in) {
+        return new Cause(in.text(), in.text(), in.text(), in.text());
+    }
+}

@@ -1,0 +1,204 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.Population;
+import dev.drydock.record.TimeSpent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/**
+ * Finds where the time went, for the requests around the median and for the slowest percent. Its user numbers the parts
+ * of a request's time from 0:
+ *
+ * <pre>{@code
+ * if (split.takes(began, latency)) {
+ *     split.add(QUEUE, waited);
+ *     split.add(WORK, latency - waited);
+ * }
+ * }</pre>
+ *
+ * <p>Requests are added up in bins of about 4 % of their latency. To cost little, a long trial takes all of its slow
+ * requests but only a sample of the others, each of which then stands for those that were skipped.
+ */
+public final class TimeSplit {
+    private static final int BITS_PER_OCTAVE = 4;
+    private static final int OCTAVES = Long.SIZE;
+
+    /** Requests that are taken between two revisions of what is slow. All are slow before the first. */
+    private static final int REVISE_AFTER = 4096;
+
+    /** One in this many of the requests that are not slow is taken. A prime avoids the period of a round robin. */
+    private static final int SAMPLE = 61;
+
+    private static final double SLOW_FROM = 0.98;
+    private static final double SLOWEST_FROM = 0.99;
+    private static final double MEDIAN_FROM = 0.45;
+    private static final double MEDIAN_UNTIL = 0.55;
+
+    /** The requests of about the same latency. */
+    private static final class Bin {
+        long requests;
+        double[] nanos = new double[0];
+
+        /** For each part: the largest time that one request spent on it, and when that request began and how long it took. */
+        long[] examples = new long[0];
+
+        double spent(int part) {
+            return part < nanos.length ? nanos[part] : 0;
+        }
+    }
+
+    /** By octave, and within it; null where there is no request. */
+    private final Bin[][] bins = new Bin[OCTAVES][];
+
+    private long slowNanos;
+    private int untilSample = SAMPLE;
+    private int untilRevision = REVISE_AFTER;
+    private long requests;
+    private int parts;
+
+    private Bin current;
+    private int weight;
+    private long began;
+    private long took;
+
+    /** Offers a successful request. If this returns true, all of its time must be {@linkplain #add added}. */
+    public boolean takes(long beganNanos, long latencyNanos) {
+        if (latencyNanos < slowNanos && --untilSample > 0) {
+            return false;
+        }
+        take(beganNanos, latencyNanos);
+        return true;
+    }
+
+    private void take(long beganNanos, long latencyNanos) {
+        if (latencyNanos < slowNanos) {
+            untilSample = SAMPLE;
+            weight = SAMPLE;
+        } else {
+            weight = 1;
+        }
+        began = beganNanos;
+        took = latencyNanos;
+        current = binOf(latencyNanos);
+        current.requests += weight;
+        requests += weight;
+        if (--untilRevision == 0) {
+            untilRevision = REVISE_AFTER;
+            slowNanos = slowFrom();
+        }
+    }
+
+    /** Adds time that the request just taken spent on a part. */
+    public void add(int part, long nanos) {
+        if (nanos == 0) {
+            return;
+        }
+        Bin bin = current;
+        if (part >= bin.nanos.length) {
+            parts = Math.max(parts, part + 1);
+            bin.nanos = Arrays.copyOf(bin.nanos, parts);
+            bin.examples = Arrays.copyOf(bin.examples, 3 * parts);
+        }
+        bin.nanos[part] += (double) nanos * weight;
+        if (nanos > bin.examples[3 * part]) {
+            bin.examples[3 * part] = nanos;
+            bin.examples[3 * part + 1] = began;
+            bin.examples[3 * part + 2] = took;
+        }
+    }
+
+    private Bin binOf(long nanos) {
+        int octave = Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(1, nanos));
+        int within = (int) (nanos >>> Math.max(0, octave - BITS_PER_OCTAVE)) & ((1 << BITS_PER_OCTAVE) - 1);
+        if (bins[octave] == null) {
+            bins[octave] = new Bin[1 << BITS_PER_OCTAVE];
+        }
+        if (bins[octave][within] == null) {
+            bins[octave][within] = new Bin();
+        }
+        return bins[octave][within];
+    }
+
+    /** Returns the upper end of the bin with the 98th percentile, so that equal latencies are not all slow. */
+    private long slowFrom() {
+        long below = 0;
+        for (int octave = 0; octave < OCTAVES; octave++) {
+            for (int within = 0; bins[octave] != null && within < bins[octave].length; within++) {
+                below += bins[octave][within] == null ? 0 : bins[octave][within].requests;
+                if (below >= SLOW_FROM * requests) {
+                    return octave < BITS_PER_OCTAVE
+                            ? within + 1L
+                            : ((1L << BITS_PER_OCTAVE) + within + 1) << (octave - BITS_PER_OCTAVE);
+                }
+            }
+        }
+        return 0;
+    }
+
+    /**
+     * Adds the result, unless no request took any time.
+     *
+     * @param measure see {@link TimeSpent#measure}
+     * @param causes gives the words for the number of a part; each must have a name of its own
+     */
+    public void record(Population of, String measure, IntFunction<Cause> causes, Recording recording) {
+        List<Bin> ordered = new ArrayList<>();
+        for (Bin[] octave : bins) {
+            for (int within = 0; octave != null && within < octave.length; within++) {
+                if (octave[within] != null) {
+                    ordered.add(octave[within]);
+                }
+            }
+        }
+        double[] median = means(ordered, MEDIAN_FROM, MEDIAN_UNTIL);
+        double[] slowest = means(ordered, SLOWEST_FROM, 1);
+        List<TimeSpent.Part> spent = new ArrayList<>();
+        int largest = 0;
+        for (int part = 0; part < parts; part++) {
+            if (median[part] > 0 || slowest[part] > 0) {
+                spent.add(new TimeSpent.Part(causes.apply(part), median[part], slowest[part]));
+            }
+            largest = slowest[part] > slowest[largest] ? part : largest;
+        }
+        if (!spent.isEmpty() && slowest[largest] > 0) {
+            recording.add(new TimeSpent(of, measure, spent, example(ordered, largest)));
+        }
+    }
+
+    /** Returns the mean of each part among the requests between two ranks, which are shares of all requests. */
+    private double[] means(List<Bin> ordered, double from, double until) {
+        double[] means = new double[parts];
+        long below = 0;
+        for (Bin bin : ordered) {
+            double inside = inside(below, bin, from, until);
+            for (int part = 0; inside > 0 && part < parts; part++) {
+                means[part] += bin.spent(part) / bin.requests * inside / ((until - from) * requests);
+            }
+            below += bin.requests;
+        }
+        return means;
+    }
+
+    private double inside(long below, Bin bin, double from, double until) {
+        return Math.min((double) (below + bin.requests), until * requests) - Math.max((double) below, from * requests);
+    }
+
+    /** Returns a request from the bin that adds most to a part of the slowest percent. */
+    private TimeSpent.Example example(List<Bin> ordered, int part) {
+        Bin best = null;
+        double most = 0;
+        long below = 0;
+        for (Bin bin : ordered) {
+            double adds = bin.spent(part) / bin.requests * inside(below, bin, SLOWEST_FROM, 1);
+            if (adds > most) {
+                most = adds;
+                best = bin;
+            }
+            below += bin.requests;
+        }
+        return new TimeSpent.Example(0, best.examples[3 * part + 1], best.examples[3 * part + 2]);
+    }
+}
