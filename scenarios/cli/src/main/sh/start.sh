@@ -101,9 +101,11 @@ drydock_terminal=
 [ ! -t 1 ] || drydock_terminal=out
 [ ! -t 2 ] || drydock_terminal=$drydock_terminal,err
 drydock_columns=${COLUMNS-}
-if [ -n "$drydock_terminal" ] && [ -z "$drydock_columns" ]; then
-  drydock_columns=$( (stty size </dev/tty) 2>/dev/null)
-  drydock_columns=${drydock_columns#* }
+drydock_rows=${LINES-}
+if [ -n "$drydock_terminal" ]; then
+  drydock_size=$( (stty size </dev/tty) 2>/dev/null) || drydock_size=
+  drydock_columns=${drydock_columns:-${drydock_size#* }}
+  drydock_rows=${drydock_rows:-${drydock_size% *}}
 fi
 [ ! -t 0 ] || drydock_terminal=$drydock_terminal,in
 
@@ -152,5 +154,6 @@ JAVA_HOME=$drydock_user_jdk
 # shellcheck disable=SC2086
 exec "$drydock_java" ${drydock_sharing:+"$drydock_sharing"} -Xshare:auto -Xlog:disable $drydock_heap \
   $drydock_kind -Djava.awt.headless=true -Ddrydock.home="$drydock_home" -Ddrydock.app="$drydock_app" \
-  -Ddrydock.user.java.home="$drydock_user_jdk" -Ddrydock.terminal="$drydock_terminal" -Ddrydock.columns="${drydock_columns:-100}" ${DRYDOCK_OPTS-} \
+  -Ddrydock.user.java.home="$drydock_user_jdk" -Ddrydock.terminal="$drydock_terminal" \
+  -Ddrydock.columns="${drydock_columns:-100}" -Ddrydock.rows="${drydock_rows:-24}" ${DRYDOCK_OPTS-} \
   -cp "$drydock_classpath" dev.drydock.cli.Drydock "$@"

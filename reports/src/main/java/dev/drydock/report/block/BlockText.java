@@ -92,7 +92,8 @@ public final class BlockText {
             }
             case Block.Figure figure -> FigureSketch.of(figure, style).forEach(each -> add(each, indent, inset));
             case Block.Item item -> {
-                line(indent + inset + style.shown(item.heading()));
+                String hanging = indent + inset + "  ";
+                line(indent + inset + wrapped(item.heading(), style.width() - hanging.length(), hanging));
                 item.blocks().forEach(each -> add(each, indent + inset + NESTED, ""));
             }
             case Block.More more -> {}

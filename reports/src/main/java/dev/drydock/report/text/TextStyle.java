@@ -12,12 +12,33 @@ import java.util.regex.Pattern;
  * @param colour whether to use escape sequences for colours
  * @param unicode whether to use characters other than ASCII
  * @param width characters per line
+ * @param height rows that a result may fill; 0 if it is shown in full
  */
-public record TextStyle(boolean colour, boolean unicode, int width) {
+public record TextStyle(boolean colour, boolean unicode, int width, int height) {
+    private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069]");
 
     /** Style for files, pipes and tests. */
     public static final TextStyle PLAIN = new TextStyle(false, true, 100);
+
+    /** Creates the style of results that are shown in full. */
+    public TextStyle(boolean colour, boolean unicode, int width) {
+        this(colour, unicode, width, 0);
+    }
+
+    /** Returns true if a result must fit one screen. */
+    public boolean isShort() {
+        return height > 0;
+    }
+
+    /** Returns the rows that lines fill; the terminal continues a line that is too long on the next. */
+    public int rows(String lines) {
+        return COLOUR.matcher(lines)
+                .replaceAll("")
+                .lines()
+                .mapToInt(line -> 1 + Math.max(0, line.codePointCount(0, line.length()) - 1) / width)
+                .sum();
+    }
 
     public String bold(String text) {
         return painted("1", text);

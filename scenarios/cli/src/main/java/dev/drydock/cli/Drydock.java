@@ -3,6 +3,7 @@ package dev.drydock.cli;
 import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.cli.terminal.FullOption;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.cli.terminal.StandardOutput;
 import dev.drydock.cli.terminal.StopsImmediately;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
@@ -50,6 +52,9 @@ public final class Drydock implements Runnable {
     private static final String ABOUT =
             "You describe a cluster, its load and its faults in one scenario file. Drydock runs it"
                     + " many times in a deterministic simulator and reports what happened, with confidence intervals.";
+
+    @Mixin
+    FullOption full;
 
     @Spec
     private CommandSpec spec;
@@ -130,6 +135,7 @@ public final class Drydock implements Runnable {
     }
 
     private static int run(CommandLine.ParseResult parsed) {
+        Console.countRows(parsed.commandSpec().commandLine());
         CommandLine command = parsed.asCommandLineList().getLast();
         if (!(command.getCommand() instanceof StopsImmediately ends)) {
             return new CommandLine.RunLast().execute(parsed);

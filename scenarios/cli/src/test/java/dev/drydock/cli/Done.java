@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Properties;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -24,6 +25,24 @@ public record Done(int status, String out, String err) {
     /** Uses the command line, in this process. Like a real start, it creates only the command that is typed. */
     public static Done drydock(Object... arguments) {
         return of(Drydock.commandLine(Commands.neededFor(words(arguments))), arguments);
+    }
+
+    /** Uses the command line as in a terminal of this size, which shows both streams: {@code out} has all, in order. */
+    public static Done inTerminal(int columns, int rows, Object... arguments) {
+        Properties before = (Properties) System.getProperties().clone();
+        System.setProperty("drydock.terminal", "out,err");
+        System.setProperty("drydock.columns", "" + columns);
+        System.setProperty("drydock.rows", "" + rows);
+        try {
+            StringWriter screen = new StringWriter();
+            int status = Drydock.commandLine(Commands.neededFor(words(arguments)))
+                    .setOut(new PrintWriter(screen))
+                    .setErr(new PrintWriter(screen))
+                    .execute(words(arguments));
+            return new Done(status, screen.toString().replaceAll("\u001b\\[[0-9;]*m", ""), "");
+        } finally {
+            System.setProperties(before);
+        }
     }
 
     /** Uses a command line, in this process. */

@@ -24,7 +24,8 @@ final class CommandsPage {
         List<CommandLine> commands = below(drydock).toList();
         Markdown page = new Markdown("Commands");
         page.paragraph("""
-                `drydock help COMMAND` prints the same in a terminal. Every command also takes `--help` and `--version`. The
+                `drydock help COMMAND` prints the same in a terminal. Every command also takes `--help`, `--version` and
+                `--full`, which shows everything instead of what fits the terminal. The
                 [exit statuses](results.md#exit-status) are listed here only where a command says more about them.""");
         page.table(
                 List.of("command", "what it does"),
@@ -68,7 +69,9 @@ final class CommandsPage {
                 List.of("argument or option", "meaning"),
                 Stream.<ArgSpec>concat(
                                 spec.positionalParameters().stream(),
-                                spec.options().stream().filter(option -> !option.usageHelp() && !option.versionHelp()))
+                                spec.options().stream()
+                                        .filter(option ->
+                                                !option.usageHelp() && !option.versionHelp() && !option.inherited()))
                         .filter(argument -> !argument.hidden())
                         .map(argument -> List.of(label(argument), text(plain(argument.description()))))
                         .toList());

@@ -22,6 +22,7 @@ public final class GivenOptions {
             "--json",
             "--junit",
             "--quiet",
+            "--full",
             "--no-report",
             "--monitor",
             "--jobs",

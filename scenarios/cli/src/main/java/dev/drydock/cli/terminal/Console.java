@@ -7,6 +7,7 @@ import picocli.CommandLine.Help.Ansi;
 /** Properties of the terminal. The launcher detects them and passes them as system properties. */
 public final class Console {
     private static final int DEFAULT_WIDTH = 100;
+    private static final int DEFAULT_HEIGHT = 24;
     private static final int HELP_WIDTH = 80;
 
     private Console() {}
@@ -52,6 +53,30 @@ public final class Console {
     /** Style of tables. */
     public static TextStyle style() {
         return new TextStyle(isColoured(), true, width());
+    }
+
+    /**
+     * Style of a command's result. In a terminal it has the rows that the prompt and the command's earlier lines leave, so
+     * ask for it just before printing. Lines that have filled half of the screen may scroll away.
+     */
+    public static TextStyle style(CommandLine command) {
+        if (!isTerminal("out") || FullOption.isGiven(command)) {
+            return style();
+        }
+        int known = Integer.getInteger("drydock.rows", 0);
+        int rows = Math.max(1, (known > 0 ? known : DEFAULT_HEIGHT) - 1);
+        int used = CountedRows.of(command.getOut()) + CountedRows.of(command.getErr());
+        return new TextStyle(isColoured(), true, width(), used > rows / 2 ? rows : rows - used);
+    }
+
+    /** Starts to count the rows that a command prints on a terminal. */
+    public static void countRows(CommandLine root) {
+        if (isTerminal("out")) {
+            root.setOut(new CountedRows(root.getOut(), style()));
+            if (isTerminal("err")) {
+                root.setErr(new CountedRows(root.getErr(), style()));
+            }
+        }
     }
 
     /** Returns true if long lines should be wrapped: on a terminal, but not for programs. */

@@ -22,6 +22,7 @@ class GivenOptionsTest {
             "--json",
             "--junit",
             "--quiet",
+            "--full",
             "--no-report",
             "--monitor",
             "--jobs",
