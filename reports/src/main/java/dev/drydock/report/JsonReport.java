@@ -4,6 +4,7 @@ import dev.drydock.record.BusyNote;
 import dev.drydock.record.ExactNumbers;
 import dev.drydock.record.Json;
 import dev.drydock.record.LiveComparison;
+import dev.drydock.record.ModelLimit;
 import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
@@ -24,6 +25,7 @@ import dev.drydock.verdict.UpdateVerdict;
 import dev.drydock.verdict.Variants;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -73,6 +75,12 @@ public record JsonReport(
                         + " Absent if nothing.",
                 omitEmpty = true)
         List<String> warnings,
+
+        @Json(value = "Limits of the model that could change the answer, the most important first.", omitEmpty = true)
+        List<ModelLimit> limits,
+
+        @Json(value = "The version of each real system that the model follows, by name.", omitEmpty = true)
+        Map<String, String> systems,
 
         @Json(
                 value = "Present and true if the times of a live run include delays of an overloaded machine.",
@@ -213,6 +221,8 @@ public record JsonReport(
                 Stream.concat(busy.stream(), answer.stream()).reduce((first, second) -> first + " " + second),
                 EndingWords.sentence(record),
                 record.warnings(),
+                record.limits(),
+                record.systems(),
                 busy.isPresent(),
                 Failure.of(record).stream().map(each -> Failed.of(record, each)).toList(),
                 ShortStory.of(record).map(story -> StoryJson.of(story, PlayerCommand.ofStory(record, folder))),

@@ -113,7 +113,8 @@ public final class Answer {
                         withLosses(run, RankingAnswer.unranked(contests), text), BottleneckAnswer.sentences(run)));
     }
 
-    private static List<Measure> stated(RunRecord run) {
+    /** Returns the measures that the answer states, of a run whose variants have all begun. */
+    public static List<Measure> stated(RunRecord run) {
         return run.comparing() == null
                 ? measures(run)
                 : Variants.measures(run).stream()

@@ -2,7 +2,10 @@ package dev.drydock.record;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A run of a scenario. Reports use nothing but this record.
@@ -27,6 +30,8 @@ import java.util.List;
  * @param warnings those of the notes that say what the run ignores of the scenario, and so belong beside the answer
  * @param sections what plug-ins have added to the report
  * @param search the search for a boundary whose points are the variants; null for other runs
+ * @param limits of the model that could change the answer, the most important first; empty in live and in older runs
+ * @param systems the version of each real system that the model follows in this run, by name
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -52,13 +57,68 @@ public record RunRecord(
         List<String> answer,
         List<String> warnings,
         List<Section> sections,
-        SearchRecord search) {
+        SearchRecord search,
+        List<ModelLimit> limits,
+        SortedMap<String, String> systems) {
     public RunRecord {
+        limits = List.copyOf(limits);
+        systems = Collections.unmodifiableSortedMap(new TreeMap<>(systems));
         sections = List.copyOf(sections);
         answer = List.copyOf(answer);
         warnings = List.copyOf(warnings);
         variants = List.copyOf(variants);
         notes = List.copyOf(notes);
+    }
+
+    /** Creates a record that says nothing about the model. */
+    public RunRecord(
+            int format,
+            String version,
+            String file,
+            String title,
+            String about,
+            String scenario,
+            String source,
+            String digest,
+            long seed,
+            String command,
+            long durationNanos,
+            long warmupNanos,
+            int trialsPlanned,
+            boolean interrupted,
+            Machine machine,
+            List<VariantRecord> variants,
+            List<String> notes,
+            Comparing comparing,
+            List<String> answer,
+            List<String> warnings,
+            List<Section> sections,
+            SearchRecord search) {
+        this(
+                format,
+                version,
+                file,
+                title,
+                about,
+                scenario,
+                source,
+                digest,
+                seed,
+                command,
+                durationNanos,
+                warmupNanos,
+                trialsPlanned,
+                interrupted,
+                machine,
+                variants,
+                notes,
+                comparing,
+                answer,
+                warnings,
+                sections,
+                search,
+                List.of(),
+                new TreeMap<>());
     }
 
     /** Creates the record of a run that is no search. */
@@ -225,6 +285,14 @@ public record RunRecord(
         List<String> all = new ArrayList<>(warnings);
         all.add(sentence);
         return RunRecordBuilder.builder(noting(List.of(sentence))).warnings(all).build();
+    }
+
+    /** Returns this run with other limits of the model, and other systems that it follows. */
+    public RunRecord modelled(List<ModelLimit> otherLimits, SortedMap<String, String> otherSystems) {
+        return RunRecordBuilder.builder(this)
+                .limits(otherLimits)
+                .systems(otherSystems)
+                .build();
     }
 
     /** Returns this run with other sections of plug-ins. */

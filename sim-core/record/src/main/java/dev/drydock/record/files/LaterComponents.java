@@ -11,7 +11,10 @@ final class LaterComponents {
     /** @throws ClassCastException if the tree is not that of a run */
     static void fill(JsonNode run) {
         nulls(run, "search", "comparing");
-        lists(run, "notes", "answer", "warnings", "sections");
+        lists(run, "notes", "answer", "warnings", "sections", "limits");
+        if (!run.has("systems")) {
+            ((ObjectNode) run).putObject("systems");
+        }
         for (JsonNode variant : run.path("variants")) {
             lists(variant, "known", "causes", "times");
             if (!variant.has("durationNanos")) {

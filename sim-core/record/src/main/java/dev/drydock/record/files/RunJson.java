@@ -14,6 +14,7 @@ import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.Section;
@@ -22,6 +23,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import java.util.List;
+import java.util.SortedMap;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
@@ -93,6 +95,12 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         SearchRecord search();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<ModelLimit> limits();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        SortedMap<String, String> systems();
     }
 
     @JsonAppend(props = @JsonAppend.Prop(value = SeedText.class, name = SeedText.KEY))
