@@ -10,6 +10,7 @@ import org.teavm.model.ClassHolderTransformer;
 import org.teavm.model.ClassHolderTransformerContext;
 import org.teavm.model.Instruction;
 import org.teavm.model.InvokeDynamicInstruction;
+import org.teavm.model.MethodDescriptor;
 import org.teavm.model.MethodHandle;
 import org.teavm.model.MethodHandleType;
 import org.teavm.model.MethodHolder;
@@ -27,6 +28,7 @@ import org.teavm.vm.spi.TeaVMPlugin;
  * the object on which the method was called comes first.
  */
 public final class Detours implements TeaVMPlugin, ClassHolderTransformer {
+    private static final String DEQUE_ITERATOR = "java.util.ArrayDeque$1";
     private static final Map<String, String> STAND_INS = new HashMap<>();
 
     static {
@@ -65,6 +67,9 @@ public final class Detours implements TeaVMPlugin, ClassHolderTransformer {
     @Override
     public void transformClass(ClassHolder type, ClassHolderTransformerContext context) {
         String name = type.getName();
+        if (name.equals(DEQUE_ITERATOR)) {
+            stepBackAfterRemoval(type);
+        }
         if (name.startsWith("java.")
                 || name.startsWith("org.teavm.")
                 || name.startsWith(getClass().getPackageName())) {
@@ -76,6 +81,22 @@ public final class Detours implements TeaVMPlugin, ClassHolderTransformer {
                     for (Instruction each : block) {
                         redirect(each);
                     }
+                }
+            }
+        }
+    }
+
+    /**
+     * Corrects {@code remove} in the iterator of TeaVM's deque, on which {@code removeIf} relies. When the later elements
+     * have moved one place back, it moves one place forward, and so skips two elements and ends with nulls.
+     */
+    private static void stepBackAfterRemoval(ClassHolder iterator) {
+        MethodHolder remove = iterator.getMethod(new MethodDescriptor("remove", ValueType.VOID));
+        for (BasicBlock block : remove.getProgram().getBasicBlocks()) {
+            for (Instruction each : block) {
+                if (each instanceof InvokeInstruction call && call.getMethod().getName().equals("modInc")) {
+                    MethodReference forward = call.getMethod();
+                    call.setMethod(new MethodReference(forward.getClassName(), "modDec", forward.getSignature()));
                 }
             }
         }
