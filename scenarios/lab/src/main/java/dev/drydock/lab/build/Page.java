@@ -39,9 +39,6 @@ final class Page {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import \\{[^}]*} from '\\./([^']+)';\n");
     private static final Pattern EXPORT = Pattern.compile("(?m)^export ");
 
-    /** A documentation comment that begins a line. The single file leaves them out of its modules, to stay small. */
-    private static final Pattern JSDOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
-
     private static final Pattern FOLDER = Pattern.compile("<.* (?:href|src)=\"([^\"]+)/\\*\\.(\\w+)\".*>\n");
     private static final Pattern POLICY = Pattern.compile("script-src [^;\"]*");
     private static final String MODULE = "lab.wasm";
@@ -177,15 +174,15 @@ final class Page {
     /** Writes one file that contains everything. */
     void writeFile(Path file) throws IOException {
         List<String> hashes = new ArrayList<>(HtmlReport.scriptHashes());
-        String page = replaced(page(), STYLES, (element, name) -> "<style>\n" + text(name.group(1)) + "</style>");
+        String page =
+                replaced(page(), STYLES, (element, name) -> "<style>\n" + Compact.of(text(name.group(1))) + "</style>");
         page = replaced(page, SCRIPT, (element, name) -> {
-            String script = text(name.group(1)).replace("</script", "<\\/script");
+            String script = Compact.of(text(name.group(1))).replace("</script", "<\\/script");
             hashes.add(PageFrame.hash(script));
             return "<script>" + script + "</script>";
         });
         page = replaced(page, MODULE_SCRIPT, (element, name) -> {
-            String code = JSDOC.matcher(joined(name.group(1))).replaceAll("");
-            String script = code.replace("</script", "<\\/script");
+            String script = Compact.of(joined(name.group(1))).replace("</script", "<\\/script");
             hashes.add(PageFrame.hash(script));
             return "<script type=\"module\">" + script + "</script>";
         });

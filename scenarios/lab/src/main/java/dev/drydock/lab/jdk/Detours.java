@@ -94,7 +94,8 @@ public final class Detours implements TeaVMPlugin, ClassHolderTransformer {
         MethodHolder remove = iterator.getMethod(new MethodDescriptor("remove", ValueType.VOID));
         for (BasicBlock block : remove.getProgram().getBasicBlocks()) {
             for (Instruction each : block) {
-                if (each instanceof InvokeInstruction call && call.getMethod().getName().equals("modInc")) {
+                if (each instanceof InvokeInstruction call
+                        && call.getMethod().getName().equals("modInc")) {
                     MethodReference forward = call.getMethod();
                     call.setMethod(new MethodReference(forward.getClassName(), "modDec", forward.getSignature()));
                 }
