@@ -65,7 +65,7 @@ record ShortTrials(RunRecord run) {
 
     /** Returns a duration in which each such time ends or passes its bound; 0 if there is none. */
     private double neededNanos(VariantRecord variant, List<String> conditions) {
-        long duration = variant.durationNanos() > 0 ? variant.durationNanos() : run.durationNanos();
+        long duration = run.durationOf(variant);
         return conditions.stream()
                 .flatMap(condition -> WrittenBound.of(condition, variant).stream())
                 .flatMap(bound -> Variants.summary(variant, bound.measure().name())

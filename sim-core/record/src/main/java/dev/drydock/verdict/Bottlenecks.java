@@ -33,15 +33,11 @@ public final class Bottlenecks {
     /** Returns true for the time to catch up of a queue that has no steady state, so that no longer trial would see it end. */
     public static boolean isEndless(Measure measure, VariantRecord variant) {
         return measure.plainName().equals(QueueMeasures.CATCH_UP)
-                && isMost(variant, measure.sibling(Measures.OVERLOADED));
+                && Overload.isMost(variant, measure.sibling(Measures.OVERLOADED));
     }
 
     /** Returns true if a group beside services had no steady state in most trials. */
     public static boolean includeGroup(VariantRecord variant) {
-        return isMost(variant, Measures.OVERLOADED_OPERATIONS);
-    }
-
-    private static boolean isMost(VariantRecord variant, String indicator) {
-        return Variants.summary(variant, indicator).filter(Overload::isMost).isPresent();
+        return Overload.isMost(variant, Measures.OVERLOADED_OPERATIONS);
     }
 }

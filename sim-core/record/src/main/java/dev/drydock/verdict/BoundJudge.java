@@ -41,15 +41,20 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
                 .toList();
         return (covered.isEmpty() ? List.of(bound) : covered)
                 .stream()
-                        .flatMap(each -> Stream.of(
-                                Optional.of(value(each, each.equals(bound))),
-                                steadyState(each),
-                                losses(each),
-                                late(each),
-                                fewRequests(each)))
-                        .flatMap(Optional::stream)
+                        .flatMap(each -> ofService(each, each.equals(bound)))
                         .sorted(Finding.DECISIVE_FIRST)
                         .toList();
+    }
+
+    private Stream<Finding> ofService(Bound bound, boolean written) {
+        Optional<Finding> losses = losses(bound);
+        return Stream.of(
+                        Optional.of(value(bound, written)),
+                        steadyState(bound),
+                        losses,
+                        late(bound, losses),
+                        fewRequests(bound))
+                .flatMap(Optional::stream);
     }
 
     /** Returns true if lost requests count against a bound: they have no bound of their own, or exceed it. */
@@ -141,11 +146,10 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
         return LeftOut.all(measure, observed::summary).map(out -> atMost(bound, Cause.LOST, out.summary(), allowed));
     }
 
-    private Optional<Finding> late(Bound bound) {
+    private Optional<Finding> late(Bound bound, Optional<Finding> losses) {
         return observed.late(bound)
                 .filter(share -> share.max() > 0)
-                .filter(share -> losses(bound)
-                        .filter(lost -> lost.status() == Status.BROKEN && lost.isSure())
+                .filter(share -> losses.filter(lost -> lost.status() == Status.BROKEN && lost.isSure())
                         .isEmpty())
                 .map(share -> atMost(bound, Cause.LATE, share, LateShare.allowed(bound.measure())));
     }

@@ -63,14 +63,17 @@ public final class Overload {
 
     /** Returns true if the service that gets the traffic, or else the group, had no steady state in most trials. */
     public static boolean of(VariantRecord variant) {
-        return Variants.summary(variant, Measures.OVERLOADED)
-                .filter(Overload::isMost)
-                .isPresent();
+        return isMost(variant, Measures.OVERLOADED);
     }
 
     /** Returns true if any service, queue or group had no steady state in most trials. */
     public static boolean isAnywhere(VariantRecord variant) {
         return variant.summary().stream().anyMatch(each -> isMeasure(each.measure()) && isMost(each));
+    }
+
+    /** Returns true if an indicator, given by its name, was 1 in most trials. */
+    static boolean isMost(VariantRecord variant, String indicator) {
+        return Variants.summary(variant, indicator).filter(Overload::isMost).isPresent();
     }
 
     static boolean isMost(MeasureSummary share) {

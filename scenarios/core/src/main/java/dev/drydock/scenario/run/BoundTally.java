@@ -30,6 +30,10 @@ final class BoundTally implements Observed {
     private final Map<String, Histogram> latencies;
     private final SampleTally withUnanswered;
     private final Map<Bound, LongColumn> late = new LinkedHashMap<>();
+
+    /** The summaries that were asked for since the last trial. The rules of a bound ask for the same ones. */
+    private final Map<String, Optional<MeasureSummary>> summaries = new TreeMap<>();
+
     private int trials;
 
     /**
@@ -73,6 +77,7 @@ final class BoundTally implements Observed {
                             .add(Double.doubleToLongBits(share)));
         }
         withUnanswered.add(values, Map.of());
+        summaries.clear();
         trials++;
     }
 
@@ -93,7 +98,7 @@ final class BoundTally implements Observed {
 
     @Override
     public Optional<MeasureSummary> summary(String measure) {
-        return samples.summary(measure);
+        return summaries.computeIfAbsent(measure, samples::summary);
     }
 
     @Override
