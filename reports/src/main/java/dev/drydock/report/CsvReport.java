@@ -96,7 +96,7 @@ public final class CsvReport {
         return cells;
     }
 
-    private static List<String> concat(List<String> first, List<String> second, List<String> third) {
+    static List<String> concat(List<String> first, List<String> second, List<String> third) {
         List<String> all = new ArrayList<>(first);
         all.addAll(second);
         all.addAll(third);

@@ -27,6 +27,7 @@ import dev.drydock.report.player.PlayerControls;
 import dev.drydock.report.player.PlayerData;
 import dev.drydock.report.sweep.SweepSection;
 import dev.drydock.report.sweep.SweptAxis;
+import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
 import dev.drydock.report.wording.VariantWords;
@@ -170,7 +171,12 @@ public final class HtmlReport {
         }
         all.add(new Ranked(proof(run, live.isPresent() || ranks, curved) + 1, AboutSection.of(run, live.isPresent())));
         BlockHtml blocks = new BlockHtml();
-        Sections.of(run).forEach(section -> all.add(new Ranked(section.rank(), blocks.of(section))));
+        Sections.of(run)
+                .forEach(section -> all.add(new Ranked(
+                        section.rank(),
+                        section.name().equals(WhySection.NAME)
+                                ? new WhySection().html(run, blocks)
+                                : blocks.of(section))));
         all.sort(Comparator.comparingInt(Ranked::rank));
         return all;
     }

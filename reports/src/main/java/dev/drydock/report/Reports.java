@@ -4,6 +4,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
 import j2html.utils.EscapeUtil;
+import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -73,14 +74,24 @@ public final class Reports {
     }
 
     /**
-     * Writes only the measures as CSV.
+     * Writes only the tables as CSV: measures, causes and where the time went.
      *
      * @throws dev.drydock.record.files.RecordFileException if the file cannot be written
      */
     public static void writeMeasures(RunRecord run, RunFolder folder) {
-        folder.write(RunFolder.MEASURES, out -> {
+        writeTable(folder, RunFolder.MEASURES, out -> CsvReport.measures(run, out));
+        writeTable(folder, RunFolder.CAUSES, out -> CauseCsv.causes(run, out));
+        writeTable(folder, RunFolder.TIMES, out -> CauseCsv.times(run, out));
+    }
+
+    private interface Table {
+        void write(Appendable out) throws IOException;
+    }
+
+    private static void writeTable(RunFolder folder, String name, Table table) {
+        folder.write(name, out -> {
             Writer writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
-            CsvReport.measures(run, writer);
+            table.write(writer);
             writer.flush();
         });
     }

@@ -9,6 +9,7 @@ import dev.drydock.report.servers.LoadSection;
 import dev.drydock.report.servers.MachinesSection;
 import dev.drydock.report.servers.WorkloadsSection;
 import dev.drydock.report.theory.TheorySection;
+import dev.drydock.report.why.WhySection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 final class Sections {
     /** Drydock's own. They are not stored, so that stored runs get the sections of the version that reads them. */
     private static final List<SectionProvider> OWN = List.of(
+            new WhySection(),
             new SearchSection(false),
             new SearchSection(true),
             new ClientPlacesSection(),

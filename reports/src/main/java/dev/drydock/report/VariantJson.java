@@ -11,6 +11,7 @@ import dev.drydock.record.Verdict;
 import dev.drydock.report.chart.Curves;
 import dev.drydock.report.json.EstimateJson;
 import dev.drydock.report.servers.ServerLoads;
+import dev.drydock.report.why.WhyJson;
 import dev.drydock.stats.Samples;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Overload;
@@ -34,6 +35,12 @@ record VariantJson(
 
         @Json(value = "Exact values from queueing theory, by measure.", omitEmpty = true)
         Map<String, Known> known,
+
+        @Json(value = "Why requests were lost or repeated, the most frequent first.", omitEmpty = true)
+        List<WhyJson.Counted> causes,
+
+        @Json(value = "Where the time went, for each service and for a group.", omitEmpty = true)
+        List<WhyJson.Spent> times,
 
         @Json("By kind of time: pairs of a percentage and a time.")
         Optional<Map<String, List<List<Double>>>> percentiles,
@@ -155,6 +162,8 @@ record VariantJson(
                 variant.verdicts().stream().map(Check::of).toList(),
                 measures,
                 known,
+                variant.causes().stream().map(WhyJson.Counted::of).toList(),
+                variant.times().stream().map(WhyJson.Spent::of).toList(),
                 compared ? Optional.of(percentilesOf(variant)) : Optional.empty(),
                 compared ? Optional.of(loadsOf(variant)) : Optional.empty());
     }

@@ -133,6 +133,7 @@ function startPlayer() {
   }
   document.querySelectorAll('.see[data-trial]').forEach(button => button.addEventListener('click', () => openPlayer({
     variant: Number(button.dataset.variant), trial: Number(button.dataset.trial), at: Number(button.dataset.at),
+    until: Number(button.dataset.until || 0),
   })));
   document.querySelectorAll('[data-copy]').forEach(button => button.addEventListener('click', () =>
     copyText(element(button.dataset.copy).textContent, button)));

@@ -17,6 +17,9 @@ import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.report.wording.Words;
+import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Blame;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,9 +68,11 @@ public final class Answer {
                                     overload(run, failures.getFirst()))));
             return Optional.of(followed(
                     failed,
-                    Stream.concat(
-                            Caveats.otherLosses(run, failed),
-                            Caveats.percentile(run, run.variants(), List.of()).stream())));
+                    Stream.of(
+                                    why(run, failures.getFirst()),
+                                    Caveats.otherLosses(run, failed),
+                                    Caveats.percentile(run, run.variants(), List.of()).stream())
+                            .flatMap(each -> each)));
         }
         String answer = beside.flatMap(comparison -> LiveAnswer.of(run, comparison))
                 .map(text -> followed(withLosses(run, run.variants(), text), Caveats.overload(run).stream()))
@@ -78,6 +83,7 @@ public final class Answer {
                 ? isOfOutages(measures(run))
                 : OF_OUTAGES.contains(run.comparing().measure());
         Stream<String> caveats = Stream.of(
+                        beside.isPresent() ? Stream.<String>empty() : why(run),
                         DiskLossAnswer.ofExpected(run).stream(),
                         DiskLossAnswer.stillBehind(run).stream(),
                         DiskLossAnswer.harmlessLies(run).stream(),
@@ -93,6 +99,26 @@ public final class Answer {
         return Optional.of(followed(answer, caveats))
                 .filter(text -> !text.isEmpty())
                 .or(() -> EndingWords.sentence(run));
+    }
+
+    /** Explains the measures of an answer. */
+    private static Stream<String> why(RunRecord run) {
+        List<Measure> stated = stated(run);
+        Optional<Blame> told = run.variants().size() == 1 && run.comparing() == null
+                ? SingleAnswer.blame(run.variants().getFirst(), stated)
+                : Optional.empty();
+        return new CauseAnswer(run).sentences(run.variants(), stated, told).stream();
+    }
+
+    /** Explains a bound that failed, or a lack of progress. Losses do not explain a broken rule or a wrong result. */
+    private static Stream<String> why(RunRecord run, Failure failure) {
+        if (failure.isOfHistory() || failure.isOfInvariant()) {
+            return Stream.empty();
+        }
+        VariantRecord variant = run.variants().get(failure.variant());
+        List<Measure> bounded = WrittenBound.of(failure.what(), variant).map(Bound::measure).stream()
+                .toList();
+        return new CauseAnswer(run).sentences(List.of(variant), bounded, Optional.empty()).stream();
     }
 
     /** Names the overloaded tier, or else says that there is no steady state, unless that is why the bound failed. */
@@ -159,10 +185,9 @@ public final class Answer {
         if (run.variants().size() > 1 && measures.stream().noneMatch(Answer::countsLosses)) {
             Caveats.losses(run, run.variants(), String.join(" ", sentences)).ifPresent(sentences::add);
         }
-        if (run.variants().size() > 1) {
-            BottleneckAnswer.sentences(run).forEach(sentences::add);
-        }
-        Caveats.overload(run).ifPresent(sentences::add);
+        List<String> tiers =
+                run.variants().size() > 1 ? BottleneckAnswer.sentences(run).toList() : List.of();
+        sentences.addAll(Caveats.overload(run, tiers));
         if (isOfOutages(measures)) {
             Caveats.slowKind(run, measures).ifPresent(sentences::add);
         }

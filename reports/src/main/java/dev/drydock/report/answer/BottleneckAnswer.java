@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /** Names the tier that is the reason why there is no steady state, with its load and its capacity. */
 final class BottleneckAnswer {
+    static final String EVERYWHERE = "in every variant, ";
+
     private static final int MOST_NAMED = 2;
 
     private record Found(VariantRecord variant, Bottleneck bottleneck, String clause) {}
@@ -51,7 +53,7 @@ final class BottleneckAnswer {
                             .filter(found -> found.clause().equals(clause))
                             .map(Found::variant)
                             .toList());
-            return (where.isEmpty() ? "in every variant, " : where) + clause;
+            return (where.isEmpty() ? EVERYWHERE : where) + clause;
         });
     }
 

@@ -40,6 +40,9 @@ final class Caveats {
 
     private static final double NOTICEABLE_NANOS = 1e8;
 
+    private static final String NO_STEADY_STATE =
+            "there is no steady state, and latencies measure the length of the run";
+
     private static final String DEAD_LISTED = "discovery.deadListed";
     private static final List<String> CAUSES = List.of(
             "probes.restarts",
@@ -133,13 +136,25 @@ final class Caveats {
 
     /** Names the variants without a steady state. */
     static Optional<String> overload(RunRecord run) {
-        List<VariantRecord> overloaded =
-                run.variants().stream().filter(Overload::of).toList();
-        return overloaded.isEmpty()
-                ? Optional.empty()
-                : Optional.of(CurveAnswer.overloadedEnds(run).orElseGet(() -> with(run, overloaded))
-                        + "the backlog kept growing: there is no steady state, and latencies measure the"
-                        + " length of the run");
+        return overloaded(run).map(which -> which + "the backlog kept growing: " + NO_STEADY_STATE);
+    }
+
+    /** Returns the sentences on overloaded tiers and that on the backlog, as one if they are about the same variants. */
+    static List<String> overload(RunRecord run, List<String> tiers) {
+        boolean same = tiers.size() == 1
+                && overloaded(run)
+                        .filter(which ->
+                                tiers.getFirst().startsWith(which.isEmpty() ? BottleneckAnswer.EVERYWHERE : which))
+                        .isPresent();
+        return same
+                ? List.of(tiers.getFirst() + ": " + NO_STEADY_STATE)
+                : Stream.concat(tiers.stream(), overload(run).stream()).toList();
+    }
+
+    private static Optional<String> overloaded(RunRecord run) {
+        return Optional.of(run.variants().stream().filter(Overload::of).toList())
+                .filter(some -> !some.isEmpty())
+                .map(some -> CurveAnswer.overloadedEnds(run).orElseGet(() -> with(run, some)));
     }
 
     /** Names other services than the first that have no steady state where the first has one. */

@@ -35,10 +35,11 @@ final class KeyEffects {
             trials.accept(effect.trials());
             keys.computeIfAbsent(effect.kind(), some -> new ArrayList<>()).add(VariantNames.shortKey(run, key));
             Losses losses = new Losses(measure);
-            if (groups.stream().anyMatch(group -> {
-                VariantRecord least = losses.least(group);
-                return group.stream().anyMatch(variant -> losses.isMore(variant, least));
-            })) {
+            if (!SingleAnswer.isOfLosses(measure)
+                    && groups.stream().anyMatch(group -> {
+                        VariantRecord least = losses.least(group);
+                        return group.stream().anyMatch(variant -> losses.isMore(variant, least));
+                    })) {
                 changingLosses.add(VariantNames.shortKey(run, key));
             }
         }

@@ -7,6 +7,7 @@ import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.LeftOutWords;
+import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -19,9 +20,13 @@ import java.util.stream.Stream;
 final class SingleAnswer {
     private SingleAnswer() {}
 
-    /** Returns sentences without their capital letter and full stop. */
-    static List<String> of(VariantRecord variant, List<Measure> measures) {
-        Optional<LeftOut> lost = Stream.concat(
+    /** Returns the largest cause of the losses with which the answer begins; empty if it does not. */
+    static Optional<Blame> blame(VariantRecord variant, List<Measure> measures) {
+        return lost(variant, measures).flatMap(out -> Blame.of(out.summary().measure(), List.of(variant)));
+    }
+
+    private static Optional<LeftOut> lost(VariantRecord variant, List<Measure> measures) {
+        return Stream.concat(
                         measures.stream()
                                 .filter(measure -> measure.is(Traits.Kind.LATENCY))
                                 .flatMap(measure -> LeftOut.of(measure, variant).stream()),
@@ -30,6 +35,11 @@ final class SingleAnswer {
                                         || measures.stream().anyMatch(SingleAnswer::isOfLosses))
                                 .stream())
                 .max(Comparator.comparingDouble(LeftOut::share));
+    }
+
+    /** Returns sentences without their capital letter and full stop. */
+    static List<String> of(VariantRecord variant, List<Measure> measures) {
+        Optional<LeftOut> lost = lost(variant, measures);
         List<MeasureSummary> shown = measures.stream()
                 .filter(measure -> lost.isEmpty() || !isOfLosses(measure))
                 .flatMap(measure -> Variants.summary(variant, measure.name()).stream())
@@ -38,14 +48,15 @@ final class SingleAnswer {
         List<String> sentences = new ArrayList<>();
         boolean asked = measures.stream().anyMatch(SingleAnswer::isOfLosses);
         lost.ifPresent(
-                out -> sentences.add(asked ? Findings.clause(variant, out.summary(), true) : LeftOutWords.clause(out)));
+                out -> sentences.add((asked ? Findings.clause(variant, out.summary(), true) : LeftOutWords.clause(out))
+                        + blame(variant, measures).map(CauseAnswer::because).orElse("")));
         List<String> clauses = new ArrayList<>();
+        boolean ofAll = true;
         for (MeasureSummary summary : shown) {
-            boolean others = lost.isPresent()
-                    && summary.measure().is(Traits.Kind.LATENCY)
-                    && clauses.stream().noneMatch(each -> each.startsWith("of the others"));
-            clauses.add((others ? "of the others, " : "")
-                    + Findings.clause(variant, summary, clauses.isEmpty() && (lost.isEmpty() || !asked)));
+            boolean narrows = ofAll && lost.isPresent() && summary.measure().is(Traits.Kind.LATENCY);
+            ofAll &= !narrows;
+            clauses.add(Findings.clause(variant, summary, clauses.isEmpty() && (lost.isEmpty() || !asked))
+                    + (narrows ? ", counting successes only" : ""));
         }
         if (!clauses.isEmpty()) {
             sentences.add(String.join("; ", clauses));

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 
 /** Answers which variant is best, for runs that compare variants. */
 public final class RankingAnswer {
+    private static final int MOST_NAMED = 3;
+
     private RankingAnswer() {}
 
     /**
@@ -43,7 +45,9 @@ public final class RankingAnswer {
             return Optional.empty();
         }
         RankingsAnswer several = new RankingsAnswer(run, ranked, all.size());
-        return Optional.of((ranked.size() == 1 ? labelled(ranked.getFirst()) : several.sentences())
+        return Optional.of((ranked.size() == 1
+                        ? TitleAnswer.of(run.title(), ranked.getFirst()) + labelled(ranked.getFirst())
+                        : several.sentences())
                 + (unranked.isEmpty() ? "" : " Nothing was ranked " + several.where(unranked) + why(run.comparing())));
     }
 
@@ -103,13 +107,7 @@ public final class RankingAnswer {
             sentences.add(
                     most.name() + " loses " + Contests.lost(most) + " of the requests, and " + least.name() + " loses "
                             + Contests.lost(least)
-                            + (losing.size() == 1
-                                    ? "."
-                                    : "; "
-                                            + (losing.size() == 2
-                                                    ? "another also loses"
-                                                    : (losing.size() - 1) + " others also lose")
-                                            + " more than " + least.name() + "."));
+                            + alsoLosing(losing.subList(0, losing.size() - 1)) + ".");
         }
         List<String> overloaded =
                 having(ranked, Drawback.NO_STEADY_STATE).stream().map(Row::name).toList();
@@ -129,6 +127,19 @@ public final class RankingAnswer {
             sentences.add("Not ranked, for want of a value: " + String.join(", ", without) + ".");
         }
         return String.join(" ", sentences);
+    }
+
+    /** Names further variants that lose more than the best, those that lose most first. */
+    private static String alsoLosing(List<Row> rows) {
+        List<String> named = new ArrayList<>(rows.reversed().stream()
+                .limit(MOST_NAMED)
+                .map(row -> row.name() + " loses " + Contests.lost(row))
+                .toList());
+        if (rows.size() > MOST_NAMED) {
+            named.add(CountText.of(rows.size() - MOST_NAMED, "more variant") + " "
+                    + CountText.form(rows.size() - MOST_NAMED, "loses", "lose") + " too many");
+        }
+        return rows.isEmpty() ? "" : "; " + Words.listed(named, "and");
     }
 
     private static String failures(Contest contest, List<Row> failed, boolean all) {

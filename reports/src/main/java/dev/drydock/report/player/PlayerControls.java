@@ -10,6 +10,7 @@ import static j2html.TagCreator.p;
 import static j2html.TagCreator.pre;
 import static j2html.TagCreator.text;
 
+import dev.drydock.record.TimeSpent;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.DivTag;
 import java.util.OptionalLong;
@@ -58,6 +59,22 @@ public final class PlayerControls {
                 .attr("data-variant", variant)
                 .attr("data-trial", trial)
                 .attr("data-at", nanos.orElse(0));
+    }
+
+    /**
+     * Returns a button that opens the stretch of a trial in which one request was under way.
+     *
+     * @param variant from 0
+     */
+    public static DomContent request(int variant, TimeSpent.Example request) {
+        return button("See one")
+                .withType("button")
+                .withClass("see needs-script")
+                .withTitle("Opens a slow request of trial " + request.trial() + " in the player")
+                .attr("data-variant", variant)
+                .attr("data-trial", request.trial())
+                .attr("data-at", request.beganNanos())
+                .attr("data-until", request.beganNanos() + request.tookNanos());
     }
 
     /** Shows the ways to the player when the lab page is not around the report. */

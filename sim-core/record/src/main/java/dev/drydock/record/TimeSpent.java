@@ -17,7 +17,12 @@ public record TimeSpent(Population of, String measure, List<Part> parts, Example
      * @param medianNanos the mean among the requests between the 45th and the 55th percentile
      * @param slowestNanos the mean among the slowest percent
      */
-    public record Part(Cause cause, double medianNanos, double slowestNanos) {}
+    public record Part(Cause cause, double medianNanos, double slowestNanos) {
+        /** Returns the mean among the slowest percent, or else around the median. */
+        public double nanos(boolean slowest) {
+            return slowest ? slowestNanos : medianNanos;
+        }
+    }
 
     /**
      * One request.
@@ -40,6 +45,20 @@ public record TimeSpent(Population of, String measure, List<Part> parts, Example
         return parts.stream()
                 .max(Comparator.comparingDouble(Part::slowestNanos))
                 .orElseThrow();
+    }
+
+    /** Returns the mean latency of the slowest percent, or else of the requests around the median. */
+    public double nanos(boolean slowest) {
+        return slowest ? slowestNanos() : medianNanos();
+    }
+
+    /** Returns what those requests spent on the part with the name of a cause; 0 if there is none. */
+    public double nanos(Cause cause, boolean slowest) {
+        return parts.stream()
+                .filter(part -> part.cause().name().equals(cause.name()))
+                .map(part -> part.nanos(slowest))
+                .findFirst()
+                .orElse(0.0);
     }
 
     /** Returns the mean latency of the requests around the median. */

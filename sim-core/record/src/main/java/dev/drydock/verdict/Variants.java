@@ -98,4 +98,11 @@ public final class Variants {
     public static long trialsDone(RunRecord run) {
         return run.variants().stream().mapToLong(VariantRecord::trialsDone).sum();
     }
+
+    /** Returns in how many settings two variants differ. */
+    static long differentSettings(VariantRecord one, VariantRecord other) {
+        return one.settings().entrySet().stream()
+                .filter(setting -> !setting.getValue().equals(other.settings().get(setting.getKey())))
+                .count();
+    }
 }

@@ -17,7 +17,8 @@ import java.util.zip.GZIPInputStream;
  */
 final class DrydockFiles {
     /** The report of a run and the files written with it. */
-    static final Set<String> PAGE = Set.of(RunFolder.REPORT, RunFolder.MEASURES, RunFolder.FIGURES);
+    static final Set<String> PAGE =
+            Set.of(RunFolder.REPORT, RunFolder.MEASURES, RunFolder.CAUSES, RunFolder.TIMES, RunFolder.FIGURES);
 
     private static final Set<String> NAMES = Set.of(
             RunFolder.RUN,
@@ -28,6 +29,8 @@ final class DrydockFiles {
             RunFolder.COMPRESSED_TRACE,
             RunFolder.REPORT,
             RunFolder.MEASURES,
+            RunFolder.CAUSES,
+            RunFolder.TIMES,
             RunFolder.TRIALS,
             RunFolder.STORED_TRIALS,
             RunFolder.SAMPLES,
@@ -122,7 +125,7 @@ final class DrydockFiles {
             case RunFolder.REPORT -> begins(file).contains("– Drydock</title>");
             case RunFolder.TRACE, RunFolder.COMPRESSED_TRACE -> begins(file).startsWith("{\"timeNanos\":");
             case RunFolder.STORED_TRIALS -> begins(file).startsWith("DDT1");
-            case RunFolder.MEASURES -> looksOwn(RunFolder.REPORT);
+            case RunFolder.MEASURES, RunFolder.CAUSES, RunFolder.TIMES -> looksOwn(RunFolder.REPORT);
             default -> name.startsWith(RunFolder.FIGURES + "/") && looksOwn(RunFolder.REPORT);
         };
     }

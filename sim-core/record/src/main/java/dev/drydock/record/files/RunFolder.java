@@ -38,6 +38,13 @@ public record RunFolder(Path path) {
     public static final String COMPRESSED_TRACE = "trace.jsonl.gz";
     public static final String REPORT = "report.html";
     public static final String MEASURES = "measures.csv";
+
+    /** A row for each cause of each variant. */
+    public static final String CAUSES = "causes.csv";
+
+    /** A row for each thing on which the requests of each variant spent time. */
+    public static final String TIMES = "times.csv";
+
     public static final String TRIALS = "trials.csv";
     public static final String STORED_TRIALS = "trials.bin";
     public static final String SAMPLES = "samples.bin";

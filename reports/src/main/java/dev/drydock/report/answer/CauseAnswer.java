@@ -1,0 +1,120 @@
+package dev.drydock.report.answer;
+
+import dev.drydock.record.CauseSummary;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measure;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.CauseWords;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.SettingWords;
+import dev.drydock.verdict.Blame;
+import dev.drydock.verdict.Delay;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Says why an answer is as it is: the largest cause of the losses, and what explains the measure that it is about. */
+final class CauseAnswer {
+    /** A cause with at least this part is the only one worth a word. */
+    private static final double NEARLY_ALL = 0.95;
+
+    private final RunRecord run;
+    private final CauseWords words;
+
+    CauseAnswer(RunRecord run) {
+        this.run = run;
+        this.words = new CauseWords(run);
+    }
+
+    /**
+     * Returns at most two sentences, without their capital letter and full stop.
+     *
+     * @param variants those that the answer is about
+     * @param measures likewise, the most important first
+     * @param told a cause that the answer has already
+     */
+    List<String> sentences(List<VariantRecord> variants, List<Measure> measures, Optional<Blame> told) {
+        Optional<Blame> asked = measures.stream()
+                .flatMap(measure -> Blame.of(measure, variants).stream())
+                .findFirst();
+        Optional<Blame> losses = told.or(
+                        () -> asked.filter(blame -> blame.cause().fate().isLoss()))
+                .or(() -> Blame.ofLosses(variants));
+        List<String> sentences = new ArrayList<>();
+        losses.filter(blame -> told.isEmpty()).map(this::sentence).ifPresent(sentences::add);
+        boolean explained =
+                losses.filter(blame -> blame.whole() > Caveats.MANY_LOST).isPresent();
+        asked.filter(blame -> !blame.cause().fate().isLoss())
+                .or(() -> explained ? Optional.empty() : Blame.ofRepetitions(variants))
+                .map(this::sentence)
+                .or(() -> measures.stream()
+                        .filter(measure -> !explained)
+                        .flatMap(measure -> Delay.of(measure, variants).stream())
+                        .findFirst()
+                        .map(this::sentence))
+                .ifPresent(sentences::add);
+        return sentences;
+    }
+
+    /** Returns what follows a clause that states the losses, such as {@code , most because the queue was full}. */
+    static String because(Blame blame) {
+        String part = blame.part() >= NEARLY_ALL
+                ? " because "
+                : blame.part() > 0.5 ? ", mostly because " : ", most often because ";
+        return part + blame.cause().cause().reason();
+    }
+
+    private String sentence(Blame blame) {
+        CauseSummary cause = blame.cause();
+        if (blame.relief().isPresent()) {
+            Blame.Relief relief = blame.relief().get();
+            return with(blame.variant()) + stated(blame) + "; with " + changed(blame.variant(), relief.variant()) + ", "
+                    + cause.cause().title() + " fall from " + amount(cause.amount(), cause) + " to "
+                    + amount(relief.amount(), cause);
+        }
+        boolean everywhere = run.variants().stream()
+                .allMatch(variant -> Blame.in(variant, cause)
+                        .filter(same -> same.cause().equals(cause.cause()) && 2 * same.amount() > cause.amount())
+                        .isPresent());
+        return (everywhere ? "" : with(blame.variant())) + stated(blame);
+    }
+
+    private String stated(Blame blame) {
+        CauseSummary cause = blame.cause();
+        return cause.fate() == Fate.HAPPENED
+                ? cause.cause().title() + ": " + cause.cause().reason()
+                : words.things(cause.of()) + " " + CauseWords.verb(cause) + because(blame);
+    }
+
+    private static String amount(double amount, CauseSummary like) {
+        return amount == 0 ? "0" : Quantities.format(amount, CauseWords.unit(like));
+    }
+
+    private String sentence(Delay delay) {
+        double nanos = delay.part().nanos(delay.slowest());
+        String things = words.things(delay.time().of());
+        String who = delay.slowest() ? "the slowest 1 % of the " + things : things + " near the median";
+        String reason = delay.part().cause().reason();
+        return delay.relief()
+                .map(relief -> with(delay.variant()) + who + " spent " + Quantities.time(nanos) + " " + reason
+                        + "; with " + changed(delay.variant(), relief.variant()) + ", "
+                        + (relief.nanos() == 0 ? "none did" : "that falls to " + Quantities.time(relief.nanos())))
+                .orElseGet(() -> with(delay.variant()) + who + " spent "
+                        + Math.round(100 * nanos / delay.time().nanos(delay.slowest())) + " % of their time " + reason);
+    }
+
+    private String with(VariantRecord variant) {
+        return run.variants().size() == 1 ? "" : "with " + new SettingWords(run).of(List.of(variant)) + ", ";
+    }
+
+    /** Returns the settings in which one variant differs from another. */
+    private String changed(VariantRecord from, VariantRecord to) {
+        return to.settings().entrySet().stream()
+                .filter(setting -> !setting.getValue().equals(from.settings().get(setting.getKey())))
+                .map(setting -> VariantNames.named(run, setting.getKey(), setting.getValue()))
+                .collect(Collectors.joining(" and "));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.drydock.report.comparison;
+
+import dev.drydock.record.Measure;
+import dev.drydock.report.comparison.Contest.Drawback;
+import dev.drydock.report.comparison.Contest.Row;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.stats.Comparison;
+import dev.drydock.stats.Comparison.Finding;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * States the variant that a scenario's title names, if it is not the best. "The power of two choices" asks what two
+ * choices gain, and the name of the winner does not answer that.
+ */
+final class TitleAnswer {
+    private TitleAnswer() {}
+
+    /**
+     * Compares the variant with a second one that the title names, or else with the baseline or the worst.
+     *
+     * @return a sentence with a blank after it; nothing if the sentences about the ranking say all
+     */
+    static String of(String title, Contest contest) {
+        List<Row> sound = contest.rows().stream()
+                .filter(row -> row.drawback() == Drawback.NONE)
+                .toList();
+        List<Row> named = sound.stream().filter(row -> names(title, row.name())).toList();
+        if (sound.size() < 3
+                || named.isEmpty()
+                || named.size() > 2
+                || (named.size() == 1 && named.getFirst().rank() == 1)) {
+            return "";
+        }
+        Row first = named.getFirst();
+        Optional<Row> baseline = sound.stream()
+                .filter(row -> row.at() != first.at()
+                        && contest.named(contest.terms().baseline()).orElse(-1) == row.at())
+                .findFirst();
+        Row second = named.size() == 2 ? named.getLast() : baseline.orElse(sound.getLast());
+        Comparison comparison = contest.comparison().orElseThrow();
+        Measure measure = comparison.measure();
+        return comparison
+                .pair(first.at(), second.at())
+                .filter(pair -> first.at() != second.at())
+                .map(pair -> "The " + measure.phrase() + " is " + value(first, measure) + ", against "
+                        + value(second, measure)
+                        + (pair.finding() == Finding.CANNOT_TELL ? "; the difference is not significant. " : ". "))
+                .orElse("");
+    }
+
+    private static String value(Row row, Measure measure) {
+        return Quantities.format(row.mean().value(), measure.unit()) + " with " + row.name();
+    }
+
+    private static boolean names(String title, String variant) {
+        return variant.matches("[A-Za-z].{2,}") && words(title).contains(words(variant));
+    }
+
+    private static String words(String text) {
+        return " " + text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", " ").strip() + " ";
+    }
+}

@@ -1,0 +1,59 @@
+package dev.drydock.report.why;
+
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
+import dev.drydock.record.Measure;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
+import dev.drydock.record.VariantRecord;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/** The columns in which the variants of a sweep show an amount: one for each, or the range if there are many. */
+final class VariantCells {
+    private static final int MOST_COLUMNS = 4;
+
+    private final RunRecord run;
+    private final List<String> labels;
+
+    VariantCells(RunRecord run) {
+        this.run = run;
+        this.labels = VariantNames.keys(run).size() == 1
+                ? run.variants().stream()
+                        .map(variant -> VariantNames.shown(variant.settings()
+                                .getOrDefault(VariantNames.keys(run).getFirst(), "–")))
+                        .toList()
+                : VariantNames.labels(run);
+    }
+
+    private boolean areListed() {
+        return labels.size() <= MOST_COLUMNS && VariantNames.keys(run).size() == 1;
+    }
+
+    List<Column> columns() {
+        return areListed()
+                ? labels.stream().map(Column::numberOf).toList()
+                : List.of(
+                        Column.number("lowest").ifItFits(),
+                        Column.number("highest"),
+                        Column.text("highest with").ifItFits());
+    }
+
+    /** @param amount is not a number for a variant that has none */
+    List<Cell> cells(ToDoubleFunction<VariantRecord> amount, Measure.Unit unit) {
+        List<Double> amounts =
+                run.variants().stream().map(amount::applyAsDouble).toList();
+        if (areListed()) {
+            return amounts.stream().map(each -> cell(each, unit)).toList();
+        }
+        List<Double> known = amounts.stream().filter(Double::isFinite).sorted().toList();
+        return List.of(
+                cell(known.getFirst(), unit),
+                cell(known.getLast(), unit),
+                Cell.of(labels.get(amounts.indexOf(known.getLast()))));
+    }
+
+    static Cell cell(double amount, Measure.Unit unit) {
+        return amount == 0 ? Cell.of(0, unit).shownAs("0") : Cell.of(amount, unit);
+    }
+}

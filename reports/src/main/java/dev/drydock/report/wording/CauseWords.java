@@ -1,0 +1,58 @@
+package dev.drydock.report.wording;
+
+import dev.drydock.record.CauseSummary;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Population;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.TimeSpent;
+import java.util.stream.Stream;
+
+/** Words for the things that the causes of a run are about. */
+public final class CauseWords {
+    private final boolean severalOwners;
+
+    /** Creates the words for a run. */
+    public CauseWords(RunRecord run) {
+        this.severalOwners = run.variants().stream()
+                        .flatMap(variant -> Stream.concat(
+                                variant.causes().stream().map(CauseSummary::of),
+                                variant.times().stream().map(TimeSpent::of)))
+                        .map(Population::owner)
+                        .filter(owner -> !owner.isEmpty())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** Returns words such as {@code requests}, or {@code requests of db} if the run has several services. */
+    public String things(Population of) {
+        return of.noun() + "s" + (namesOwner(of) ? " of " + of.owner() : "");
+    }
+
+    /** Returns true if the population needs its owner to be told from others. */
+    public boolean namesOwner(Population of) {
+        return severalOwners && !of.owner().isEmpty();
+    }
+
+    /** Returns what happened, such as {@code failed} or {@code never answered}; nothing if it is neither a loss nor a repetition. */
+    public static String fate(CauseSummary cause) {
+        boolean message = cause.of().noun().equals("message");
+        return switch (cause.fate()) {
+            case FAILED -> "failed";
+            case UNANSWERED -> message ? "never handled" : "never answered";
+            case REPEATED -> message ? "delivered again" : "sent again";
+            case HAPPENED -> "";
+        };
+    }
+
+    /** Returns what happened as a verb, such as {@code were never answered}. */
+    public static String verb(CauseSummary cause) {
+        return (cause.fate() == Fate.FAILED ? "" : "were ") + fate(cause);
+    }
+
+    /** Returns the unit of {@link CauseSummary#amount}. */
+    public static Measure.Unit unit(CauseSummary cause) {
+        return cause.share() > 0 ? Measure.Unit.SHARE : Measure.Unit.COUNT;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.drydock.verdict;
+
+import dev.drydock.record.CauseSummary;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
+import dev.drydock.record.VariantRecord;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The largest of some causes in one of several variants.
+ *
+ * @param part its share of all those causes of the same population in this variant, from 0 to 1
+ * @param relief the variant in which it is rarest, if it is clearly rarer there
+ */
+public record Blame(VariantRecord variant, CauseSummary cause, double part, Optional<Relief> relief) {
+    /** Losses explain an answer from this share on, even if it is about something else: they move a p99. */
+    private static final double NOTABLE_LOSS = 0.001;
+
+    private static final double NOTABLE_REPETITION = 0.01;
+
+    /** A cause is clearly rarer if it falls by this share, and by {@link #STANDARD_ERRORS}. */
+    private static final double CLEAR_FALL = 0.5;
+
+    /** More than the usual two, because the largest and the smallest of several are compared. */
+    private static final double STANDARD_ERRORS = 3;
+
+    /**
+     * A variant in which a cause is rarer.
+     *
+     * @param amount see {@link CauseSummary#amount}
+     */
+    public record Relief(VariantRecord variant, double amount) {}
+
+    /** Returns the largest cause that explains a measure; for {@code lost}, of errors and unanswered requests alike. */
+    public static Optional<Blame> of(Measure measure, List<VariantRecord> variants) {
+        List<String> names = measure.plainName().equals(Measures.LOST)
+                ? List.of(measure.name(), measure.sibling(Measures.ERRORS), measure.sibling(Measures.UNFINISHED))
+                : List.of(measure.name());
+        return largest(variants, cause -> names.contains(cause.measure()));
+    }
+
+    /** Returns the largest cause of what clients lost, or else of other losses, if they are notable. */
+    public static Optional<Blame> ofLosses(List<VariantRecord> variants) {
+        List<String> ofClients = List.of(Measures.ERRORS, Measures.UNFINISHED, Measures.LOST);
+        Predicate<CauseSummary> lost = cause -> cause.fate().isLoss();
+        return largest(variants, lost.and(cause -> ofClients.contains(cause.measure())))
+                .filter(blame -> blame.whole() > NOTABLE_LOSS)
+                .or(() -> largest(variants, lost).filter(blame -> blame.whole() > NOTABLE_LOSS));
+    }
+
+    /** Returns the largest cause of repetitions, if they are notable. */
+    public static Optional<Blame> ofRepetitions(List<VariantRecord> variants) {
+        return largest(variants, cause -> cause.fate() == Fate.REPEATED)
+                .filter(blame -> blame.whole() > NOTABLE_REPETITION);
+    }
+
+    /** Returns the amount of all the causes of which this is the largest. */
+    public double whole() {
+        return cause.amount() / part;
+    }
+
+    /** Returns what a variant has of the same cause. */
+    public static Optional<CauseSummary> in(VariantRecord variant, CauseSummary same) {
+        return variant.causes().stream()
+                .filter(each -> each.identity().equals(same.identity()))
+                .findFirst();
+    }
+
+    private static Optional<Blame> largest(List<VariantRecord> variants, Predicate<CauseSummary> which) {
+        return variants.stream()
+                .flatMap(variant -> largestIn(variant, which).stream())
+                .reduce((one, other) -> other.cause.amount() > one.cause.amount() ? other : one)
+                .map(blame -> blame.among(variants, which));
+    }
+
+    private static Optional<Blame> largestIn(VariantRecord variant, Predicate<CauseSummary> which) {
+        return variant.causes().stream()
+                .filter(which)
+                .reduce((one, other) -> other.amount() > one.amount() ? other : one)
+                .map(most -> new Blame(variant, most, most.amount() / sum(variant, most, which), Optional.empty()));
+    }
+
+    private static double sum(VariantRecord variant, CauseSummary like, Predicate<CauseSummary> which) {
+        return variant.causes().stream()
+                .filter(which.and(each -> each.of().equals(like.of())))
+                .map(CauseSummary::amount)
+                .reduce(0.0, Double::sum);
+    }
+
+    /** The relief is the variant with the least of all such causes: one that only trades this cause for another is none. */
+    private Blame among(List<VariantRecord> variants, Predicate<CauseSummary> which) {
+        Optional<Relief> least = variants.stream()
+                .filter(other ->
+                        isClearlyRarer(other) && sum(other, cause, which) < whole() - cause.amount() * CLEAR_FALL / 2)
+                .min(Comparator.comparingLong(this::differentSettings)
+                        .thenComparingDouble(other -> sum(other, cause, which)))
+                .map(other -> new Relief(
+                        other, in(other, cause).map(CauseSummary::amount).orElse(0.0)));
+        return new Blame(variant, cause, part, least);
+    }
+
+    private long differentSettings(VariantRecord other) {
+        return Variants.differentSettings(variant, other);
+    }
+
+    private boolean isClearlyRarer(VariantRecord other) {
+        Optional<CauseSummary> there = in(other, cause);
+        double fall = cause.amount() - there.map(CauseSummary::amount).orElse(0.0);
+        double variance = variance(cause, variant)
+                + there.map(found -> variance(found, other)).orElse(0.0);
+        return fall >= CLEAR_FALL * cause.amount() && fall > STANDARD_ERRORS * Math.sqrt(variance);
+    }
+
+    /** One trial shows no spread, so its count is taken to vary as a count of independent events does. */
+    private static double variance(CauseSummary cause, VariantRecord variant) {
+        return variant.trialsDone() > 1
+                ? cause.standardError() * cause.standardError()
+                : cause.amount() * cause.amount() / cause.perTrial();
+    }
+}
