@@ -1,6 +1,7 @@
 package dev.drydock.scenario;
 
 import dev.drydock.record.MeasureCatalogue;
+import dev.drydock.record.course.MessageMeasures;
 import dev.drydock.sim.service.Services;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.LinkedHashMap;
@@ -29,6 +30,16 @@ public final class EntryMeasures {
                 .filter(each -> each.traffic().isPresent())
                 .map(ServiceSpec::name)
                 .findFirst();
+    }
+
+    /** Returns a catalogue in which the measures of these queues speak of messages. */
+    public static MeasureCatalogue withQueues(List<ServiceSpec> services, MeasureCatalogue measures) {
+        String entry = entry(services).orElse("");
+        List<String> owners = services.stream()
+                .filter(each -> each.queue().isPresent())
+                .map(each -> each.name().equals(entry) ? "" : each.name())
+                .toList();
+        return measures.reworded(measure -> owners.contains(measure.owner()) ? MessageMeasures.of(measure) : measure);
     }
 
     /** Returns the name under which a measure is recorded. A workload with the same name keeps its own measures. */

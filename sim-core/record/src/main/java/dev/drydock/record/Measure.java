@@ -149,6 +149,11 @@ public record Measure(String name, Unit unit, Better better, String about, Strin
         return owner.isEmpty() ? traits.phrase() : traits.phrase() + " in " + owner;
     }
 
+    /** Returns one of the things whose share or latency it is: {@code request}, {@code message} or {@code operation}. */
+    public String noun() {
+        return !traits.noun().isEmpty() ? traits.noun() : traits.ownable() ? "request" : "operation";
+    }
+
     /** Returns the heading under which tables list it. */
     public String heading() {
         return owner.isEmpty() ? traits.group() : "Service " + owner;

@@ -1,11 +1,13 @@
 package dev.drydock.record;
 
 import dev.drydock.protocol.InputException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +20,14 @@ public final class MeasureCatalogue {
 
     private final Map<String, Measure> declared = new LinkedHashMap<>();
 
+    private final UnaryOperator<Measure> wording;
+
     MeasureCatalogue(List<Measure> measures) {
+        this(measures, measure -> measure);
+    }
+
+    private MeasureCatalogue(Collection<Measure> measures, UnaryOperator<Measure> wording) {
+        this.wording = wording;
         measures.forEach(measure -> declared.put(measure.name(), measure));
     }
 
@@ -28,7 +37,7 @@ public final class MeasureCatalogue {
      * @throws InputException if a name is invalid or taken
      */
     public MeasureCatalogue with(List<Measure> more) {
-        MeasureCatalogue all = new MeasureCatalogue(all());
+        MeasureCatalogue all = new MeasureCatalogue(declared.values(), wording);
         for (Measure measure : more) {
             String name = measure.name();
             if (!name.matches("[a-z][A-Za-z0-9]*(\\.[A-Za-z0-9]+)*")) {
@@ -45,9 +54,14 @@ public final class MeasureCatalogue {
         return all;
     }
 
+    /** Returns this catalogue with other words for some measures, such as those of one owner. */
+    public MeasureCatalogue reworded(UnaryOperator<Measure> change) {
+        return new MeasureCatalogue(declared.values(), change);
+    }
+
     /** Returns the declared measures, in the order of tables. */
     public List<Measure> all() {
-        return List.copyOf(declared.values());
+        return declared.values().stream().map(wording).toList();
     }
 
     /** Returns the measure with this name. */
@@ -55,7 +69,8 @@ public final class MeasureCatalogue {
         return Optional.ofNullable(declared.get(name))
                 .or(() -> ofPlace(name))
                 .or(() -> owned(name))
-                .or(() -> ofType(name));
+                .or(() -> ofType(name))
+.map(wording);
     }
 
     private Optional<Measure> ofPlace(String name) {

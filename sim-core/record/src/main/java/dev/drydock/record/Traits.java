@@ -20,6 +20,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param tolerance by how much a live run may differ from its simulation: a fraction of the value, or for shares a
  *     difference; 0 if the two are not compared
  * @param ownable true if each service or workload has its own, such as {@code db.errors}
+ * @param noun what it is about, if that is neither requests nor operations; see {@link Measure#noun}
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -37,7 +38,12 @@ public record Traits(
         int rank,
         int answerRank,
         double tolerance,
-        boolean ownable) {
+        boolean ownable,
+        String noun) {
+    public Traits {
+        noun = noun == null ? "" : noun;
+    }
+
     /** What values of a measure are. */
     public enum Kind {
         PLAIN,
@@ -58,6 +64,6 @@ public record Traits(
         boolean abbreviation = title.length() > 1 && Character.isUpperCase(title.charAt(1));
         String phrase =
                 abbreviation || title.isEmpty() ? title : Character.toLowerCase(title.charAt(0)) + title.substring(1);
-        return new Traits(title, phrase, "", "", "", "", "", "Other", Kind.PLAIN, 0, 0, 0, 0, false);
+        return new Traits(title, phrase, "", "", "", "", "", "Other", Kind.PLAIN, 0, 0, 0, 0, false, "");
     }
 }

@@ -9,6 +9,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.MessageMeasures;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Means;
@@ -87,7 +88,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
                 (bound.measure().unit() == Unit.NANOSECONDS ? "more than " : "")
                         + Quantities.format(
                                 samples.mean().value(), bound.measure().unit())
-                        + ", counting the requests that were never answered";
+                        + ", counting the " + things(bound) + " that were never " + (noun(bound).equals(MessageMeasures.NOUN) ? "handled" : "answered");
             case NOT_OVER -> notOver(samples);
             case BACKLOG -> measured(bound) + backlog(finding, samples);
             case LOST ->
@@ -98,7 +99,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
                         + LeftOutWords.withoutOwner(LeftOut.all(bound.measure(), judge.observed()::summary)
                                 .orElseThrow());
             case NO_VALUE -> samples.samples().size() + " of " + trials() + " trials had a value; " + seen(samples);
-            case FEW_REQUESTS -> measured(bound) + "all trials together have too few requests for this percentile";
+            case FEW_REQUESTS -> measured(bound) + "all trials together have too few " + things(bound) + " for this percentile";
         };
     }
 
@@ -141,9 +142,17 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
         boolean loses = judge.countsLosses(bound)
                 && LeftOut.all(bound.measure(), judge.observed()::summary).isPresent();
         return Quantities.format(share.mean().value(), Unit.SHARE) + " of the "
-                + (bound.measure().traits().ownable() ? "requests" : "operations")
+                + things(bound)
                 + (trials() == 1 ? "" : " of all trials") + (loses ? " were lost or" : "") + " took longer than "
                 + Quantities.plainTime(Math.round(bound.value()));
+    }
+
+    private String noun(Bound bound) {
+        return summary(bound).map(MeasureSummary::measure).orElse(bound.measure()).noun();
+    }
+
+    private String things(Bound bound) {
+        return noun(bound) + "s";
     }
 
     private static String allowed(Finding finding) {

@@ -9,6 +9,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.theory.Theory;
@@ -44,7 +45,8 @@ final class VariantTally {
     private long events;
     private long simulatedNanos;
 
-    VariantTally(Variant variant, MeasureCatalogue measures, int keeps, BlockStore blocks) {
+    VariantTally(Variant variant, MeasureCatalogue declared, int keeps, BlockStore blocks) {
+        MeasureCatalogue measures = EntryMeasures.withQueues(variant.scenario().services(), declared);
         this.variant = variant;
         this.keeps = keeps;
         this.rows = new TrialRows(blocks);

@@ -80,7 +80,7 @@ final class LatencyFigures {
         return figure.equals("mean") ? 0.99 : figure.equals("max") ? 1 : Measures.percentileOf(figure) / 100;
     }
 
-    private static String beginning(String figure) {
+    static String beginning(String figure) {
         return figure.equals("mean") ? "Mean " : figure.equals("max") ? "Longest " : percentile(figure);
     }
 

@@ -25,6 +25,9 @@ final class LaterComponents {
             for (JsonNode summary : variant.path("summary")) {
                 lists(summary, "censored");
                 nulls(summary.path("measure"), "owner", "traits");
+                if (summary.path("measure").path("traits").isObject()) {
+                    nulls(summary.path("measure").path("traits"), "noun");
+                }
             }
             variant.path("trials").forEach(LaterComponents::fillTrial);
         }
