@@ -70,7 +70,7 @@ public final class MeasureCatalogue {
                 .or(() -> ofPlace(name))
                 .or(() -> owned(name))
                 .or(() -> ofType(name))
-.map(wording);
+                .map(wording);
     }
 
     private Optional<Measure> ofPlace(String name) {

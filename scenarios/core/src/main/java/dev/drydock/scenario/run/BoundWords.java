@@ -9,8 +9,8 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.course.MessageMeasures;
 import dev.drydock.record.Verdict.Status;
+import dev.drydock.record.course.MessageMeasures;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
@@ -88,7 +88,8 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
                 (bound.measure().unit() == Unit.NANOSECONDS ? "more than " : "")
                         + Quantities.format(
                                 samples.mean().value(), bound.measure().unit())
-                        + ", counting the " + things(bound) + " that were never " + (noun(bound).equals(MessageMeasures.NOUN) ? "handled" : "answered");
+                        + ", counting the " + things(bound) + " that were never "
+                        + (noun(bound).equals(MessageMeasures.NOUN) ? "handled" : "answered");
             case NOT_OVER -> notOver(samples);
             case BACKLOG -> measured(bound) + backlog(finding, samples);
             case LOST ->
@@ -99,7 +100,8 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
                         + LeftOutWords.withoutOwner(LeftOut.all(bound.measure(), judge.observed()::summary)
                                 .orElseThrow());
             case NO_VALUE -> samples.samples().size() + " of " + trials() + " trials had a value; " + seen(samples);
-            case FEW_REQUESTS -> measured(bound) + "all trials together have too few " + things(bound) + " for this percentile";
+            case FEW_REQUESTS ->
+                measured(bound) + "all trials together have too few " + things(bound) + " for this percentile";
         };
     }
 
@@ -148,7 +150,10 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
     }
 
     private String noun(Bound bound) {
-        return summary(bound).map(MeasureSummary::measure).orElse(bound.measure()).noun();
+        return summary(bound)
+                .map(MeasureSummary::measure)
+                .orElse(bound.measure())
+                .noun();
     }
 
     private String things(Bound bound) {

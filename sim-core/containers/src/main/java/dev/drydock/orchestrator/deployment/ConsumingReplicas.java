@@ -8,6 +8,8 @@ import dev.drydock.sim.service.PulledQueue;
 import dev.drydock.sim.service.ServerPool;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -19,6 +21,8 @@ final class ConsumingReplicas extends ReplicaServers {
     private final Docker engine;
     private final PulledQueue queue;
     private final Predicate<Container> consumes;
+    /** The ids of the containers that have got the stop signal, and whose process has not ended. */
+    private final Set<Long> stopping = new TreeSet<>();
 
     /**
      * Connects a queue to containers.
@@ -70,6 +74,7 @@ final class ConsumingReplicas extends ReplicaServers {
     /** Stops the consumers of a container, unless it is too slow for its grace period, which is taken as ignoring the signal. */
     @Override
     public void ends(Container container) {
+        stopping.add(container.id());
         Server server = servers.get(container.id());
         if (server != null && server.up && !engine.willBeKilled(container)) {
             pool.closes(server.number);
@@ -84,9 +89,14 @@ final class ConsumingReplicas extends ReplicaServers {
             if (container.exitCode() == 0) {
                 pool.closes(server.number);
                 queue.consumers().exits(server.number);
+            } else if (container.oomKilled()) {
+                queue.consumers().runsOutOfMemory(server.number);
+            } else if (stopping.contains(container.id())) {
+                queue.consumers().outlastsGrace(server.number, container.spec().stopGraceNanos());
             }
             end(server);
         }
+        stopping.remove(container.id());
         servers.values().removeIf(each -> !each.up && isGone(each.container));
     }
 

@@ -42,7 +42,8 @@ public final class MessageMeasures {
         String name = measure.plainName();
         String beginning = LatencyFigures.beginning(name.substring(name.lastIndexOf('.') + 1));
         if (name.startsWith(Measures.SOJOURN + ".")) {
-            return about(measure, beginning + "time from publishing a message until it was first handled successfully.");
+            return about(
+                    measure, beginning + "time from publishing a message until it was first handled successfully.");
         }
         return name.startsWith(Measures.WAIT + ".")
                 ? about(measure, beginning + "time from publishing a message until its successful attempt began.")

@@ -176,7 +176,7 @@ final class BalancedService extends Service implements ServerPool.Users {
     }
 
     @Override
-    void record(Recording recording) {
+    void record(String prefix, Recording recording) {
         if (lists != null) {
             lists.record(spec.name(), recording);
         }

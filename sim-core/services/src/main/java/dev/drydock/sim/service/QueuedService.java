@@ -19,6 +19,8 @@ import dev.drydock.sim.service.queue.Outages;
 import dev.drydock.sim.service.queue.QueueLaws;
 import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.queue.WatchedConsumers;
+import dev.drydock.sim.service.queue.cause.MessageCauses;
+import dev.drydock.sim.service.queue.cause.QueueWords;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
@@ -166,9 +168,7 @@ final class QueuedService extends Service implements InProgress {
         if (consumed) {
             super.measure(prefix, measures);
             if (consumerNanos > 0) {
-                measures.put(
-                        prefix + QueueMeasures.BUSY,
-                        Math.min(1, parts.ledger().stats().busyNanos(simulation.now()) / consumerNanos));
+                measures.put(prefix + QueueMeasures.BUSY, busy());
             }
         } else {
             Map<String, Double> all = new TreeMap<>();
@@ -180,6 +180,11 @@ final class QueuedService extends Service implements InProgress {
         if (hasMeasures()) {
             parts.ledger().stats().measure(prefix, isDisturbed(), measures);
         }
+    }
+
+    /** Returns the share of their time in which consumers had a message in the handler. */
+    private double busy() {
+        return consumerNanos > 0 ? Math.min(1, parts.ledger().stats().busyNanos(simulation.now()) / consumerNanos) : 0;
     }
 
     @Override
@@ -273,7 +278,10 @@ final class QueuedService extends Service implements InProgress {
     }
 
     @Override
-    void record(Recording recording) {
+    void record(String prefix, Recording recording) {
+        MessageCauses causes = parts.ledger().causes();
+        boolean handled = consumed || spec.traffic().isPresent();
+        causes.record(prefix, handled, broker.words(new QueueWords.Trial(spec, causes, busy())), recording);
         parts.ledger().stats().record(spec.name(), recording);
     }
 

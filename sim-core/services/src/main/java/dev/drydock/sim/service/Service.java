@@ -67,8 +67,8 @@ abstract class Service {
     /** Returns its key events, other than faults. */
     abstract List<TimelineEvent> timeline(String prefix);
 
-    /** Adds its tracks, other than those of its requests. */
-    abstract void record(Recording recording);
+    /** Adds its causes and tracks, other than those of its requests; the prefix is that of its measures. */
+    abstract void record(String prefix, Recording recording);
 
     /** Returns true if nothing is meant to end its requests, as in a queue of dead letters. */
     boolean keepsAll() {

@@ -216,7 +216,7 @@ public final class Services implements Part, EndState {
     public void record(Recording recording) {
         for (int i = 0; i < services.size(); i++) {
             Service service = services.get(i);
-            service.record(recording);
+            service.record(prefix(i), recording);
             service.stats.record(service.spec.name(), prefix(i), offered(service), recording);
         }
         steady.bottlenecks().forEach(recording::add);

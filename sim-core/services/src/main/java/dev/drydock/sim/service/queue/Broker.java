@@ -1,5 +1,8 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.sim.service.queue.cause.MessageCauses;
+import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
@@ -33,6 +36,17 @@ public abstract class Broker implements RequestTarget {
     /** Ends the measurements that are still running when the trial is over. */
     protected void ends(long now) {}
 
+    /** Counts the messages that are left when the trial is over. Unless this is overridden, all are in one lane. */
+    protected void explainRest(MessageCauses causes) {
+        Messages messages = parts.ledger().messages();
+        causes.left(held(), causes.shared(), 1, row -> messages.is(row, Messages.OUT) ? Reason.PREFETCH : null);
+    }
+
+    /** Returns the words for its causes. Unless this is overridden, they name none of its settings. */
+    public QueueWords words(QueueWords.Trial trial) {
+        return new QueueWords(trial);
+    }
+
     @Override
     public final void begin(RequestDraw draw, RequestOrigin origin, int tag) {
         publish(parts.ledger().publish(draw, origin, tag), draw.key);
@@ -45,6 +59,7 @@ public abstract class Broker implements RequestTarget {
     /** Begins or ends an outage; outages may overlap. */
     final void outage(boolean begins) {
         outages += begins ? 1 : -1;
+        parts.ledger().causes().outage(isDown());
         if (begins && outages == 1) {
             parts.remark("the broker is down");
             goesDown();
@@ -63,6 +78,7 @@ public abstract class Broker implements RequestTarget {
     /** Takes stock when the trial is over. */
     public final void close(long now) {
         parts.ledger().stats().over(now);
+        explainRest(parts.ledger().causes());
         ends(now);
         open().forEach(published -> parts.ledger().stats().ended(published, now));
         parts.ledger().laws().count(parts.ledger().messages(), held());

@@ -4,6 +4,10 @@ import dev.drydock.engine.Timer;
 import dev.drydock.engine.balance.QueueWitness.Step;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.service.queue.Messages.Extra;
+import dev.drydock.sim.service.queue.cause.ConsumerLog;
+import dev.drydock.sim.service.queue.cause.Lane;
+import dev.drydock.sim.service.queue.cause.MessageCauses;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.JobSender;
 import dev.drydock.sim.service.server.SimServer;
@@ -19,6 +23,8 @@ public abstract class Consumer implements JobSender {
 
     protected final QueueParts parts;
     protected final Ledger ledger;
+    protected final MessageCauses causes;
+    private final ConsumerLog log;
     private final SimServer server;
     private final int core;
     private final Timer failure;
@@ -45,6 +51,14 @@ public abstract class Consumer implements JobSender {
     private Outcome outcome;
 
     private boolean crashes;
+    /** Whether the handler has finished its message for the first time. */
+    private boolean useful;
+    /** Why its process cannot work, and why its client gets no messages; null for no reason. */
+    private Reason ofProcess;
+
+    private Reason ofClient;
+    /** Whether the other consumers have to make up for it. */
+    private boolean missed;
 
     private enum Phase {
         OFF,
@@ -64,6 +78,8 @@ public abstract class Consumer implements JobSender {
     protected Consumer(QueueParts parts, SimServer server, int core) {
         this.parts = parts;
         this.ledger = parts.ledger();
+        this.causes = ledger.causes();
+        this.log = causes.consumer();
         this.server = server;
         this.core = core;
         this.failure = parts.simulation().timer(this::conclude);
@@ -89,6 +105,44 @@ public abstract class Consumer implements JobSender {
 
     /** Its process has frozen or is cut off, which stops its heartbeats, or it has resumed. */
     protected abstract void freezes(boolean now);
+
+    /** Returns the lane from which its latest message came. */
+    protected Lane lane() {
+        return causes.shared();
+    }
+
+    /** Charges all its lanes with time that it has lost. */
+    protected void loses(Reason why, long nanos) {
+        causes.lose(lane(), why, nanos);
+    }
+
+    /** Returns why it has more to do than other consumers; null for chance. */
+    protected Reason crowding() {
+        return null;
+    }
+
+    /** Returns why it cannot work; null if it can. */
+    public final Reason trouble() {
+        return log.trouble();
+    }
+
+    /** Returns when its latest handler started. */
+    public final long started() {
+        return started;
+    }
+
+    /** Notes why it gets no messages although its process is well; with null, that it gets them again. */
+    public final void hindered(Reason why) {
+        ofClient = why;
+        troubled(ofProcess, missed);
+    }
+
+    /** Notes the state of its process; the arguments are as in {@link ConsumerLog#trouble(Reason, boolean)}. */
+    final void troubled(Reason why, boolean isMissed) {
+        ofProcess = why;
+        missed = isMissed;
+        log.trouble(why == null ? ofClient : why, missed);
+    }
 
     /** Returns its name, such as {@code s2}, or {@code s2/1} on a server with several cores. */
     public final String name() {
@@ -134,6 +188,8 @@ public abstract class Consumer implements JobSender {
         partition = from;
         started = parts.simulation().now();
         hung = server.condition().stalled();
+        useful = false;
+        log.starts(row, lane());
         ledger.stats().busy(1, started);
         ledger.step(row, Step.STARTED, server.number(), "");
         job = parts.servers().jobs().open(this, row, 0, server.number(), messages.work(row), Long.MAX_VALUE);
@@ -153,11 +209,13 @@ public abstract class Consumer implements JobSender {
             return;
         }
         if (how == Ended.OK && !poisoned) {
-            ledger.done(row, server.number(), started, partition);
+            done();
             outcome = Outcome.DONE;
             conclude();
         } else {
             crashes = how == Ended.OK && crash != null;
+            boolean own = server.condition().errors() > 0 && parts.simulation().now() == started;
+            blame(how == Ended.OK ? Reason.POISON : own || !makesCalls() ? Reason.FAILURE : Reason.CALL_FAILURE);
             fails(Outcome.FAILED, Step.FAILED, how == Ended.OK ? "it is poison" : "its handler or a call failed");
         }
     }
@@ -169,13 +227,40 @@ public abstract class Consumer implements JobSender {
         if (!takeBack(ended)) {
             return;
         }
-        if (worked && parts.spec().calls().calls().isEmpty()) {
-            ledger.done(row, server.number(), started, partition);
+        if (worked && !makesCalls()) {
+            done();
+            blame(frozen ? Reason.FROZEN : Reason.UNACKNOWLEDGED);
             // On a machine that is cut off, the acknowledgement is only delayed.
             outcome = frozen ? Outcome.DONE : Outcome.FORGOTTEN;
             failure.arm(FAILURE_NANOS);
         } else {
+            blame(frozen ? Reason.FROZEN : hung ? Reason.HUNG : Reason.UNACKNOWLEDGED);
             fails(frozen ? Outcome.FAILED : Outcome.FORGOTTEN, Step.INTERRUPTED, "its handler gave no result");
+        }
+    }
+
+    private boolean makesCalls() {
+        return !parts.spec().calls().calls().isEmpty();
+    }
+
+    private void blame(Reason why) {
+        causes.blame(row, why, started);
+    }
+
+    /** Reports that the handler has succeeded, and what it has spent its time on. */
+    private void done() {
+        useful = ledger.done(row, server.number(), started, partition);
+        long ran = log.ran();
+        long needs = ledger.messages().work(row);
+        long calls = makesCalls() && server.rate() > 0 ? Math.max(0, ran - Math.round(needs / server.rate())) : 0;
+        long usual = server.usual() == 1 ? needs : Math.round(needs / server.usual());
+        long work = Math.min(ran - calls, usual);
+        causes.durations().handled(ran, calls);
+        if (useful && ran - calls > 2 * work) {
+            loses(Reason.SLOW, ran - calls - work);
+        }
+        if (useful && causes.takes(row)) {
+            log.split(row, crowding(), work, calls);
         }
     }
 
@@ -214,6 +299,10 @@ public abstract class Consumer implements JobSender {
     }
 
     private void clear() {
+        if (!useful && !hung) {
+            loses(causes.blamed(row), log.ran());
+        }
+        log.ends();
         ledger.messages().release(row);
         ledger.stats().busy(-1, parts.simulation().now());
         row = -1;
@@ -275,6 +364,7 @@ public abstract class Consumer implements JobSender {
             if (outcome == null) {
                 ledger.step(row, Step.INTERRUPTED, server.number(), "its process ended");
             }
+            blame(ofProcess);
             failure.cancel();
             clear();
         }
@@ -286,5 +376,6 @@ public abstract class Consumer implements JobSender {
         phase = Phase.OFF;
         wanted = false;
         frozen = false;
+        ofClient = null;
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.engine.balance.QueueWitness.Turn;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.ServerObserver;
 import dev.drydock.sim.service.server.SimServer;
@@ -40,6 +41,12 @@ public final class Consumers implements ServerObserver {
         private boolean faulty;
         /** Is called once all its consumers have closed; null if nothing waits for that. */
         private Runnable onceClosed;
+        /** Why it cannot work; null if it can. */
+        private Reason trouble;
+        /** Why it is about to end or has ended; null while it runs, unless that is known. */
+        private Reason end;
+        /** Whether another container has come up since it ended. */
+        private boolean replaced;
 
         Host(SimServer server) {
             this.server = server;
@@ -58,6 +65,7 @@ public final class Consumers implements ServerObserver {
 
         private void crash(long nanos) {
             parts.remark("a poison message crashes " + name());
+            end = Reason.POISON_CRASH;
             if (containerCrash != null) {
                 containerCrash.accept(server.number());
             } else {
@@ -84,6 +92,25 @@ public final class Consumers implements ServerObserver {
             }
         }
 
+        private Reason troubleWhileUp(boolean frozen, Condition now) {
+            if (frozen || now.stalled()) {
+                return frozen ? Reason.FROZEN : Reason.HUNG;
+            }
+            return now.refuses() || now.drained() ? Reason.STOPPED : null;
+        }
+
+        /** A container that is stopped is meant to go, so the others do not miss it. */
+        private void troubled(Reason why) {
+            trouble = why;
+            for (Consumer consumer : consumers) {
+                consumer.troubled(why, isMissed());
+            }
+        }
+
+        private boolean isMissed() {
+            return containerCrash == null || !(replaced || trouble == Reason.STOPPED || trouble == Reason.KILLED);
+        }
+
         void update() {
             Condition now = server.condition();
             boolean cutOff = now.stalled() && now.loses() >= 1;
@@ -94,7 +121,12 @@ public final class Consumers implements ServerObserver {
             faulty = now.down();
             if (now.down() || restart.isArmed()) {
                 state.ended();
+                end = end != null ? end : now.silent() || cutOff ? Reason.MACHINE : Reason.CRASH;
+                troubled(end);
             } else {
+                end = end == trouble ? null : end;
+                replaced = false;
+                troubled(troubleWhileUp(server.rate() == 0 || cutOff, now));
                 state.runs(server.rate() == 0, cutOff, now.refuses() || now.drained());
             }
             for (Consumer consumer : consumers) {
@@ -111,6 +143,7 @@ public final class Consumers implements ServerObserver {
         this.parts = parts;
         this.broker = broker;
         parts.ledger().learnOfLostAcknowledgements(this::losesAcknowledgement);
+        parts.ledger().learnOfTroubles(server -> server < 0 || host(server) == null ? null : host(server).trouble);
     }
 
     /** On a machine that is cut off, the acknowledgement is only delayed. */
@@ -137,12 +170,36 @@ public final class Consumers implements ServerObserver {
             hosts.add(null);
         }
         if (host(server.number()) == null) {
+            replaceOne();
             hosts.set(server.number(), new Host(server));
             if (parts.simulation().now() > 0) {
                 parts.ledger().turned(server.number(), Turn.STARTS);
             }
             changed(server);
         }
+    }
+
+    /** Lets a new container take the place of one that has ended. */
+    private void replaceOne() {
+        for (int at = 0; containerCrash != null && at < hosts.size(); at++) {
+            Host host = hosts.get(at);
+            if (host != null && host.faulty && host.isMissed()) {
+                host.replaced = true;
+                host.troubled(host.trouble);
+                return;
+            }
+        }
+    }
+
+    /** Notes that the process of a server is about to be killed, because its grace period of this length is over. */
+    public void outlastsGrace(int server, long graceNanos) {
+        host(server).end = host(server).trouble == Reason.FROZEN ? Reason.FROZEN : Reason.KILLED;
+        parts.ledger().causes().durations().killedAfter(graceNanos);
+    }
+
+    /** Notes that the process of a server is about to be killed for its use of memory. */
+    public void runsOutOfMemory(int server) {
+        host(server).end = Reason.MEMORY;
     }
 
     @Override
@@ -167,6 +224,8 @@ public final class Consumers implements ServerObserver {
     /** Notes that the process of a server exits in good order. Consumers that were asked to stop give up their message and close. */
     public void exits(int server) {
         host(server).state.exits();
+        host(server).end = Reason.STOPPED;
+        host(server).troubled(Reason.STOPPED);
         host(server).consumers.forEach(consumer -> consumer.ends(true, false));
     }
 

@@ -11,19 +11,23 @@ import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.Messages.Extra;
+import dev.drydock.sim.service.queue.cause.Loss;
+import dev.drydock.sim.service.queue.cause.MessageCauses;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
  * Follows each message of a queue from its publisher to its end. The broker and its consumers report every step here, and it passes them on
- * to the measures, the laws and its witnesses. A message is known by its row in {@link Messages}.
+ * to the measures, the causes, the laws and its witnesses. A message is known by its row in {@link Messages}.
  */
 public final class Ledger {
     private static final int MOST_REMARKS = 1_000;
@@ -32,6 +36,7 @@ public final class Ledger {
     private final Messages messages;
     private final ServiceStats times;
     private final QueueStats stats;
+    private final MessageCauses causes;
     private final QueueLaws laws;
     private final Publishers publishers;
     private final BrokerLatency latency;
@@ -47,6 +52,8 @@ public final class Ledger {
     private QueueWitness witness;
     /** Is asked once for each handler that succeeds, if there is a witness: does its server lose the acknowledgement? */
     private IntPredicate losesAcknowledgement = server -> false;
+    /** Returns why the consumers of a server cannot work; null if they can. */
+    private IntFunction<Reason> troubles = server -> null;
 
     /**
      * Creates the ledger of a service with a broker.
@@ -66,6 +73,7 @@ public final class Ledger {
         this.messages = new Messages(spec.name(), extras(spec, broker, awaited));
         this.times = times;
         this.stats = new QueueStats(window, partitions);
+        this.causes = new MessageCauses(simulation, spec, window, messages);
         this.laws = new QueueLaws(spec.name(), partitions);
         this.publishers = new Publishers(simulation);
         this.latency = latency;
@@ -95,6 +103,10 @@ public final class Ledger {
         return stats;
     }
 
+    public MessageCauses causes() {
+        return causes;
+    }
+
     /** Sets what takes the key of each dead letter. */
     public void forwardDeadLetters(LongConsumer target) {
         deadLetters = target;
@@ -102,6 +114,10 @@ public final class Ledger {
 
     void learnOfLostAcknowledgements(IntPredicate byServer) {
         losesAcknowledgement = byServer;
+    }
+
+    void learnOfTroubles(IntFunction<Reason> byServer) {
+        troubles = byServer;
     }
 
     /** Reports every step to a witness as well. */
@@ -125,6 +141,7 @@ public final class Ledger {
         messages.set(row, Extra.KEY, draw.key);
         messages.set(row, Extra.SEED, draw.seed);
         times.began(now);
+        causes.published();
         laws.published++;
         if (witness != null) {
             witness.published(now, row, messages.serial(row), poisoned);
@@ -152,14 +169,15 @@ public final class Ledger {
         if (confirms) {
             answer(row, how);
         }
-        settle(row, how, 0, -1);
+        fail(row, how == Ended.REJECTED ? Loss.OVERFLOW : Loss.REFUSED, how, -1);
         laws.gone++;
         messages.release(row);
     }
 
     /** A message goes to a consumer on this server. */
     public void delivered(int row, int server) {
-        if (messages.deliver(row) > 0) {
+        if (messages.deliver(row, simulation.now()) > 0) {
+            causes.redelivered(row);
             stats.count(Event.REDELIVERY, simulation.now());
         }
         waits(row, false);
@@ -169,6 +187,7 @@ public final class Ledger {
     /** A message waits for a delivery again, if it had been delivered. */
     public void returned(int row, int server, String why) {
         if (waits(row, true)) {
+            causes.takenBack(row, troubles.apply(server));
             step(row, Step.RETURNED, server, why);
         }
     }
@@ -200,17 +219,19 @@ public final class Ledger {
      *
      * @param started when the handler started
      * @param partition -1 in a queue without partitions
+     * @return true if that is its first end
      */
-    void done(int row, int server, long started, int partition) {
+    boolean done(int row, int server, long started, int partition) {
         simulation.progressed();
         String but = witness != null && losesAcknowledgement.test(server) ? "its acknowledgement is lost" : "";
         if (messages.mark(row, Messages.DONE, true)) {
             step(row, Step.DONE, server, but);
-            settle(row, Ended.OK, started - messages.published(row), partition);
-        } else {
-            stats.count(Event.DUPLICATE, simulation.now());
-            step(row, Step.DONE_AGAIN, server, but);
+            return settle(row, Ended.OK, started - messages.published(row), partition);
         }
+        stats.count(Event.DUPLICATE, simulation.now());
+        causes.handledAgain(row);
+        step(row, Step.DONE_AGAIN, server, but);
+        return false;
     }
 
     /** A message is given up by a rule of the queue. The broker holds it until it is {@linkplain #removed removed}. */
@@ -219,7 +240,11 @@ public final class Ledger {
         stats.count(Event.DEAD_LETTER, simulation.now());
         laws.deadLetters++;
         step(row, Step.DEAD_LETTERED, -1, why);
-        settle(row, how, 0, partition);
+        fail(
+                row,
+                how == Ended.TIMED_OUT ? Loss.EXPIRED : how == Ended.REJECTED ? Loss.OVERFLOW : Loss.GIVEN_UP,
+                how,
+                partition);
         if (deadLetters != null) {
             deadLetters.accept(messages.get(row, Extra.KEY));
         }
@@ -236,7 +261,7 @@ public final class Ledger {
             stats.count(Event.LOSS, now);
             laws.lost(messages.serial(row), now, why);
             step(row, Step.LOST, -1, why);
-            settle(row, Ended.FAILED, 0, -1);
+            fail(row, Loss.VANISHED, Ended.FAILED, -1);
         } else if (witness != null && messages.is(row, Messages.DONE)) {
             step(row, Step.ACKNOWLEDGED, -1, why);
         }
@@ -247,8 +272,16 @@ public final class Ledger {
         messages.release(row);
     }
 
-    private void settle(int row, Ended how, long waited, int partition) {
-        if (messages.mark(row, Messages.SETTLED, true)) {
+    private void fail(int row, Loss loss, Ended how, int partition) {
+        if (settle(row, how, 0, partition)) {
+            causes.lost(row, loss);
+        }
+    }
+
+    /** Ends a message for the measures, and returns false if it has ended before. */
+    private boolean settle(int row, Ended how, long waited, int partition) {
+        boolean first = messages.mark(row, Messages.SETTLED, true);
+        if (first) {
             times.ended(simulation.now(), messages.published(row), waited, how);
             stats.ended(messages.published(row), simulation.now());
             laws.settled++;
@@ -259,6 +292,7 @@ public final class Ledger {
                 answer(row, how);
             }
         }
+        return first;
     }
 
     private void answer(int row, Ended how) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The messages of one queue, as rows of a table. A row takes 24 bytes, and more only for what the queue uses. It is freed when
+ * The messages of one queue, as rows of a table. A row takes 28 bytes, and more only for what the queue uses. It is freed when
  * neither the broker nor a consumer holds it.
  */
 @SuppressWarnings("EnumOrdinal") // Places of columns are looked up for every message.
@@ -20,6 +20,12 @@ public final class Messages {
     static final int POISONED = 4;
     /** It does not count towards the length of the queue. */
     static final int OUT = 8;
+
+    /** The largest {@linkplain #note note}. */
+    public static final int MOST_NOTE = 63;
+
+    /** The time of a first delivery is exact to this many bits. */
+    private static final int HELD_BITS = 16;
 
     private static final int PAGE_BITS = 12;
     private static final int PAGE = 1 << PAGE_BITS;
@@ -43,6 +49,9 @@ public final class Messages {
 
     private final int width;
     private long[][] pages = new long[1][];
+    /** By page and row: the age at the first delivery, as a float whose lowest bits are the note. */
+    private int[][] marks = new int[1][];
+
     private int rows;
     private int free = -1;
     private long serial;
@@ -98,9 +107,11 @@ public final class Messages {
         int page = rows >> PAGE_BITS;
         if (page == pages.length) {
             pages = Arrays.copyOf(pages, 2 * page);
+            marks = Arrays.copyOf(marks, 2 * page);
         }
         if (pages[page] == null) {
             pages[page] = new long[PAGE * width];
+            marks[page] = new int[PAGE];
         }
         return rows++;
     }
@@ -148,12 +159,49 @@ public final class Messages {
     }
 
     /** Counts a delivery, and returns the number of earlier ones. */
-    int deliver(int row) {
+    int deliver(int row, long now) {
         int before = deliveries(row);
+        if (before == 0) {
+            marks[row >> PAGE_BITS][row & (PAGE - 1)] = age(row, now);
+        }
         if (before < MOST_DELIVERIES) {
             write(row, STATE, read(row, STATE) + (1L << DELIVERIES_SHIFT));
         }
         return before;
+    }
+
+    private int age(int row, long now) {
+        return Float.floatToRawIntBits((float) Math.max(0, now - published(row))) & ~MOST_NOTE;
+    }
+
+    /** Returns how much of its age a message that has been delivered has spent since its first delivery. */
+    public long held(int row, long age) {
+        long held = age - (long) Float.intBitsToFloat(marks[row >> PAGE_BITS][row & (PAGE - 1)] & ~MOST_NOTE);
+        return held > age >> HELD_BITS ? held : 0;
+    }
+
+    /** Lets the first delivery of a message count from this time, if that is later. */
+    public void heldFrom(int row, long time) {
+        int[] page = marks[row >> PAGE_BITS];
+        page[row & (PAGE - 1)] = Math.max(page[row & (PAGE - 1)], age(row, time) | note(row));
+    }
+
+    /** Returns the small number that is noted for a message that has been delivered; at first 0. */
+    public int note(int row) {
+        return marks[row >> PAGE_BITS][row & (PAGE - 1)] & MOST_NOTE;
+    }
+
+    public void note(int row, int note) {
+        marks[row >> PAGE_BITS][row & (PAGE - 1)] ^= note(row) ^ note;
+    }
+
+    /** Returns true if a message is done, given up, refused or lost. */
+    public boolean isSettled(int row) {
+        return is(row, SETTLED);
+    }
+
+    public boolean isPoisoned(int row) {
+        return is(row, POISONED);
     }
 
     boolean is(int row, int flag) {

@@ -19,7 +19,7 @@ public record QueueSpec(boolean consumed, Contents contents) {
     /** What a service that is no queue has in its place. */
     public static final QueueSpec PLAIN = new QueueSpec(true, Contents.DEFAULTS);
 
-    /** The max number of messages that a queue can hold. They take about 350 MB. */
+    /** The max number of messages that a queue can hold. They take about 400 MB. */
     public static final int MOST_MESSAGES = 12_000_000;
 
     /** The messages of a queue, and the outages of its broker. */

@@ -33,7 +33,7 @@ class MessagesTest {
         Messages messages = new Messages("orders", List.of());
         int row = messages.open(0, 0, true);
         for (int i = 0; i < 5_000; i++) {
-            messages.deliver(row);
+            messages.deliver(row, 0);
         }
         assertThat(messages.deliveries(row)).isEqualTo(4_095);
 

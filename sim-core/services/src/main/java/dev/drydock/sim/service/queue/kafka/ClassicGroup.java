@@ -167,8 +167,10 @@ final class ClassicGroup extends Group {
 
     private void removeLate() {
         if (!kafka.isDown()) {
-            late().forEach(member ->
-                    remove(member, member.consumer.name() + " did not join the rebalance within maxPollInterval"));
+            late().forEach(member -> remove(
+                    member,
+                    member.consumer.lateness(member),
+                    member.consumer.name() + " did not join the rebalance within maxPollInterval"));
         }
     }
 

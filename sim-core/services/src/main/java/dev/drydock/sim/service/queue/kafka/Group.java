@@ -2,6 +2,7 @@ package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.record.course.QueueStats;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.service.queue.cause.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -16,6 +17,8 @@ abstract class Group {
     final List<Member> members = new ArrayList<>();
     /** Consumers that found the broker down. */
     private final Set<KafkaConsumer> waiting = new LinkedHashSet<>();
+    /** What is behind the latest change of its members. */
+    private Reason reason = Reason.REBALANCE;
 
     Group(Kafka kafka) {
         this.kafka = kafka;
@@ -37,15 +40,33 @@ abstract class Group {
     /** Goes on with what the outage of the broker has held up. */
     abstract void continues();
 
-    final Member join(KafkaConsumer consumer) {
+    /** Returns the root cause of the present or the last rebalance. */
+    final Reason reason() {
+        return reason;
+    }
+
+    /** A rebalance that has to wait for a member in trouble is due to that trouble, whatever began it. */
+    private void changes(Reason why) {
+        if (why != Reason.REBALANCE) {
+            reason = why;
+            kafka.partitions.forEach(partition -> partition.lane.reinterpret(Reason.REBALANCE, why));
+        } else if (reason != why && kafka.partitions.stream().allMatch(partition -> partition.owner != null)) {
+            reason = why;
+        }
+    }
+
+    /** Adds a member; the reason is why its consumer was removed before, or {@link Reason#REBALANCE}. */
+    final Member join(KafkaConsumer consumer, Reason why) {
+        changes(why);
         Member member = new Member(kafka, consumer);
         members.add(member);
         joined(member, consumer.name() + " joined");
         return member;
     }
 
-    final void remove(Member member, String why) {
-        member.end(why);
+    final void remove(Member member, Reason root, String why) {
+        changes(root);
+        member.end(root, why);
         members.remove(member);
         left(member, why);
     }
@@ -67,6 +88,7 @@ abstract class Group {
     final void rebalances(String why) {
         if (simulation.now() > 0) {
             kafka.parts.ledger().stats().count(QueueStats.Event.REBALANCE, simulation.now());
+            kafka.parts.ledger().causes().rebalances(reason);
             kafka.parts.remark("a rebalance begins, because " + why);
         }
     }

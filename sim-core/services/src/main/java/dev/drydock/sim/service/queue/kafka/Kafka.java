@@ -7,6 +7,9 @@ import dev.drydock.sim.service.queue.Consumer;
 import dev.drydock.sim.service.queue.IntQueue;
 import dev.drydock.sim.service.queue.Ledger;
 import dev.drydock.sim.service.queue.QueueParts;
+import dev.drydock.sim.service.queue.cause.MessageCauses;
+import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,8 @@ public final class Kafka extends Broker {
     private final Map<Integer, String> unsentKeys = new TreeMap<>();
 
     private final Timer deliveryTimeout;
+    /** Number of messages that it has stored. */
+    long stored;
 
     public Kafka(QueueParts parts, KafkaSpec spec) {
         this(parts, spec, number -> new Partition(parts, number));
@@ -71,6 +76,7 @@ public final class Kafka extends Broker {
     }
 
     private void append(int row, Partition partition, String key) {
+        stored++;
         ledger.stored(row, partition.number, partition.append(row), key);
         if (partition.owner != null) {
             partition.owner.offer(partition);
@@ -101,10 +107,12 @@ public final class Kafka extends Broker {
     @Override
     protected void goesDown() {
         // Logs and offsets are on disk. Consumers notice at their next poll.
+        partitions.forEach(partition -> partition.brokerIsDown(true));
     }
 
     @Override
     protected void comesUp() {
+        partitions.forEach(partition -> partition.brokerIsDown(false));
         deliveryTimeout.cancel();
         while (!unsent.isEmpty()) {
             int row = unsent.take();
@@ -116,6 +124,21 @@ public final class Kafka extends Broker {
     @Override
     protected IntStream held() {
         return IntStream.concat(unsent.stream(), partitions.stream().flatMapToInt(Partition::held));
+    }
+
+    @Override
+    protected void explainRest(MessageCauses causes) {
+        causes.left(unsent.stream(), Reason.OUTAGE);
+        for (Partition partition : partitions) {
+            Reason crowding = partition.owner == null ? null : partition.owner.crowding();
+            int sharing = partition.owner == null ? 1 : partition.owner.partitions();
+            causes.left(partition.held(), partition.lane, sharing, row -> crowding);
+        }
+    }
+
+    @Override
+    public QueueWords words(QueueWords.Trial trial) {
+        return new KafkaWords(trial, spec);
     }
 
     @Override

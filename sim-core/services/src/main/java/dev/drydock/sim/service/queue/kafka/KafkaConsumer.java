@@ -7,6 +7,8 @@ import dev.drydock.record.Outcome;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.Consumer;
 import dev.drydock.sim.service.queue.IntQueue;
+import dev.drydock.sim.service.queue.cause.Lane;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 
 /**
@@ -43,6 +45,12 @@ final class KafkaConsumer extends Consumer {
     private boolean idle;
     /** Whether the time for a poll ran out while it was frozen. */
     private boolean overdue;
+    /** Number of messages of the last poll. */
+    private int polled;
+    /** Whether its back-off will end after the deadline of a poll that was in time until then. */
+    private boolean backsOffTooLong;
+    /** Why it was removed from its group; {@link Reason#REBALANCE} if it was not. */
+    private Reason removedFor = Reason.REBALANCE;
 
     KafkaConsumer(Kafka kafka, SimServer server, int core) {
         super(kafka.parts, server, core);
@@ -60,6 +68,7 @@ final class KafkaConsumer extends Consumer {
         nextCommit =
                 simulation.now() + (simulation.now() == 0 ? 1 + parts.random().nextLong(interval) : interval);
         idle = true;
+        removedFor = Reason.REBALANCE;
     }
 
     /** Lets the interval of automatic commits count from now, as after a classic rebalance. */
@@ -80,6 +89,9 @@ final class KafkaConsumer extends Consumer {
             current = kafka.partitions.get(partitions.take());
             server().prefetched(-1);
             ledger.delivered(row, server().number());
+            if (!isMember()) {
+                causes.blame(row, removedFor, 0);
+            }
             process(row, current.number);
             ledger.messages().release(row);
         }
@@ -101,13 +113,15 @@ final class KafkaConsumer extends Consumer {
     }
 
     private void poll() {
+        notePoll();
+        backsOffTooLong = false;
         pollDeadline = NONE;
         if (kafka.isDown()) {
             kafka.group.awaitBroker(this);
             return;
         }
         if (!isMember()) {
-            member = kafka.group.join(this);
+            member = kafka.group.join(this, removedFor);
         }
         commit();
         if (pause.isArmed()) {
@@ -125,7 +139,8 @@ final class KafkaConsumer extends Consumer {
         for (int at = 0; at < rows.size(); at++) {
             ledger.messages().hold(rows.at(at));
         }
-        server().prefetched(rows.size());
+        polled = rows.size();
+        server().prefetched(polled);
         pollDeadline = simulation.now() + spec.maxPollIntervalNanos();
         if (!watching) {
             watchDeadline();
@@ -135,6 +150,43 @@ final class KafkaConsumer extends Consumer {
             pause.arm(travel);
         }
         idle = false;
+    }
+
+    /** Notes how long the present poll has taken, if that is too long. */
+    private void notePoll() {
+        if (pollDeadline != NONE && simulation.now() >= pollDeadline && removedFor == Reason.LONG_POLL) {
+            causes.durations().overran(simulation.now() - pollDeadline + spec.maxPollIntervalNanos(), polled);
+        }
+    }
+
+    /** Returns why one of its memberships has not polled in time. */
+    Reason lateness(Member late) {
+        return late.trouble() != null ? late.trouble() : backsOffTooLong ? Reason.BACK_OFF : Reason.LONG_POLL;
+    }
+
+    /** Notes that the group has removed one of its memberships. */
+    void removed(Member removed, Reason why) {
+        if (removed.equals(member)) {
+            removedFor = why;
+            notePoll();
+        }
+    }
+
+    @Override
+    protected Lane lane() {
+        return current.lane;
+    }
+
+    @Override
+    protected void loses(Reason why, long nanos) {
+        if (member != null) {
+            member.loses(why, nanos);
+        }
+    }
+
+    @Override
+    protected Reason crowding() {
+        return isMember() ? member.crowding() : null;
     }
 
     private boolean isMember() {
@@ -170,6 +222,7 @@ final class KafkaConsumer extends Consumer {
                 member.advance(current);
             }
         } else if (!isMember()) {
+            causes.blame(message, removedFor, 0);
             dropRest();
         } else if (spec.maxAttempts().isPresent()
                 && ++current.failures >= spec.maxAttempts().get()) {
@@ -180,6 +233,11 @@ final class KafkaConsumer extends Consumer {
                     "its consumer gave up after " + CountText.grouped(current.failures, "attempt"));
             member.advance(current);
         } else {
+            backsOffTooLong = simulation.now() + spec.backOffNanos() >= pollDeadline;
+            Reason why = backsOffTooLong ? Reason.BACK_OFF : causes.blamed(message);
+            causes.blame(message, why, 0);
+            current.fails(why);
+            loses(why, spec.backOffNanos());
             ledger.returned(message, server().number(), "its consumer tries it again");
             dropRest();
             member.seekBack(current);
@@ -210,9 +268,11 @@ final class KafkaConsumer extends Consumer {
     }
 
     private void pollTimedOut() {
+        boolean froze = overdue;
         overdue = isFrozen();
         if (!overdue && isMember()) {
-            kafka.group.remove(member, name() + " did not poll within maxPollInterval");
+            kafka.group.remove(
+                    member, froze ? Reason.FROZEN : lateness(member), name() + " did not poll within maxPollInterval");
         }
     }
 
@@ -221,7 +281,7 @@ final class KafkaConsumer extends Consumer {
         if (isMember() && !kafka.isDown()) {
             member.commit();
             if (spec.leaveGroupOnClose()) {
-                kafka.group.remove(member, name() + " left");
+                kafka.group.remove(member, Reason.REBALANCE, name() + " left");
             }
         }
         dies(false);

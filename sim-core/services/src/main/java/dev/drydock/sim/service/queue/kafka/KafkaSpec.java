@@ -9,6 +9,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -150,7 +151,12 @@ public record KafkaSpec(
         ROUNDROBIN,
         STICKY,
         COOPERATIVE_STICKY,
-        UNIFORM
+        UNIFORM;
+
+        /** Returns it as scenario files write it. */
+        public String key() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     /** @throws IllegalArgumentException with a sentence for the user */
@@ -287,6 +293,11 @@ public record KafkaSpec(
     /** Returns the time between heartbeats. */
     public long heartbeatNanos() {
         return heartbeat(groupProtocol, heartbeatIntervalNanos);
+    }
+
+    /** Returns an assignor of its protocol that spreads the partitions of all topics evenly. */
+    public Assignor evenAssignor() {
+        return groupProtocol == GroupProtocol.CLASSIC ? Assignor.ROUNDROBIN : Assignor.UNIFORM;
     }
 
     /** Returns the assignor in effect. */

@@ -3,6 +3,7 @@ package dev.drydock.sim.service.queue.kafka;
 import dev.drydock.engine.Timer;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.IntQueue;
+import dev.drydock.sim.service.queue.cause.Reason;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
@@ -14,6 +15,11 @@ import java.util.List;
 final class Member {
     /** What one fetch brings from a partition ({@code max.partition.fetch.bytes}). */
     private static final long FETCH_BYTES = 1 << 20;
+
+    /** A member is crowded if it gets this many times its share. */
+    private static final double CROWDED = 1.25;
+    /** Standard deviations by which the number of its messages may be above its share by chance. */
+    private static final int CHANCE = 4;
 
     final KafkaConsumer consumer;
     /** False once the coordinator has removed it. */
@@ -38,7 +44,13 @@ final class Member {
     private long beat;
 
     private boolean silent;
+    /** Why it is silent; null if it is not. */
+    private Reason silentFor;
+
     private boolean hung;
+    private Reason crowding;
+    /** The number of stored messages from which {@link #crowding} is out of date. */
+    private long crowdingUntil;
     /** Whether a heartbeat that had something to report could not be sent. */
     private boolean missed;
     /** Number of messages that are left of the fetch of the first fetchable partition. */
@@ -107,15 +119,62 @@ final class Member {
     void hangs(boolean now) {
         if (hung != now) {
             hung = now;
-            owned.forEach(partition -> partition.pause(silent || hung));
+            owned.forEach(partition -> partition.pause(trouble()));
         }
+    }
+
+    /** Returns why it does not work; null if it does. */
+    Reason trouble() {
+        return silent ? silentFor : hung ? Reason.HUNG : null;
+    }
+
+    /** Charges its partitions with time that its consumer has lost. */
+    void loses(Reason why, long nanos) {
+        for (int at = 0; at < owned.size(); at++) {
+            owned.get(at).lane.lose(why, (double) nanos);
+        }
+    }
+
+    /** Returns the number of its partitions. */
+    int partitions() {
+        return owned.size();
+    }
+
+    /** Returns why it has more to do than other members; null for chance. */
+    Reason crowding() {
+        if (kafka.stored >= crowdingUntil) {
+            crowdingUntil = kafka.stored + kafka.stored / 16 + 1;
+            crowding = findCrowding();
+        }
+        return crowding;
+    }
+
+    private Reason findCrowding() {
+        int members = Math.max(1, kafka.group.members.size());
+        int all = kafka.partitions.size();
+        long messages = 0;
+        for (int at = 0; at < owned.size(); at++) {
+            messages += owned.get(at).end();
+        }
+        double share = (double) kafka.stored * owned.size() / all;
+        if (kafka.spec.strategy() == KafkaSpec.Assignor.RANGE && owned.size() > (all + members - 1) / members) {
+            return Reason.ASSIGNOR;
+        }
+        if (kafka.spec.hashesKeys() && messages > Math.max(CROWDED * share, share + CHANCE * Math.sqrt(share))) {
+            return Reason.HOT_PARTITION;
+        }
+        if (owned.size() * members >= CROWDED * all) {
+            return Reason.PARTITIONS;
+        }
+        return kafka.spec.ignoreKeys() ? Reason.BURSTS : null;
     }
 
     /** Stops its heartbeats, or lets them go on. */
     void silent(boolean now) {
         if (active && silent != now) {
             silent = now;
-            owned.forEach(partition -> partition.pause(silent || hung));
+            silentFor = consumer.trouble() == null ? Reason.STOPPED : consumer.trouble();
+            owned.forEach(partition -> partition.pause(trouble()));
             if (now) {
                 session.arm(kafka.spec.sessionTimeoutNanos() - sinceHeard());
             } else {
@@ -141,7 +200,7 @@ final class Member {
     /** The coordinator expects no heartbeat from a member that waits for the answer to its join. */
     private void expire() {
         if (!kafka.isDown() && stage != Stage.JOINED) {
-            kafka.group.remove(this, "the session of " + consumer.name() + " expired");
+            kafka.group.remove(this, silentFor, "the session of " + consumer.name() + " expired");
         }
     }
 
@@ -227,17 +286,18 @@ final class Member {
         for (Partition partition : owned) {
             partition.fetchable = false;
             if (!keeps.get(partition.number)) {
-                partition.release("its offset was not committed when its partition was revoked");
+                partition.release(kafka.group.reason(), "its offset was not committed when its partition was revoked");
                 revoked = true;
             }
         }
         uncommitted.removeIf(partition -> !keeps.get(partition.number));
         fetchable.clear();
         buffered = 0;
+        crowdingUntil = 0;
         owned = numbers.stream().map(kafka.partitions::get).toList();
         for (Partition partition : owned) {
             partition.owner = this;
-            partition.pause(false);
+            partition.pause(null);
             offer(partition);
         }
         return revoked;
@@ -257,11 +317,12 @@ final class Member {
     }
 
     /** Ends the membership. What it has not committed will be delivered again. */
-    void end(String why) {
+    void end(Reason reason, String why) {
+        consumer.removed(this, reason);
         active = false;
         heartbeat.cancel();
         session.cancel();
-        owned.forEach(partition -> partition.release("its offset was not committed when " + why));
+        owned.forEach(partition -> partition.release(reason, "its offset was not committed when " + why));
         owned = List.of();
         fetchable.clear();
         uncommitted.clear();

@@ -2,11 +2,14 @@ package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.sim.service.queue.IntQueue;
 import dev.drydock.sim.service.queue.QueueParts;
+import dev.drydock.sim.service.queue.cause.Lane;
+import dev.drydock.sim.service.queue.cause.Reason;
 import java.util.stream.IntStream;
 
 /** One partition: its log from the committed offset on, and how far its consumer has got. */
 class Partition {
     final int number;
+    final Lane lane;
     /** Null while no member has it. */
     Member owner;
     /** Whether it is in its owner's list of partitions with messages to fetch. */
@@ -21,17 +24,28 @@ class Partition {
     private int finished;
     /** Since when it has no working consumer; negative if it has one. */
     private long pausedSince = -1;
+    /** Why it has no working consumer, and why its next message is tried again; null for no reason. */
+    private Reason pausedFor;
+
+    private Reason failing;
+    private boolean brokerDown;
 
     Partition(QueueParts parts, int number) {
         this.parts = parts;
         this.number = number;
-        pause(true);
+        this.lane = new Lane(parts.simulation());
+        pause(Reason.NO_CONSUMERS);
     }
 
     /** Adds a message to the log, and returns its offset. */
     long append(int row) {
         log.add(row);
         return committed + log.size() - 1;
+    }
+
+    /** Returns the number of messages that it has ever got. */
+    final long end() {
+        return committed + log.size();
     }
 
     /** Returns the number of messages that the owner has not finished. */
@@ -47,6 +61,9 @@ class Partition {
     /** Moves the owner on by one message, and returns true if that is the first since the last commit. */
     final boolean advance() {
         failures = 0;
+        if (failing != null) {
+            fails(null);
+        }
         return finished++ == 0;
     }
 
@@ -59,20 +76,40 @@ class Partition {
     }
 
     /** Takes it from its owner. The next one starts at the committed offset. */
-    final void release(String why) {
+    final void release(Reason reason, String why) {
         int server = owner.consumer.server().number();
         for (int at = 0; at <= finished && at < log.size(); at++) {
+            parts.ledger().causes().blame(log.at(at), reason, 0);
             parts.ledger().returned(log.at(at), server, why);
         }
         finished = 0;
         failures = 0;
         fetchable = false;
         owner = null;
-        pause(true);
+        failing = null;
+        pause(reason);
     }
 
-    /** Notes whether it is without a working consumer. */
-    final void pause(boolean paused) {
+    /** Notes why its next message is tried again; with null, that it no longer is. */
+    final void fails(Reason why) {
+        failing = why;
+        stall();
+    }
+
+    final void brokerIsDown(boolean down) {
+        brokerDown = down;
+        stall();
+    }
+
+    private void stall() {
+        lane.stall(brokerDown ? Reason.OUTAGE : pausedFor != null ? pausedFor : failing);
+    }
+
+    /** Notes why it is without a working consumer; with null, that it has one. */
+    final void pause(Reason why) {
+        boolean paused = why != null;
+        pausedFor = why;
+        stall();
         long now = parts.simulation().now();
         if (paused && pausedSince < 0) {
             pausedSince = now;

@@ -7,6 +7,7 @@ import dev.drydock.sim.service.queue.BrokerLatency;
 import dev.drydock.sim.service.queue.Consumer.Outcome;
 import dev.drydock.sim.service.queue.IntQueue;
 import dev.drydock.sim.service.queue.Ledger;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 import java.util.stream.IntStream;
 
@@ -62,6 +63,10 @@ final class Channel extends Entity {
     private long atBroker;
     /** The latest deliveries; null without latency. */
     private Flight flight;
+    /** Why it was or will be closed, and when its consumer had last started a handler by then; null while that is not known. */
+    private Reason reason;
+
+    private long worked;
 
     /** Messages that were sent at one instant. */
     private static final class Flight {
@@ -110,6 +115,38 @@ final class Channel extends Entity {
 
     IntStream held() {
         return IntStream.concat(forgotten.stream(), unanswered.stream());
+    }
+
+    /** Returns why it was closed. */
+    Reason reason() {
+        return reason;
+    }
+
+    private void endsFor(Reason why) {
+        reason = why;
+        worked = consumer.started();
+    }
+
+    /** Returns why its consumer does not answer; null if it does, or only takes long. */
+    private Reason trouble() {
+        if (consumer == null) {
+            return reason;
+        }
+        return consumer.trouble() != null || forgotten.isEmpty()
+                ? consumer.trouble()
+                : ledger.causes().blamed(forgotten.at(0));
+    }
+
+    /** Counts its messages that are left when the trial is over, if its consumer is the cause. Returns the others. */
+    IntStream explainRest() {
+        if (consumer != null && consumer.trouble() == null) {
+            forgotten.stream()
+                    .forEach(row -> ledger.causes()
+                            .left(IntStream.of(row), ledger.causes().blamed(row)));
+            return unanswered.stream();
+        }
+        ledger.causes().left(held(), trouble());
+        return IntStream.empty();
     }
 
     void deliver(int row) {
@@ -184,6 +221,9 @@ final class Channel extends Entity {
             case FORGOTTEN -> {
                 firstForgotten = forgotten.isEmpty() ? answered : firstForgotten;
                 forgotten.add(row);
+                if (forgotten.size() >= window && consumer != null) {
+                    consumer.hindered(ledger.causes().blamed(row));
+                }
             }
         }
         answered++;
@@ -206,6 +246,7 @@ final class Channel extends Entity {
 
     /** Notes that the consumer is gone. */
     void detach() {
+        endsFor(consumer.trouble() == null ? Reason.STOPPED : consumer.trouble());
         consumer = null;
         server.prefetched(-arrived);
         arrived = 0;
@@ -240,6 +281,9 @@ final class Channel extends Entity {
     }
 
     private void giveUp(String why) {
+        if (consumer != null) {
+            endsFor(trouble() == null ? Reason.ACK_TIMEOUT : trouble());
+        }
         broker.parts.remark("the broker closes the channel of " + name + ": " + why);
         close("the broker closed its consumer's channel: " + why);
     }
@@ -248,6 +292,9 @@ final class Channel extends Entity {
     void close(String why) {
         if (open) {
             open = false;
+            if (reason == null) {
+                endsFor(Reason.OUTAGE);
+            }
             silence.cancel();
             cancel();
             if (consumer == null || !broker.spec.autoAck()) {
@@ -265,6 +312,9 @@ final class Channel extends Entity {
 
     private void empty(String why) {
         while (!forgotten.isEmpty() || !unanswered.isEmpty()) {
+            if (forgotten.isEmpty()) {
+                ledger.causes().blame(unanswered.at(0), reason, worked);
+            }
             int row = forgotten.isEmpty() ? unanswered.take() : forgotten.take();
             if (broker.spec.autoAck()) {
                 ledger.removed(row, why + ", and with autoAck the broker had no copy");

@@ -3,6 +3,7 @@ package dev.drydock.sim.service.queue.rabbitmq;
 import dev.drydock.engine.Timer;
 import dev.drydock.record.Outcome;
 import dev.drydock.sim.service.queue.Consumer;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 
 /** A client of RabbitMQ with one channel. After the broker has closed that, it connects again once its handler is free. */
@@ -47,6 +48,7 @@ final class RabbitConsumer extends Consumer {
     private void reconnect() {
         boolean connects = due && !broker.isDown();
         due = false;
+        hindered(connects ? null : channel == null ? Reason.OUTAGE : channel.reason());
         channel = connects ? broker.subscribe(this) : null;
         if (connects) {
             broker.dispatch();
@@ -58,6 +60,11 @@ final class RabbitConsumer extends Consumer {
     @Override
     protected void handled(int message, Outcome how) {
         channel.answer(how);
+    }
+
+    @Override
+    protected Reason crowding() {
+        return broker.spec.singleActiveConsumer() ? Reason.SINGLE_ACTIVE : null;
     }
 
     @Override

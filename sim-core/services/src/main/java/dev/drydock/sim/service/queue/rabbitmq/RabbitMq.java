@@ -8,6 +8,9 @@ import dev.drydock.sim.service.queue.Ledger;
 import dev.drydock.sim.service.queue.Messages;
 import dev.drydock.sim.service.queue.Messages.Extra;
 import dev.drydock.sim.service.queue.QueueParts;
+import dev.drydock.sim.service.queue.cause.MessageCauses;
+import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
@@ -235,6 +238,24 @@ public final class RabbitMq extends Broker {
     @Override
     protected void comesUp() {
         resume();
+    }
+
+    @Override
+    protected void explainRest(MessageCauses causes) {
+        Reason crowding = spec.singleActiveConsumer() ? Reason.SINGLE_ACTIVE : null;
+        IntStream delivered = channels.stream().flatMapToInt(Channel::explainRest);
+        causes.left(
+                IntStream.concat(delivered, ready.stream()),
+                causes.shared(),
+                1,
+                row -> crowding == null && spec.window() > 1 && messages.deliveries(row) > 0
+                        ? Reason.PREFETCH
+                        : crowding);
+    }
+
+    @Override
+    public QueueWords words(QueueWords.Trial trial) {
+        return new RabbitMqWords(trial, spec);
     }
 
     @Override

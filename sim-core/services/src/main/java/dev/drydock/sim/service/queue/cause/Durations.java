@@ -1,0 +1,58 @@
+package dev.drydock.sim.service.queue.cause;
+
+/** Times of one trial that the words of its causes quote, in nanoseconds. */
+public final class Durations {
+    private long handled;
+    private double handlers;
+    private double calls;
+    private long longestHandler;
+    private long longestPoll;
+    private int longestBatch;
+    private long grace;
+
+    /** Adds a handler that succeeded, and the part of its time in which it waited for calls. */
+    public void handled(long nanos, long inCalls) {
+        handled++;
+        handlers += (double) nanos;
+        calls += (double) inCalls;
+        longestHandler = Math.max(longestHandler, nanos);
+    }
+
+    /** Adds a poll of this number of messages that took too long. */
+    public void overran(long nanos, int messages) {
+        if (nanos > longestPoll) {
+            longestPoll = nanos;
+            longestBatch = messages;
+        }
+    }
+
+    /** Notes the grace period after which a consumer was killed. */
+    public void killedAfter(long nanos) {
+        grace = nanos;
+    }
+
+    double meanHandler(double ifUnknown) {
+        return handled == 0 ? ifUnknown : handlers / (double) handled;
+    }
+
+    boolean isMostlyCalls() {
+        return 2 * calls > handlers;
+    }
+
+    long grace() {
+        return grace;
+    }
+
+    public long longestHandler() {
+        return longestHandler;
+    }
+
+    public long longestPoll() {
+        return longestPoll;
+    }
+
+    /** Returns the number of messages of the longest poll. */
+    public int longestBatch() {
+        return longestBatch;
+    }
+}

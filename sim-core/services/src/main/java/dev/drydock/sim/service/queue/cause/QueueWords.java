@@ -1,0 +1,192 @@
+package dev.drydock.sim.service.queue.cause;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Cause;
+import dev.drydock.record.course.MessageMeasures;
+import dev.drydock.sim.service.spec.CallSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.SpeedChanges;
+import java.util.stream.Collectors;
+
+/** Puts the causes of a queue into words that are true of any broker. A subclass adds the settings of its own. */
+public class QueueWords {
+    protected final MessageCauses causes;
+    private final ServiceSpec spec;
+    private final double busy;
+
+    /**
+     * A clause, and the key that changes what it says.
+     *
+     * @param key empty if there is none
+     */
+    public record Why(String clause, String key) {}
+
+    /**
+     * What the words are about.
+     *
+     * @param busy the share of their time in which consumers had a message in the handler
+     */
+    public record Trial(ServiceSpec spec, MessageCauses causes, double busy) {}
+
+    public QueueWords(Trial trial) {
+        this.spec = trial.spec();
+        this.causes = trial.causes();
+        this.busy = trial.busy();
+    }
+
+    /** Returns why messages waited. */
+    protected Why waited(Reason reason) {
+        return switch (reason) {
+            case LOAD -> consumers(reason.event + " " + Math.round(100 * busy) + " % of the time: " + handler());
+            case BACKLOG ->
+                consumers(reason.event + " of "
+                        + CountText.grouped(spec.contents().backlog()) + ": " + handler());
+            case NO_CONSUMERS ->
+                spec.isConsumed() ? consumers(reason.event) : new Why("the queue has no consumers", "consumers");
+            case LATENCY ->
+                new Why(
+                        "consumers waited for the broker: latency is " + TimeText.rounded((double) causes.latency)
+                                + " each way",
+                        "latency");
+            case SLOW -> named(reason.event, changesOfSpeed());
+            case FROZEN -> named(reason.event, hasFaults() ? faults() : servers() + ".pauses");
+            case CALL_FAILURE -> named("calls to " + callees() + " failed", "calls");
+            case OUTAGE -> named(reason.event, "outages");
+            case POISON, POISON_CRASH -> named(reason.event, "poison");
+            case MEMORY -> named(reason.event, "memoryLimit");
+            case KILLED ->
+                new Why(
+                        "a scale-down or an update killed consumers before they had finished: grace is "
+                                + TimeText.seconds(causes.durations().grace()) + ", and " + handler(),
+                        "grace");
+            case STOPPED ->
+                inContainers()
+                        ? named("consumers were stopped by a scale-down or an update", "update")
+                        : named(reason.event, faults());
+            case FAILURE, UNACKNOWLEDGED, HUNG, CRASH, MACHINE -> named(reason.event, faults());
+            default -> new Why(reason.event, "");
+        };
+    }
+
+    /** Returns why messages were delivered or handled again. */
+    protected Why repeated(Reason reason) {
+        return waited(reason);
+    }
+
+    /** Returns the rule by which messages were lost, as a clause. */
+    protected Why rule(Loss loss, Reason reason) {
+        return switch (loss) {
+            case EXPIRED -> new Why("they expired", "");
+            case OVERFLOW -> new Why("the queue was full", "");
+            case GIVEN_UP -> new Why("they became dead letters", waited(reason).key());
+            case REFUSED -> named("publishing failed", "outages");
+            case VANISHED -> new Why("the broker had no copy", waited(reason).key());
+        };
+    }
+
+    /** Returns a clause that ends with its key in brackets. */
+    protected static Why named(String clause, String key) {
+        return new Why(clause + " (" + key + ")", key);
+    }
+
+    /** Returns a clause that ends with a key and its value in brackets. */
+    protected static Why named(String clause, String key, Object value) {
+        return new Why(clause + " (" + key + " is " + value + ")", key);
+    }
+
+    /** Returns how long a message takes, as a clause. */
+    protected final String handler() {
+        return "a " + noun() + " takes " + TimeText.rounded(causes.meanNanos())
+                + (causes.durations().isMostlyCalls() ? ", mostly in calls to " + callees() : "");
+    }
+
+    /** Returns a clause with the key that sets the number of consumers. */
+    protected final Why consumers(String clause) {
+        if (inContainers()) {
+            return new Why(
+                    clause + " (replicas or autoscale of "
+                            + spec.servers().containers().orElseThrow() + ")",
+                    "replicas");
+        }
+        return named(clause, servers() + ".count", spec.servers().servers().size());
+    }
+
+    /** Returns the failed calls of handlers, as a noun phrase. */
+    protected final String calls() {
+        return "failed calls to " + callees();
+    }
+
+    private boolean inContainers() {
+        return spec.servers().containers().isPresent();
+    }
+
+    private String servers() {
+        return spec.queue().isPresent() ? "consumers" : "servers";
+    }
+
+    private boolean hasFaults() {
+        return inContainers() || !spec.servers().faults().isEmpty();
+    }
+
+    private String faults() {
+        return inContainers() ? "faults" : servers() + ".faults";
+    }
+
+    private String changesOfSpeed() {
+        SpeedChanges changes = spec.servers().servers().getFirst().changes();
+        if (!spec.servers().faults().isEmpty()) {
+            return faults();
+        }
+        if (changes.warmup().isPresent() || changes.noise().isPresent()) {
+            return servers() + (changes.warmup().isPresent() ? ".warmup" : ".noise");
+        }
+        return inContainers() ? "cpu" : servers() + ".drift";
+    }
+
+    private String callees() {
+        return spec.calls().calls().stream().map(CallSpec::service).distinct().collect(Collectors.joining(", "));
+    }
+
+    final String noun() {
+        return spec.queue().isPresent() ? MessageMeasures.NOUN : "request";
+    }
+
+    final Cause failed(Loss loss, Reason reason) {
+        Why rule = rule(loss, reason);
+        Why root = loss.endsAWait() ? waited(reason) : rule;
+        String event = reason == Reason.CALL_FAILURE ? "calls to " + callees() + " failed" : reason.event;
+        return new Cause(
+                loss.id + "-" + reason.id,
+                loss.things + " due to " + reason.subject,
+                loss.endsAWait() ? rule.clause() + " while " + root.clause() : event + ", and " + rule.clause(),
+                root.key());
+    }
+
+    final Cause left(Reason reason) {
+        return cause(reason, noun() + "s held up by ", waited(reason));
+    }
+
+    final Cause repeated(String things, Reason reason) {
+        return cause(reason, things + " due to ", repeated(reason));
+    }
+
+    final Cause rebalance(Reason reason) {
+        return reason == Reason.REBALANCE
+                ? new Cause(reason.id, "rebalances for joins and leaves", reason.event, "")
+                : repeated("rebalances", reason);
+    }
+
+    final Cause time(Reason reason) {
+        Why why = waited(reason);
+        return switch (reason) {
+            case WORK -> cause(reason, "", named("in the handler", "work"));
+            case CALLS -> cause(reason, "", named("in calls to " + callees(), "calls"));
+            default -> cause(reason, "", new Why("waiting, because " + why.clause(), why.key()));
+        };
+    }
+
+    private static Cause cause(Reason reason, String beginning, Why why) {
+        return new Cause(reason.id, beginning + reason.subject, why.clause(), why.key());
+    }
+}

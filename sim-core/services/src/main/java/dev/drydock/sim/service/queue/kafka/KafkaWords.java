@@ -1,0 +1,168 @@
+package dev.drydock.sim.service.queue.kafka;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.sim.service.queue.cause.Durations;
+import dev.drydock.sim.service.queue.cause.Loss;
+import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.Reason;
+
+/** The causes of a queue, with the settings of Kafka that change them. */
+final class KafkaWords extends QueueWords {
+    private static final String LEAVING = "consumers kept leaving the group: ";
+
+    private final KafkaSpec spec;
+
+    KafkaWords(Trial trial, KafkaSpec spec) {
+        super(trial);
+        this.spec = spec;
+    }
+
+    @Override
+    protected Why waited(Reason reason) {
+        int consumers = causes.consumers();
+        return switch (reason) {
+            case LOAD, BACKLOG -> {
+                Why why = super.waited(reason);
+                yield consumers < spec.allPartitions()
+                        ? why
+                        : new Why(why.clause() + "; more consumers need more partitions", why.key());
+            }
+            case LONG_POLL -> longPoll();
+            case BACK_OFF ->
+                new Why(
+                        LEAVING + "a failed attempt and backOff (" + TimeText.seconds(spec.backOffNanos())
+                                + ") outlast maxPollInterval (" + pollInterval() + "), and attempts count anew",
+                        "backOff");
+            case ASSIGNOR ->
+                new Why(
+                        "the assignor " + spec.strategy().key() + " gives "
+                                + Math.round(spec.busiestShare(Math.max(1, consumers)) * spec.allPartitions()) + " of "
+                                + spec.allPartitions() + " partitions to one of " + consumers + " consumers; "
+                                + spec.evenAssignor().key() + " spreads them",
+                        "assignor");
+            case PARTITIONS ->
+                named(
+                        consumers > spec.allPartitions()
+                                ? (consumers - spec.allPartitions()) + " of " + consumers
+                                        + " consumers had no partition"
+                                : Reason.ASSIGNOR.event,
+                        "partitions",
+                        spec.partitions());
+            case HOT_PARTITION -> named(reason.event + ", and each has only one consumer", "keys");
+            case BURSTS -> named(reason.event + ", up to batchSize", "ignoreKeys");
+            case REBALANCE -> rebalance();
+            case POISON ->
+                spec.maxAttempts().isEmpty()
+                        ? named("a poison message blocks its partition for ever", "maxAttempts", "not set")
+                        : retries("poison messages");
+            case FAILURE -> retries("failed handlers");
+            case CALL_FAILURE -> retries(calls());
+            case UNACKNOWLEDGED -> retries("handlers that failed after their work");
+            case POISON_CRASH ->
+                named(
+                        "a poison message crashes each consumer that gets its partition, whatever maxAttempts is",
+                        "poison");
+            case HUNG ->
+                named(reason.event + ", and its consumer kept its partitions", "maxPollInterval", pollInterval());
+            case FROZEN, CRASH, MACHINE -> session(reason.event);
+            case STOPPED ->
+                spec.leaveGroupOnClose()
+                        ? rebalance()
+                        : named(
+                                "consumers stopped without leaving the group, so their sessions had to expire",
+                                "leaveGroupOnClose",
+                                false);
+            default -> super.waited(reason);
+        };
+    }
+
+    private Why longPoll() {
+        Durations times = causes.durations();
+        boolean batch = times.longestBatch() > 1 && times.longestHandler() < spec.maxPollIntervalNanos();
+        return new Why(
+                LEAVING
+                        + (batch
+                                ? "a poll of " + CountText.grouped(times.longestBatch()) + " (maxPollRecords) takes "
+                                : "a poll takes ")
+                        + TimeText.rounded((double) Math.max(times.longestPoll(), spec.maxPollIntervalNanos()))
+                        + ", and maxPollInterval is " + pollInterval(),
+                batch ? "maxPollRecords" : "maxPollInterval");
+    }
+
+    private Why rebalance() {
+        String begins = "consumers joined or left, and ";
+        if (spec.groupProtocol() == KafkaSpec.GroupProtocol.CONSUMER) {
+            return named(
+                    begins + "partitions move only with heartbeats",
+                    "heartbeatInterval",
+                    TimeText.seconds(spec.heartbeatNanos()));
+        }
+        return spec.strategy() == KafkaSpec.Assignor.COOPERATIVE_STICKY
+                ? named(begins + "a partition needs two rebalances to move", "groupProtocol", "classic")
+                : named(
+                        begins + "each rebalance stops all partitions",
+                        "assignor",
+                        spec.strategy().key());
+    }
+
+    private Why retries(String what) {
+        return spec.backOffNanos() > 0
+                ? named(
+                        what + " blocked their partitions until the next attempt",
+                        "backOff",
+                        TimeText.seconds(spec.backOffNanos()))
+                : named(what + " blocked their partitions with further attempts", "maxAttempts", attempts());
+    }
+
+    private Why session(String event) {
+        return named(
+                event + ", and its partitions stay with it until its session expires",
+                "sessionTimeout",
+                TimeText.seconds(spec.sessionTimeoutNanos()));
+    }
+
+    @Override
+    protected Why repeated(Reason reason) {
+        return switch (reason) {
+            case CRASH, MACHINE, MEMORY -> uncommitted(reason.event + " before it had committed");
+            case REBALANCE -> uncommitted("a rebalance moved partitions before their offsets were committed");
+            case FROZEN ->
+                named(
+                        reason.event + " until its session expired",
+                        "sessionTimeout",
+                        TimeText.seconds(spec.sessionTimeoutNanos()));
+            case HUNG -> super.waited(reason);
+            case POISON -> named(reason.event, "maxAttempts", attempts());
+            case FAILURE, CALL_FAILURE, UNACKNOWLEDGED -> super.waited(reason);
+            default -> waited(reason);
+        };
+    }
+
+    private Why uncommitted(String clause) {
+        return spec.enableAutoCommit()
+                ? named(clause, "autoCommitInterval", TimeText.seconds(spec.autoCommitIntervalNanos()))
+                : named(clause, "maxPollRecords", spec.maxPollRecords());
+    }
+
+    @Override
+    protected Why rule(Loss loss, Reason reason) {
+        return switch (loss) {
+            case GIVEN_UP ->
+                new Why(
+                        "the consumer gave up after maxAttempts (" + attempts() + ")",
+                        reason == Reason.POISON ? "poison" : "maxAttempts");
+            case REFUSED ->
+                named("the producer gave up", "deliveryTimeout", TimeText.seconds(spec.deliveryTimeoutNanos()));
+            default -> super.rule(loss, reason);
+        };
+    }
+
+    private String attempts() {
+        return spec.maxAttempts().map(Object::toString).orElse("not set");
+    }
+
+    private String pollInterval() {
+        return TimeText.seconds(spec.maxPollIntervalNanos());
+    }
+}

@@ -1,0 +1,123 @@
+package dev.drydock.sim.service.queue.rabbitmq;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.sim.service.queue.cause.Loss;
+import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.Reason;
+
+/** The causes of a queue, with the settings of RabbitMQ that change them. */
+final class RabbitMqWords extends QueueWords {
+    private final RabbitMqSpec spec;
+
+    RabbitMqWords(Trial trial, RabbitMqSpec spec) {
+        super(trial);
+        this.spec = spec;
+    }
+
+    @Override
+    protected Why waited(Reason reason) {
+        return switch (reason) {
+            case PREFETCH -> window(reason.event);
+            case SINGLE_ACTIVE -> named(reason.event + ": " + handler(), "single-active-consumer");
+            case LATENCY -> {
+                Why why = super.waited(reason);
+                yield spec.window() == 1 ? window(why.clause()) : why;
+            }
+            case ACK_TIMEOUT -> timeout();
+            case POISON, POISON_CRASH -> limit(reason.event);
+            case HUNG, UNACKNOWLEDGED ->
+                spec.autoAck()
+                        ? super.waited(reason)
+                        : named(
+                                reason.event + ", and the broker waits for the acknowledgement",
+                                "consumer_timeout",
+                                ackTimeout());
+            case FROZEN, MACHINE ->
+                named(
+                        reason.event + ", and it keeps its messages until heartbeats are missed",
+                        "heartbeat",
+                        TimeText.seconds(spec.heartbeatNanos()));
+            default -> super.waited(reason);
+        };
+    }
+
+    private Why timeout() {
+        long longest = causes.durations().longestHandler();
+        String begins = "the broker kept closing channels: ";
+        if (spec.window() > 1 && longest > 0 && longest < spec.consumerTimeoutNanos()) {
+            return window(begins + "messages waited at their consumer for longer than consumer_timeout (" + ackTimeout()
+                    + ")");
+        }
+        return new Why(
+                begins
+                        + (longest > 1.1 * causes.meanNanos()
+                                ? "a message takes up to " + TimeText.rounded((double) longest)
+                                : handler())
+                        + ", and consumer_timeout is " + ackTimeout(),
+                "consumer_timeout");
+    }
+
+    private Why window(String clause) {
+        return spec.autoAck()
+                ? named(clause, "autoAck", true)
+                : named(clause, "prefetch", spec.prefetch() == 0 ? "not set" : CountText.grouped(spec.prefetch()));
+    }
+
+    private Why limit(String clause) {
+        if (spec.autoAck() || !spec.requeue()) {
+            return named(clause, "poison");
+        }
+        return spec.redeliveries()
+                .map(limit -> named(clause, "delivery-limit", limit))
+                .orElse(new Why(
+                        clause + ", and returns for ever without a delivery-limit (type: quorum)", "delivery-limit"));
+    }
+
+    @Override
+    protected Why repeated(Reason reason) {
+        return switch (reason) {
+            case CRASH, STOPPED, OUTAGE -> window(reason.event + " while messages were unacknowledged");
+            default -> waited(reason);
+        };
+    }
+
+    @Override
+    protected Why rule(Loss loss, Reason reason) {
+        boolean poison = reason == Reason.POISON;
+        return switch (loss) {
+            case EXPIRED ->
+                spec.expiration().isPresent()
+                        ? named("they expired", "expiration")
+                        : named(
+                                "they expired",
+                                "message-ttl",
+                                TimeText.seconds(spec.messageTtlNanos().orElseThrow()));
+            case OVERFLOW ->
+                named(
+                        "the queue was full",
+                        "max-length",
+                        CountText.grouped(spec.maxLength().orElseThrow()));
+            case GIVEN_UP -> {
+                boolean rejected =
+                        !spec.requeue() && (poison || reason == Reason.FAILURE || reason == Reason.CALL_FAILURE);
+                Why why = rejected
+                        ? named("they were rejected", "requeue", false)
+                        : named(
+                                "they were delivered too often",
+                                "delivery-limit",
+                                spec.redeliveries().orElseThrow());
+                yield poison ? new Why(why.clause(), "poison") : why;
+            }
+            case VANISHED ->
+                reason == Reason.OUTAGE && !spec.durable()
+                        ? named("the queue was lost with it", "durable", false)
+                        : named("the broker had no copy", "autoAck", true);
+            case REFUSED -> super.rule(loss, reason);
+        };
+    }
+
+    private String ackTimeout() {
+        return TimeText.seconds(spec.consumerTimeoutNanos());
+    }
+}
