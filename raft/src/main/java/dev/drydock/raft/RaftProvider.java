@@ -8,6 +8,7 @@ import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
 import dev.drydock.protocol.TimerName;
+import dev.drydock.protocol.Tuning;
 import dev.drydock.raft.invariant.ElectionSafety;
 import dev.drydock.raft.invariant.LeaderAppendOnly;
 import dev.drydock.raft.invariant.LeaderCompleteness;
@@ -75,6 +76,16 @@ public final class RaftProvider implements ProtocolProvider<RaftState, RaftMessa
     @Override
     public List<Class<? extends JournalRecord>> records() {
         return List.of(RaftRecord.class);
+    }
+
+    @Override
+    public Tuning tuning(RaftOptions options) {
+        return new Tuning(
+                "electionTimeout",
+                Optional.of(options.electionTimeout()),
+                options.checkQuorum() ? "" : "checkQuorum",
+                options.preVote() ? "" : "preVote",
+                "maxPending");
     }
 
     @Override

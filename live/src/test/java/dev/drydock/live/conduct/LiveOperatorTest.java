@@ -112,7 +112,7 @@ class LiveOperatorTest {
         operator.start();
         // The world runs only as far as the next step needs, so no attempt times out, however late its answer is.
         world.runUntil(world.now() + 1);
-        awaitAnswers(world, () -> !operator.delay().isEmpty());
+        awaitAnswers(world, () -> !operator.isAwaiting());
         world.runUntil(world.now() + PAUSE + 1);
         awaitAnswers(world, () -> noted.size() == 2);
 

@@ -8,7 +8,9 @@ import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
+import dev.drydock.protocol.Tuning;
 import java.util.List;
+import java.util.Optional;
 
 /** Offers EPaxos to scenario files as {@code epaxos}. */
 public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxosMessage, EPaxosOptions> {
@@ -41,6 +43,11 @@ public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxo
     @Override
     public Display<EPaxosState, EPaxosMessage> display() {
         return new EPaxosDisplay();
+    }
+
+    @Override
+    public Tuning tuning(EPaxosOptions options) {
+        return new Tuning("recoveryTimeout", Optional.of(options.recoveryTimeout()), "", "", "maxPending");
     }
 
     @Override

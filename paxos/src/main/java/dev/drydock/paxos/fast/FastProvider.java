@@ -16,7 +16,9 @@ import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
+import dev.drydock.protocol.Tuning;
 import java.util.List;
+import java.util.Optional;
 
 /** Offers Fast Paxos to scenario files as {@code fast-paxos}. */
 public final class FastProvider implements ProtocolProvider<FastState, FastMessage, FastOptions> {
@@ -54,6 +56,19 @@ public final class FastProvider implements ProtocolProvider<FastState, FastMessa
     @Override
     public Display<FastState, FastMessage> display() {
         return new FastDisplay();
+    }
+
+    @Override
+    public Tuning tuning(FastOptions options) {
+        Tuning.Quorum classic = new Tuning.Quorum("classicQuorum", options.classicQuorum());
+        return new Tuning(
+                "coordinatorTimeout",
+                Optional.of(options.coordinatorTimeout()),
+                "",
+                "",
+                "maxPending",
+                classic,
+                classic);
     }
 
     @Override

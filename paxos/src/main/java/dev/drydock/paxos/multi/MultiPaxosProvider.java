@@ -19,9 +19,11 @@ import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
+import dev.drydock.protocol.Tuning;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** Offers Multi-Paxos, with the quorums of Flexible Paxos, to scenario files as {@code multi-paxos}. */
 public final class MultiPaxosProvider
@@ -63,6 +65,18 @@ public final class MultiPaxosProvider
     @Override
     public Display<MultiPaxosState, MultiPaxosMessage> display() {
         return new MultiPaxosDisplay();
+    }
+
+    @Override
+    public Tuning tuning(MultiPaxosOptions options) {
+        return new Tuning(
+                "leaderTimeout",
+                Optional.of(options.leaderTimeout()),
+                "",
+                "",
+                "maxPending",
+                new Tuning.Quorum("phase1Quorum", options.phase1Quorum()),
+                new Tuning.Quorum("phase2Quorum", options.phase2Quorum()));
     }
 
     @Override

@@ -16,7 +16,9 @@ import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
+import dev.drydock.protocol.Tuning;
 import java.util.List;
+import java.util.Optional;
 
 /** Offers a log of Synod instances to scenario files as {@code synod}. */
 public final class SynodProvider implements ProtocolProvider<SynodState, SynodMessage, SynodOptions> {
@@ -49,6 +51,11 @@ public final class SynodProvider implements ProtocolProvider<SynodState, SynodMe
     @Override
     public Display<SynodState, SynodMessage> display() {
         return new SynodDisplay();
+    }
+
+    @Override
+    public Tuning tuning(SynodOptions options) {
+        return new Tuning("", Optional.empty(), "", "", "maxPending");
     }
 
     @Override

@@ -108,6 +108,11 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
         return Optional.empty();
     }
 
+    /** Returns the options that a report names as the cure when operations were lost or slow. */
+    default Tuning tuning(O options) {
+        return Tuning.NONE;
+    }
+
     /** Returns true if any node can serve any request, so that clients should contact the nearest one. */
     default boolean servesAnywhere() {
         return false;

@@ -5,6 +5,7 @@ import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.Tuning;
 import java.util.List;
 
 /** A provider that gives the simulator another instance of its protocol. */
@@ -29,6 +30,11 @@ record ReplacedProtocol<S, M extends Message, O extends Record>(ProtocolProvider
     @Override
     public O defaults() {
         return own.defaults();
+    }
+
+    @Override
+    public Tuning tuning(O options) {
+        return own.tuning(options);
     }
 
     @Override

@@ -16,11 +16,18 @@ public abstract class Client {
     private final World world;
     private final Timer timer;
     private final long attemptNanos;
-    private final Setbacks setbacks;
     private int target;
     private boolean awaiting;
     private boolean exposed;
     private int turnedAway;
+
+    /** How an attempt ended that was not answered. */
+    public enum Setback {
+        TIMED_OUT,
+        /** The node did not lead; it may or may not have known the leader. */
+        REDIRECTED,
+        REFUSED
+    }
 
     /**
      * Creates a client without a request.
@@ -32,7 +39,6 @@ public abstract class Client {
         this.world = world;
         this.target = target;
         this.attemptNanos = attemptNanos;
-        this.setbacks = new Setbacks(attemptNanos);
         this.timer = world.timer(this::wake);
     }
 
@@ -52,6 +58,9 @@ public abstract class Client {
     protected long left() {
         return Long.MAX_VALUE;
     }
+
+    /** Notes the end of the attempt at the {@link #target()}, before the client goes on. */
+    protected void setBack(Setback setback) {}
 
     /** Handles a time-out of a node. */
     protected void silent(int node) {}
@@ -78,7 +87,6 @@ public abstract class Client {
     protected final void ask(int node) {
         exposed = false;
         turnedAway = 0;
-        setbacks.clear();
         attempt(node);
     }
 
@@ -98,7 +106,7 @@ public abstract class Client {
         if (awaiting) {
             awaiting = false;
             exposed = true;
-            setbacks.timedOut(target);
+            setBack(Setback.TIMED_OUT);
             silent(target);
             target = after(target);
         }
@@ -118,6 +126,7 @@ public abstract class Client {
             when expected -> redirected(leader.isPresent() ? leader.get().number() - 1 : LeaderSearch.NOBODY);
             case Reply.Refused(String reason)
             when expected -> {
+                setBack(Setback.REFUSED);
                 refused(reason);
                 retryLater(from);
             }
@@ -128,6 +137,7 @@ public abstract class Client {
     }
 
     private void redirected(int leader) {
+        setBack(Setback.REDIRECTED);
         if (!isRedirected(target, leader)) {
             retryLater(after(target));
         } else if (LeaderSearch.followsAtOnce(turnedAway)) {
@@ -139,23 +149,9 @@ public abstract class Client {
     }
 
     private void retryLater(int node) {
-        setbacks.refused();
         awaiting = false;
         target = node;
         arm(pauseNanos(turnedAway++));
-    }
-
-    /** Records that the network lost a message of the current request. */
-    protected final void lost(boolean answer) {
-        setbacks.lost(answer);
-    }
-
-    /**
-     * Returns what held up the current or last request, such as {@code a request was lost; the client tried again after
-     * its time-out of 2 s}; empty if nothing did.
-     */
-    public final String delay() {
-        return setbacks.text();
     }
 
     /** Sets the node that {@link #target()} returns. */
@@ -185,7 +181,7 @@ public abstract class Client {
     }
 
     /** Returns true while an attempt is under way. */
-    protected final boolean isAwaiting() {
+    public final boolean isAwaiting() {
         return awaiting;
     }
 

@@ -5,6 +5,9 @@ import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.TimerName;
+import dev.drydock.protocol.Tuning;
+import dev.drydock.record.course.GroupCondition;
+import dev.drydock.record.course.OperationCauses;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.FaultPlan;
 import dev.drydock.sim.network.Endpoints;
@@ -20,6 +23,7 @@ import dev.drydock.sim.operator.Agenda;
 import dev.drydock.sim.operator.Operator;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.Clients;
+import dev.drydock.sim.workload.Diagnosis;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +37,10 @@ final class Cluster<S, M extends Message> {
     final List<SimNode<S, M>> nodes = new ArrayList<>();
     final Recorder<S> recorder;
     final Clients clients;
+
+    /** Null without clients. */
+    OperationCauses causes;
+
     final FaultPlan faults;
     final Operator operator;
     final Membership membership;
@@ -169,7 +177,14 @@ final class Cluster<S, M extends Message> {
     private Clients addClients(WorkloadSpec workload, Surroundings around, ClusterSpec spec) {
         boolean anywhere = spec.group().protocol().provider().servesAnywhere();
         WorkloadSpec resolved = workload.with(workload.clients().resolved(anywhere));
-        Clients all = new Clients(around, resolved, spec.measure().durationNanos(), recorder);
+        Tuning tuning = spec.group().protocol().tuning();
+        GroupCondition condition = recorder.diagnose(around, nodes, tuning);
+        GroupLayout.addKeys(spec, condition.words());
+        causes = new OperationCauses(
+                spec.measure().window(), condition, workload.timeoutNanos(), workload.giveUpNanos());
+        Diagnosis diagnosis = new Diagnosis(causes, network, tuning);
+        Clients all = new Clients(around, resolved, spec.measure().durationNanos(), recorder, diagnosis);
+        nodes.forEach(node -> diagnosis.add(node.observe(all)));
         for (int site = 0; site < network.sites(); site++) {
             network.attach(nodes.size() + site, all);
         }

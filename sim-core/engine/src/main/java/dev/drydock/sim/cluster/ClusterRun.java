@@ -257,6 +257,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         }
         if (cluster.clients != null && !isOver()) {
             cluster.recorder.operations.record(cluster.clients.begun(), cluster.clients.outstanding(), recording);
+            cluster.causes.record(cluster.recorder.operations, recording);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.drydock.sim.cluster;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.protocol.Tuning;
 import java.util.Optional;
 
 /** A protocol and its options. */
@@ -28,6 +29,11 @@ public record ProtocolSpec<S, M extends Message, O extends Record>(ProtocolProvi
      */
     public Protocol<S, M> create() {
         return provider.create(options);
+    }
+
+    /** Returns the options that reports name as cures. */
+    public Tuning tuning() {
+        return provider.tuning(options);
     }
 
     /**

@@ -4,10 +4,12 @@ import dev.drydock.protocol.LargeValue;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Role;
+import dev.drydock.protocol.Tuning;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TraceEvent.What;
+import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.Leadership;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.TimelineRecorder;
@@ -15,6 +17,7 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.FaultObserver;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.node.NodeObserver;
+import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.operator.OperatorObserver;
 import dev.drydock.sim.trace.Tracing;
@@ -22,6 +25,7 @@ import dev.drydock.sim.workload.OperationObserver;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,6 +48,12 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
 
     final Leadership leadership;
     final OperationStats operations;
+
+    /** Null unless the group has clients or serves as a registry. */
+    GroupCondition condition;
+
+    private IntPredicate timedOut;
+
     final InvariantChecks<S> invariants;
     final TimelineRecorder course = new TimelineRecorder();
 
@@ -71,6 +81,14 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         Arrays.fill(pauseBands, -1);
     }
 
+    /** Starts to follow what keeps the group from answering, before its nodes boot. */
+    GroupCondition diagnose(Surroundings around, List<? extends SimNode<?, ?>> all, Tuning tuning) {
+        condition = new GroupCondition(nodes.size(), leadership, new GroupLayout(around, all, tuning), tuning);
+        timedOut = node -> all.get(node).hasTimedOut();
+        around.network().beforeCut(() -> condition.changes(simulation.now()));
+        return condition;
+    }
+
     @Override
     public void started(int node, S state) {
         invariants.started(simulation.now(), node, state);
@@ -86,6 +104,10 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         String name = nodes.get(node).toString();
         switch (note) {
             case Note.RoleChanged(Role role, long term) -> {
+                if (condition != null) {
+                    boolean invited = leadership.role(node) == Role.FOLLOWER && !timedOut.test(node);
+                    condition.changesRole(simulation.now(), node, role, invited);
+                }
                 leadership.startedEarlier(ofNodes.now() - simulation.now());
                 leadership.changeRole(simulation.now(), node, role, term);
                 course.add(simulation.now(), kind(role), name, term, "");
@@ -114,6 +136,9 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         long now = simulation.now();
         String name = nodes.get(node).toString();
         course.add(now, kind, name, 0, why);
+        if (condition != null) {
+            condition.becomes(now, node, kind);
+        }
         leadership.startedEarlier(ofNodes.now() - now);
         switch (kind) {
             case STARTED -> {
@@ -173,12 +198,14 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
 
     @Override
     public void asked(String what) {
+        operates(true);
         operatorBand = course.open(simulation.now(), "operator: " + what);
         course.add(simulation.now(), Kind.ASKED, "-", 0, what);
     }
 
     @Override
     public void answered(String what, Kind how, String why) {
+        operates(false);
         course.close(simulation.now(), operatorBand);
         course.add(simulation.now(), how, "-", 0, why.isEmpty() ? what : what + ": " + why);
     }
@@ -194,6 +221,12 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         leadership.startedEarlier(ofNodes.now());
         leadership.markRunning();
         course.keepPresentState();
+    }
+
+    private void operates(boolean begins) {
+        if (condition != null) {
+            condition.operates(simulation.now(), begins);
+        }
     }
 
     /** Records the start of a fault. */

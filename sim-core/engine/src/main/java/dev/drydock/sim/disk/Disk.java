@@ -7,6 +7,7 @@ import dev.drydock.protocol.Start;
 import dev.drydock.protocol.Start.Condition;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -146,6 +147,13 @@ public final class Disk extends Entity {
      */
     public int blocksUntil() {
         return spec.blocking() && writingSince < simulation.now() ? underWay : 0;
+    }
+
+    /** Returns the mean time in which a small write becomes durable now. */
+    public long meanNanos() {
+        double nanos = spec.write().map(Distribution::mean).orElse(0.0)
+                + spec.sync().map(Distribution::mean).orElse(0.0);
+        return (long) Math.min(nanos * factor, (double) NEVER);
     }
 
     /** True if appended records are durable at once. */

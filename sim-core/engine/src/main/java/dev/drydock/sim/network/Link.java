@@ -37,6 +37,10 @@ final class Link {
         return jitter == null ? latency : latency + jitter.sample(random);
     }
 
+    long freeAt() {
+        return freeAt;
+    }
+
     double meanLatency() {
         return oneWay.mean() + (jitter == null ? 0 : jitter.mean());
     }

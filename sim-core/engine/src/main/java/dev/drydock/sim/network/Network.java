@@ -7,6 +7,7 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -43,12 +44,14 @@ public final class Network extends Entity {
     private final long[] cardFreeAt;
     private final long bitsPerSecond;
     private final boolean ordered;
+    private final boolean lossy;
     private final Impairment always;
     private final List<Impairment> impairments = new ArrayList<>();
     private final RandomStream random;
     private final Tracing tracing;
     private final Witness witness;
     private Impairment now;
+    private Runnable beforeCut = () -> {};
     private final Traffic traffic = new Traffic();
 
     /** Creates a network without receivers. */
@@ -63,6 +66,8 @@ public final class Network extends Entity {
         this.cardFreeAt = new long[nodes];
         this.bitsPerSecond = spec.bitsPerSecond().orElse(0);
         this.ordered = spec.ordered();
+        this.lossy = Arrays.stream(links)
+                .anyMatch(link -> link != null && link.from < nodes && link.to < nodes && link.loss > 0);
         this.always = new Impairment(0, spec.duplicate(), spec.reorder(), 1);
         this.now = always;
         this.random = simulation.stream("network");
@@ -176,21 +181,57 @@ public final class Network extends Entity {
 
     /** Cuts a link. Cuts are counted: the link works again after the same number of calls of {@link #join}. */
     public void cut(int from, int to) {
+        beforeCut.run();
         links[from * count + to].cuts++;
     }
 
     /** Undoes one cut of a link. */
     public void join(int from, int to) {
+        beforeCut.run();
         links[from * count + to].cuts--;
     }
 
     /** Cuts every link from and to an endpoint, or undoes one cut of each. */
     public void isolate(int endpoint, boolean off) {
+        beforeCut.run();
         for (Link link : links) {
             if (link != null && (link.from == endpoint || link.to == endpoint)) {
                 link.cuts += off ? 1 : -1;
             }
         }
+    }
+
+    /** Sets what is run before a link is cut or joined. */
+    public void beforeCut(Runnable listener) {
+        beforeCut = listener;
+    }
+
+    /** Returns the mean time there and back between two nodes now, in nanoseconds. */
+    public long roundTrip(int node, int other) {
+        return node == other ? 0 : (long) ((meanLatency(node, other) + meanLatency(other, node)) * now.slower());
+    }
+
+    /** Returns the longest {@link #roundTrip} of a node. */
+    public long longestRoundTrip(int node) {
+        long longest = 0;
+        for (int other = 0; other < nodes; other++) {
+            longest = Math.max(longest, roundTrip(node, other));
+        }
+        return longest;
+    }
+
+    /** Returns the time until all that a node has sent has left its network card and its fullest link. */
+    public long backlog(int node) {
+        long freeAt = cardFreeAt[node];
+        for (int other = 0; other < nodes; other++) {
+            freeAt = other == node ? freeAt : Math.max(freeAt, links[node * count + other].freeAt());
+        }
+        return Math.max(0, freeAt - simulation.now());
+    }
+
+    /** True if messages between nodes may be lost by chance now. */
+    public boolean losesMessages() {
+        return lossy || now.loss() > 0;
     }
 
     /** True if the link from one endpoint to another is cut. */

@@ -73,6 +73,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private final RandomStream random;
     private final Replicas replicas;
     private final Queue<Waiting> waiting = new ArrayDeque<>(0);
+
+    /** Null unless requests are followed. */
+    private NodeWaits waits;
+
+    private long timedOutAt = -1;
     private S state;
     private boolean up;
     private boolean starting;
@@ -163,6 +168,22 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     /** Returns the number of times the node has gone down. */
     public int downs() {
         return epoch;
+    }
+
+    /** Starts to follow the requests of clients, before the node boots. */
+    public NodeWaits observe(RequestObserver observer) {
+        waits = new NodeWaits(simulation, this, processor, observer);
+        return waits;
+    }
+
+    /** Returns what its work has waited for; null unless it is {@linkplain #observe observed}. */
+    public NodeWaits waits() {
+        return waits;
+    }
+
+    /** True if one of its timers has fired at this instant. */
+    public boolean hasTimedOut() {
+        return timedOutAt == simulation.now();
     }
 
     /** Returns the node's disk. */
@@ -267,6 +288,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
             return;
         }
         paused = false;
+        if (waits != null) {
+            waits.resumes();
+        }
         events.became(Kind.RESUMED, "");
         handleWaiting();
     }
@@ -324,6 +348,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         if (!up) {
             events.missed(from, message);
         } else {
+            if (waits != null) {
+                waits.arrives();
+            }
             handle(ARRIVAL, from, message);
         }
     }
@@ -375,11 +402,19 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
                 if (tracing.on()) {
                     tracing.tell(What.PERSISTED, name, "-", argument + " records");
                 }
-                effects.release(argument);
+                release(argument);
                 events.released(argument);
             }
             default -> throw new IllegalArgumentException("a node knows no event of kind " + kind);
         }
+    }
+
+    /** Releases the effects of one write after the other, so that the wait of each is known. */
+    private void release(long durable) {
+        for (long write; waits != null && (write = waits.nextDurable(durable)) >= 0; ) {
+            effects.release(write);
+        }
+        effects.release(durable);
     }
 
     private void handleWaiting() {
@@ -428,6 +463,10 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
             return;
         }
         Input<M> input = timers.fire(ordinal);
+        timedOutAt = simulation.now();
+        if (waits != null) {
+            waits.begins(-1, null);
+        }
         if (tracing.on()) {
             tracing.tell(
                     What.TIMEOUT, name, "-", ((Input.Timeout<M>) input).timer().name());
@@ -447,6 +486,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     @SuppressWarnings("unchecked") // Only nodes of this protocol send to its nodes.
     private void process(int from, Object message) {
+        if (waits != null) {
+            waits.handles(from, message);
+        }
         if (message instanceof ClientRequest request) {
             step(new Input.Request<>(request));
         } else {
@@ -497,6 +539,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         up = false;
         paused = false;
         processor.reset();
+        if (waits != null) {
+            waits.goesDown();
+        }
         epoch++;
         following = 0;
         waiting.forEach(this::lose);

@@ -49,6 +49,9 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
             return FULL;
         }
         tracing.tell(What.PERSIST, node.name(), "-", record);
+        if (!disk.instant() && node.waits() != null) {
+            node.waits().writes(disk.appended());
+        }
         return disk.appended();
     }
 
@@ -64,11 +67,17 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
 
     @Override
     public void send(NodeId to, M message) {
+        if (node.waits() != null) {
+            node.waits().sends(message);
+        }
         network.send(index, to.number() - 1, message.bytes(), message);
     }
 
     @Override
     public void reply(RequestId request, Reply reply) {
+        if (node.waits() != null) {
+            node.waits().observer.replied(request, reply, node.waits());
+        }
         ClientReply message = new ClientReply(request, reply);
         network.send(index, network.site(request.session()), message.bytes(), message, processor.blockedFor());
     }

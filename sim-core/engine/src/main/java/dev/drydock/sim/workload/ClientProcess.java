@@ -27,6 +27,8 @@ final class ClientProcess extends StoreClient {
     /** Position of the operation in the history. */
     long position;
 
+    final OperationTrace trace;
+
     private final Clients clients;
     private final Supplier<String> delay = this::delay;
     private ClientRequest request;
@@ -38,6 +40,7 @@ final class ClientProcess extends StoreClient {
         super(clients.simulation, number, clients.spec.timeoutNanos(), clients.search, clients.random);
         this.clients = clients;
         this.source = source;
+        this.trace = new OperationTrace(clients.diagnosis);
     }
 
     /** Starts an operation, which will be at this position in the history. */
@@ -49,6 +52,7 @@ final class ClientProcess extends StoreClient {
         position = at;
         began = world().now();
         attempts = 0;
+        trace.begin(action, began);
     }
 
     /** Returns the operation in progress, with an unknown outcome. */
@@ -65,22 +69,33 @@ final class ClientProcess extends StoreClient {
     @Override
     protected void send(int node) {
         attempts++;
+        trace.send(node, world().now());
         clients.send(this, node, request);
     }
 
     /** Handles a node's reply to a request, which may belong to an earlier operation. */
     void hear(int from, RequestId id, Reply reply) {
-        if (action != null && request.id().equals(id)) {
+        if (isAt(id)) {
             clients.heard(this, from, reply);
+            if (reply instanceof Reply.Answered) {
+                trace.answeredBy(from);
+            }
             receive(from, reply);
         }
     }
 
-    /** Handles the loss of a message, which may belong to an earlier operation. */
-    void lose(RequestId id, boolean answer) {
-        if (action != null && request.id().equals(id)) {
-            lost(answer);
-        }
+    /** Returns true if a request is that of the operation in progress. */
+    boolean isAt(RequestId id) {
+        return action != null && request.id().sequence() == id.sequence();
+    }
+
+    @Override
+    protected void setBack(Setback setback) {
+        trace.setBack(setback, world().now());
+    }
+
+    private String delay() {
+        return trace.delay(world().now());
     }
 
     @Override
@@ -104,13 +119,16 @@ final class ClientProcess extends StoreClient {
 
     @Override
     protected void givenUp(Outcome outcome) {
+        trace.answeredBy(-1);
         over(operation(action, outcome == Outcome.FAIL ? world().now() : Long.MAX_VALUE, outcome));
         clients.retired(this);
     }
 
     private void over(Operation operation) {
         action = null;
+        trace.ended(operation, world().now());
         clients.ended(position, operation, attempts, delay);
+        trace.release();
     }
 
     private Operation operation(Action seen, long completed, Outcome outcome) {

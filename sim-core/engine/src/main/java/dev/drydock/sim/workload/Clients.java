@@ -13,6 +13,8 @@ import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.NodeWaits;
+import dev.drydock.sim.node.RequestObserver;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
@@ -27,7 +29,7 @@ import java.util.function.Supplier;
  * delays no arrival; in a closed loop each process runs one operation after the other. A process whose operation ended
  * without an answer from the state machine is retired, because the state of its session is unknown.
  */
-public final class Clients extends Entity implements Network.Receiver {
+public final class Clients extends Entity implements Network.Receiver, RequestObserver {
     private static final int ARRIVAL = 0;
     private static final int THOUGHT = 1;
 
@@ -35,6 +37,7 @@ public final class Clients extends Entity implements Network.Receiver {
     final WorkloadSpec spec;
     final LeaderSearch search;
     final RandomStream random;
+    final Diagnosis diagnosis;
     private final Network network;
     private final boolean nearReads;
     private final boolean nearOthers;
@@ -60,7 +63,8 @@ public final class Clients extends Entity implements Network.Receiver {
      *
      * @param until when they stop starting operations, in nanoseconds from the start
      */
-    public Clients(Surroundings around, WorkloadSpec spec, long until, OperationObserver observer) {
+    public Clients(
+            Surroundings around, WorkloadSpec spec, long until, OperationObserver observer, Diagnosis diagnosis) {
         super(around.simulation());
         this.simulation = around.simulation().main();
         this.network = around.network();
@@ -71,6 +75,7 @@ public final class Clients extends Entity implements Network.Receiver {
         this.nearOthers =
                 spec.clients().contact().filter(Contact.NEAREST::equals).isPresent();
         this.until = until;
+        this.diagnosis = diagnosis;
         this.observer = observer;
         this.tracing = around.tracing();
         this.random = simulation.stream(Streams.CLIENTS);
@@ -155,7 +160,32 @@ public final class Clients extends Entity implements Network.Receiver {
     public void lost(Object message) {
         boolean answer = message instanceof ClientReply;
         RequestId request = answer ? ((ClientReply) message).request() : ((ClientRequest) message).id();
-        processes.get((int) request.session()).lose(request, answer);
+        OperationTrace trace = traceOf(request);
+        if (trace != null) {
+            trace.lose(answer, network.site(request.session()));
+        }
+    }
+
+    @Override
+    public void handled(RequestId request, NodeWaits node) {
+        OperationTrace trace = traceOf(request);
+        if (trace != null) {
+            trace.handled(node, simulation.now());
+        }
+    }
+
+    @Override
+    public void replied(RequestId request, Reply reply, NodeWaits node) {
+        OperationTrace trace = traceOf(request);
+        if (trace != null) {
+            trace.replied(reply, node, simulation.now());
+        }
+    }
+
+    /** Returns null for a request of the operator or a registry, and for one whose operation has ended. */
+    private OperationTrace traceOf(RequestId request) {
+        ClientProcess process = request.session() < 0 ? null : processes.get((int) request.session());
+        return process != null && process.isAt(request) ? process.trace : null;
     }
 
     /** Called when a process receives a node's reply. */

@@ -107,6 +107,16 @@ public final class Leadership {
         return leader;
     }
 
+    /** Returns true if the group has a leader. */
+    boolean isPresent() {
+        return present;
+    }
+
+    /** Returns the role of a node; null if it has none. */
+    public Role role(int node) {
+        return roles[node];
+    }
+
     /** Sets how long before time 0 the nodes started. That grows during a prelude, in which all times given are 0. */
     public void startedEarlier(long nanos) {
         earlier = nanos;

@@ -146,6 +146,11 @@ public final class OperationStats {
         }
     }
 
+    /** Returns the number of measured operations that have ended. */
+    long ended() {
+        return ok + failed + unknown;
+    }
+
     Waiting waiting() {
         return waiting;
     }

@@ -1,0 +1,360 @@
+package dev.drydock.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.CauseCount;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measures;
+import dev.drydock.record.SeriesPoint;
+import dev.drydock.record.TimeSpent;
+import dev.drydock.record.TrialRecord;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Why the operations of a group were lost, retried or slow. */
+class OperationCausesTest {
+    private static final String RAFT = "group: { protocol: raft, count: 3, leader: n1 }";
+    private static final String FIVE = "group: { protocol: raft, count: 5, leader: n1 }";
+    private static final String WRITES = "operations: { write: 100% }";
+    private static final String IMPATIENT = "timeout: 500ms, giveUp: 500ms";
+
+    /** A scenario in which a cause is the largest, with an @ where the value of its key belongs. */
+    record Case(String cause, String key, String scenario, String bad, String good) {
+        TrialRecord with(String value) {
+            return InlineTrials.trial(scenario.replace("@", value));
+        }
+
+        @Override
+        public String toString() {
+            return cause + " " + key;
+        }
+    }
+
+    private static String scenario(String nodes, String workload, String... more) {
+        return "duration: 6s\nnodes: { " + nodes + " }\nworkload: { arrivals: { poisson: 30/s }, " + workload + " }\n"
+                + String.join("\n", more);
+    }
+
+    private static String fault(String what) {
+        return "faults: [ { at: 1s, " + what + " } ]";
+    }
+
+    static Stream<Case> losses() {
+        String paxos = "group: { protocol: multi-paxos, count: 5, leader: n1 }, multi-paxos: { @ }";
+        String bridge = "faults: [ { at: 1s, isolate: n5 }, { at: 1s, oneWay: { from: n1, to: [n3, n4] } },"
+                + " { at: 1s, oneWay: { from: [n3, n4], to: n1 } } ]";
+        return Stream.of(
+                new Case(
+                        "election",
+                        "electionTimeout",
+                        scenario(
+                                RAFT + ", raft: { electionTimeout: @ }",
+                                "timeout: 100ms, giveUp: 1s",
+                                fault("crash: leader")),
+                        "2s..3s",
+                        "150ms..300ms"),
+                new Case(
+                        "election",
+                        "leaderTimeout",
+                        scenario(paxos, "timeout: 100ms, giveUp: 1s", fault("pause: leader")),
+                        "leaderTimeout: 2s..3s",
+                        "leaderTimeout: 150ms..300ms"),
+                new Case("no-majority", "faults", scenario(RAFT, IMPATIENT, fault("crash: @")), "[n2, n3]", "n2"),
+                new Case(
+                        "no-connected-majority",
+                        "faults",
+                        scenario(RAFT, IMPATIENT, fault("partition: @")),
+                        "[[n1], [n2], [n3]]",
+                        "[[n1, n2], [n3]]"),
+                new Case(
+                        "no-quorum",
+                        "phase2Quorum",
+                        scenario(paxos, IMPATIENT, fault("crash: [n4, n5]")),
+                        "phase1Quorum: 2, phase2Quorum: 4",
+                        "phase1Quorum: 3, phase2Quorum: 3"),
+                new Case(
+                        "no-quorum",
+                        "phase1Quorum",
+                        scenario(paxos, IMPATIENT, fault("crash: [n1, n5]")),
+                        "phase1Quorum: 4, phase2Quorum: 2",
+                        "phase1Quorum: 3, phase2Quorum: 3"),
+                new Case(
+                        "stuck-leader",
+                        "checkQuorum",
+                        scenario(FIVE + ", raft: { checkQuorum: @ }", IMPATIENT, bridge),
+                        "false",
+                        "true"),
+                new Case(
+                        "failing-elections",
+                        "electionTimeout",
+                        scenario(
+                                RAFT + ", raft: { electionTimeout: @ }",
+                                "timeout: 1s, giveUp: 1s",
+                                "network: { latency: 200ms }",
+                                fault("crash: n1")),
+                        "150ms..200ms",
+                        "1s..2s"),
+                new Case(
+                        "node-down",
+                        "workload.timeout",
+                        scenario(RAFT, "timeout: @, giveUp: 2s", fault("crash: leader")),
+                        "2s",
+                        "200ms"),
+                new Case(
+                        "node-frozen",
+                        "workload.timeout",
+                        scenario(RAFT, "timeout: @, giveUp: 2s", fault("pause: leader")),
+                        "2s",
+                        "200ms"),
+                new Case(
+                        "node-cut-off",
+                        "workload.timeout",
+                        scenario(RAFT, WRITES + ", timeout: @, giveUp: 2s", fault("isolate: leader")),
+                        "2s",
+                        "200ms"),
+                new Case(
+                        "node-down",
+                        "workload.timeout",
+                        scenario("group: { protocol: epaxos, count: 3 }", "timeout: @, giveUp: 2s", fault("crash: n2")),
+                        "2s",
+                        "200ms"),
+                new Case("message-lost", "network.loss", scenario(RAFT, IMPATIENT, "network: { loss: @ }"), "3%", "0%"),
+                new Case(
+                        "short-timeout",
+                        "workload.giveUp",
+                        scenario(RAFT, "timeout: 30ms, giveUp: @", "network: { latency: 20ms }"),
+                        "60ms",
+                        "1s"),
+                new Case(
+                        "processor",
+                        "nodes.cpu.perRequest",
+                        scenario(RAFT + ", raft: { electionTimeout: 20s..30s }, cpu: { perRequest: @ }", IMPATIENT),
+                        "50ms",
+                        "1ms"),
+                new Case(
+                        "disk",
+                        "nodes.disk.sync",
+                        scenario(
+                                RAFT + ", disk: { sync: @ }",
+                                WRITES + ", " + IMPATIENT,
+                                fault("slowDisk: [n2, n3], factor: 100")),
+                        "10ms",
+                        "100us"),
+                new Case(
+                        "bandwidth",
+                        "network.bandwidth",
+                        scenario(
+                                RAFT + ", raft: { electionTimeout: 20s..30s }",
+                                WRITES + ", valueSize: 10KB, " + IMPATIENT,
+                                "network: { bandwidth: @ }"),
+                        "3Mb/s",
+                        "1Gb/s"),
+                new Case(
+                        "leader-deposed",
+                        "electionTimeout",
+                        scenario(
+                                RAFT
+                                        + ", raft: { snapshotEvery: 20, snapshotTrailing: 5, electionTimeout: @ }, cpu: { perSnapshot: 0s..600ms }",
+                                WRITES + ", timeout: 2s, giveUp: 2s"),
+                        "150ms..300ms",
+                        "2s..3s"));
+    }
+
+    static Stream<Case> retries() {
+        return Stream.of(
+                new Case(
+                        "leader-disrupted",
+                        "preVote",
+                        scenario(
+                                RAFT + ", raft: { checkQuorum: false, preVote: @ }",
+                                "timeout: 2s",
+                                fault("oneWay: { from: [n1, n2], to: n3 }")),
+                        "false",
+                        "true"),
+                new Case(
+                        "short-timeout",
+                        "workload.timeout",
+                        scenario(RAFT, "timeout: @", "network: { latency: 20ms }"),
+                        "30ms",
+                        "1s"),
+                new Case(
+                        "refused",
+                        "maxPending",
+                        scenario(RAFT + ", raft: { maxPending: @ }", WRITES, "network: { latency: 20ms }"),
+                        "1",
+                        "100"),
+                new Case(
+                        "first-election",
+                        "electionTimeout",
+                        scenario(
+                                "group: { protocol: raft, count: 3 }, raft: { heartbeat: 1ms, electionTimeout: @ }",
+                                WRITES,
+                                "measure: { start: cold, warmup: 100ms }"),
+                        "1s..2s",
+                        "5ms..20ms"),
+                new Case(
+                        "handover",
+                        "workload.timeout",
+                        scenario(RAFT, WRITES, "network: { latency: 20ms }", "@"),
+                        "operator: [ { at: 1s, transfer: n2 }, { at: 2s, transfer: n3 } ]",
+                        ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("losses")
+    void theKeyOfTheLargestCauseOfLossesRemovesIt(Case each) {
+        check(each, Fate::isLoss);
+    }
+
+    @ParameterizedTest
+    @MethodSource("retries")
+    void theKeyOfTheLargestCauseOfRetriesRemovesIt(Case each) {
+        check(each, Fate.REPEATED::equals);
+    }
+
+    private static void check(Case each, Predicate<Fate> fate) {
+        TrialRecord bad = each.with(each.bad());
+        assertAddsUp(bad);
+        Cause largest = counts(bad, fate)
+                .max(Comparator.comparingLong(CauseCount::count))
+                .orElseThrow()
+                .cause();
+        assertThat(largest.name()).as("%s", bad.causes()).isEqualTo(each.cause());
+        assertThat(largest.key()).isEqualTo(each.key());
+        assertThat(largest.reason()).contains(each.key());
+        assertThat(counts(each.with(each.good()), fate))
+                .noneMatch(count -> count.cause().name().equals(each.cause()));
+    }
+
+    private static Stream<CauseCount> counts(TrialRecord trial, Predicate<Fate> fate) {
+        return trial.causes().stream().filter(count -> fate.test(count.fate()));
+    }
+
+    @Test
+    void theTimeOfAWriteIsSplitAlongItsWay() {
+        TrialRecord trial = InlineTrials.trial("""
+                duration: 5s
+                network: { latency: 10ms }
+                nodes: { group: { protocol: raft, count: 3 }, disk: { sync: 4ms }, cpu: { perRequest: 2ms, perMessage: 100us } }
+                workload: { arrivals: { constant: 7/s }, operations: { write: 100% } }
+                """);
+
+        assertThat(median(trial, "client-network")).isCloseTo(20e6, within(1.0));
+        assertThat(median(trial, "replication")).isCloseTo(20e6, within(2e5));
+        assertThat(median(trial, "disk")).isCloseTo(4e6, within(2e5));
+        assertThat(median(trial, "processor")).isCloseTo(2.2e6, within(2e5));
+    }
+
+    @Test
+    void attemptsThatAnEarlierAnswerMadeNeedlessTookNoTime() {
+        TrialRecord trial =
+                InlineTrials.trial(scenario(RAFT, WRITES + ", timeout: 30ms", "network: { latency: 20ms }"));
+
+        assertThat(median(trial, "client-network")).isCloseTo(40e6, within(1.0));
+        assertThat(median(trial, "replication")).isCloseTo(40e6, within(1.0));
+    }
+
+    @Test
+    void aMajorityIsNotBlamedWhereASmallerQuorumServes() {
+        TrialRecord trial = InlineTrials.trial(scenario(
+                "group: { protocol: multi-paxos, count: 5, leader: n1 }, multi-paxos: { phase1Quorum: 4, phase2Quorum: 2 }",
+                WRITES + ", " + IMPATIENT,
+                "network: { loss: 3% }",
+                fault("crash: [n3, n4, n5]")));
+
+        assertThat(trial.causes())
+                .isNotEmpty()
+                .noneMatch(count -> count.cause().name().equals("no-majority"));
+    }
+
+    @Test
+    void aSpikeInHealthyTimeHasItsCause() {
+        TrialRecord trial = InlineTrials.trial(scenario(RAFT, WRITES, "network: { loss: 1% }"));
+
+        assertThat(trial.times().getFirst().largest().cause().name()).isEqualTo("message-lost");
+        assertThat(trial.series())
+                .filteredOn(point -> point.maxNanos() >= 2_000_000_000)
+                .extracting(SeriesPoint::delay)
+                .containsOnly(
+                        "the network lost a request or its answer; the client tried again after its time-out of 2 s");
+        assertThat(trial.series()).anyMatch(point -> point.ok() > 0 && point.delay() == null);
+    }
+
+    @Test
+    void aRefusedCompareAndSetIsNoLoss() {
+        TrialRecord trial = InlineTrials.trial(scenario(RAFT, "operations: { cas: 100% }"));
+
+        assertThat(trial.measures().get(Measures.OPERATIONS_REFUSED)).isPositive();
+        assertThat(trial.causes()).isEmpty();
+    }
+
+    @Test
+    void causesAndTimesAddUpInGeneratedScenarios() {
+        Random random = new Random(1);
+        for (int i = 0; i < 40; i++) {
+            String scenario =
+                    "duration: 3s\nnetwork: { latency: %s, loss: %s }\nnodes: { group: { protocol: %s, count: %s }%s%s }\nworkload: { arrivals: %s, timeout: %s, giveUp: 700ms }\nfaults: [ { at: 500ms, for: 1s, %s }, { at: 1s, for: 300ms, %s } ]\nmeasure: { warmup: %s }"
+                            .formatted(
+                                    any(random, "1ms", "5ms..30ms"),
+                                    any(random, "0%", "5%"),
+                                    any(random, "raft", "multi-paxos", "epaxos", "fast-paxos", "synod"),
+                                    any(random, "3", "5"),
+                                    any(random, "", ", disk: { sync: 1ms..20ms }"),
+                                    any(random, "", ", cpu: { perRequest: 3ms, perMessage: 100us, perApply: 1ms }"),
+                                    any(random, "{ poisson: 20/s }", "{ closed: { clients: 2, think: 50ms } }"),
+                                    any(random, "20ms", "300ms"),
+                                    any(random, "crash: n1", "pause: n1", "isolate: n1", "crash: [n1, n2]"),
+                                    any(random, "crash: n3", "pause: n3", "isolate: n2", "network: { loss: 50% }"),
+                                    any(random, "0s", "700ms"));
+            try {
+                assertAddsUp(InlineTrials.trial(scenario, i));
+            } catch (AssertionError wrong) {
+                throw new AssertionError(scenario, wrong);
+            }
+        }
+    }
+
+    private static String any(Random random, String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    private static void assertAddsUp(TrialRecord trial) {
+        double lost = counts(trial, Fate::isLoss)
+                .mapToDouble(count -> (double) count.count() / count.among())
+                .sum();
+        assertThat(lost).isCloseTo(trial.measures().get(Measures.LOST_OPERATIONS), within(1e-12));
+        assertThat((double) counts(trial, Fate.REPEATED::equals)
+                        .mapToLong(CauseCount::count)
+                        .sum())
+                .isEqualTo(trial.measures().get(Measures.RETRIES));
+        assertThat(trial.causes()).allSatisfy(count -> {
+            assertThat(count.cause().title()).hasSizeLessThanOrEqualTo(40);
+            assertThat(count.cause().reason()).doesNotContain("  ").hasSizeLessThanOrEqualTo(145);
+        });
+        double succeeded = trial.measures().get(Measures.OPERATIONS_OK);
+        assertThat(trial.times()).hasSize(succeeded > 0 ? 1 : 0);
+        for (TimeSpent time : trial.times()) {
+            assertThat(time.parts()).allMatch(part -> part.medianNanos() >= 0 && part.slowestNanos() >= 0);
+            // Of at most 100 operations, the slowest percent is the slowest one, with others in its bin of 6 %.
+            double max = trial.measures().get("all.max");
+            assertThat(time.slowestNanos())
+                    .isBetween(0.93 * (succeeded <= 100 ? max : trial.measures().get("all.p99")), 1.001 * max);
+        }
+    }
+
+    private static double median(TrialRecord trial, String part) {
+        List<TimeSpent.Part> parts = trial.times().getFirst().parts();
+        return parts.stream()
+                .filter(each -> each.cause().name().equals(part))
+                .mapToDouble(TimeSpent.Part::medianNanos)
+                .sum();
+    }
+}

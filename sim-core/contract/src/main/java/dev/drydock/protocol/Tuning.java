@@ -1,0 +1,39 @@
+package dev.drydock.protocol;
+
+import java.util.Optional;
+
+/**
+ * The options of a protocol that a report names when operations were lost or slow. Each text is the key of an option, or
+ * empty if the protocol has none that would help.
+ *
+ * @param timeoutKey sets how long nodes wait for a silent leader or peer before they take over its work
+ * @param timeout the value of that option
+ * @param stepDown would make a leader without a majority step down
+ * @param preVote would keep a node that lost touch from deposing the leader
+ * @param limit sets how many requests a node accepts before it refuses more
+ * @param election the nodes that an election needs
+ * @param write the nodes that a write needs
+ */
+public record Tuning(
+        String timeoutKey,
+        Optional<TimeRange> timeout,
+        String stepDown,
+        String preVote,
+        String limit,
+        Quorum election,
+        Quorum write) {
+    /** Names no option. */
+    public static final Tuning NONE = new Tuning("", Optional.empty(), "", "", "");
+
+    /**
+     * An option that sets the size of a quorum.
+     *
+     * @param size 0 for a majority
+     */
+    public record Quorum(String key, int size) {}
+
+    /** Creates the tuning of a protocol whose quorums are majorities. */
+    public Tuning(String timeoutKey, Optional<TimeRange> timeout, String stepDown, String preVote, String limit) {
+        this(timeoutKey, timeout, stepDown, preVote, limit, new Quorum("", 0), new Quorum("", 0));
+    }
+}

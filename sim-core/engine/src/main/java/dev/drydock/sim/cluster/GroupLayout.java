@@ -1,0 +1,127 @@
+package dev.drydock.sim.cluster;
+
+import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.Tuning;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.course.GroupCondition;
+import dev.drydock.record.course.OperationCause;
+import dev.drydock.record.course.OperationWords;
+import dev.drydock.record.course.OperationWords.Detail;
+import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.CpuSpec;
+import dev.drydock.sim.node.NodeWaits;
+import dev.drydock.sim.node.SimNode;
+import dev.drydock.sim.node.Surroundings;
+import dev.drydock.sim.random.Distribution;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** The members and links of a simulated group, and the keys of its scenario that explain its troubles. */
+final class GroupLayout implements GroupCondition.Layout {
+    private final Surroundings around;
+    private final Network network;
+    private final List<? extends SimNode<?, ?>> nodes;
+    private final Tuning tuning;
+    private final String takeover;
+
+    /** @param nodes may still be empty */
+    GroupLayout(Surroundings around, List<? extends SimNode<?, ?>> nodes, Tuning tuning) {
+        this.around = around;
+        this.network = around.network();
+        this.nodes = nodes;
+        this.tuning = tuning;
+        this.takeover = new OperationWords(tuning).takeover();
+    }
+
+    @Override
+    public boolean isOpen(int from, int to) {
+        return from == to || !network.isCut(from, to);
+    }
+
+    @Override
+    public boolean isMember(int node) {
+        return around.membership().includes(new NodeId(node + 1));
+    }
+
+    @Override
+    public boolean majority(IntPredicate holds) {
+        return around.membership().majority(member -> holds.test(member.number() - 1));
+    }
+
+    @Override
+    public Detail obstacle(int leader) {
+        TimeRange timeout = tuning.timeout().orElse(new TimeRange(0, Long.MAX_VALUE));
+        NodeWaits waits = leader < 0 ? null : nodes.get(leader).waits();
+        long half = timeout.minNanos() / 2;
+        if (waits != null && (waits.blocked() > 0 || waits.backlog() > half)) {
+            return late("its processor (nodes.cpu) was busy for longer than ");
+        } else if (waits != null && around.disk().blocking() && waits.unwritten() > half) {
+            return late("its disk (nodes.disk.blocking) held it up for longer than ");
+        } else if (leader >= 0 && network.backlog(leader) > half) {
+            return late("its heartbeats waited for network.bandwidth for longer than ");
+        }
+        long round = roundOfVotes();
+        if (round > half && half > 0) {
+            return late("a round trip with a write to the disk takes " + TimeText.rounded((double) round)
+                    + ", too long for ");
+        } else if (network.isPartitioned()) {
+            return new Detail("a partition cut some of the links (faults)", "faults");
+        } else if (network.losesMessages()) {
+            return new Detail("the network lost too many messages (network.loss) for " + takeover, "network.loss");
+        } else if (leader < 0 && timeout.maxNanos() - timeout.minNanos() <= 2 * round) {
+            return late("the nodes stand at the same time, with too little randomness in ");
+        }
+        return leader < 0 ? new Detail("", "") : late("the nodes did not hear from each other within ");
+    }
+
+    private Detail late(String text) {
+        return new Detail(text + takeover, tuning.timeoutKey());
+    }
+
+    /** Returns the time in which the best placed node can hear from a majority that writes to its disks first. */
+    private long roundOfVotes() {
+        long best = Long.MAX_VALUE;
+        for (SimNode<?, ?> node : nodes) {
+            long[] trips = IntStream.range(0, nodes.size())
+                    .mapToLong(other -> network.roundTrip(node.index(), other)
+                            + nodes.get(other).disk().meanNanos())
+                    .sorted()
+                    .toArray();
+            best = Math.min(best, trips[trips.length / 2]);
+        }
+        return best;
+    }
+
+    /** Names the keys of the scenario that set the time in processors, disks and the network. */
+    static void addKeys(ClusterSpec spec, OperationWords words) {
+        CpuSpec cpu = spec.cpu();
+        List<String> work = new ArrayList<>();
+        addIfSet(cpu.perRequest(), "nodes.cpu.perRequest", work);
+        addIfSet(cpu.perMessage(), "nodes.cpu.perMessage", work);
+        addIfSet(cpu.perApply(), "nodes.cpu.perApply", work);
+        addIfSet(cpu.perSnapshot(), "nodes.cpu.perSnapshot", work);
+        name(words, OperationCause.PROCESSOR, work.size() == 1 ? work.getFirst() : "nodes.cpu");
+        boolean syncs =
+                spec.disk().sync().isPresent() && spec.disk().bytesPerSecond().isEmpty();
+        name(words, OperationCause.DISK, syncs ? "nodes.disk.sync" : "nodes.disk");
+        boolean limited = spec.network().bitsPerSecond().isPresent();
+        name(words, OperationCause.BANDWIDTH, limited ? "network.bandwidth" : "network.links");
+        boolean spread = spec.group().places().stream().distinct().count() > 1;
+        name(words, OperationCause.REPLICATION, spread ? "nodes.group.place" : "network.latency");
+        name(words, OperationCause.CLIENT_NETWORK, spread ? "workload.clients" : "network.latency");
+    }
+
+    private static void addIfSet(Optional<Distribution> time, String key, List<String> keys) {
+        if (time.isPresent()) {
+            keys.add(key);
+        }
+    }
+
+    private static void name(OperationWords words, OperationCause cause, String key) {
+        words.detail(cause, new Detail(key, key));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.drydock.sim.workload;
+
+import dev.drydock.sim.node.NodeWaits;
+
+/** How far one attempt of an operation has come. Times are by the clock of the trial; -1 until they have passed. */
+final class AttemptTrace {
+    int node;
+    long sent;
+    long arrived;
+    long handled;
+    boolean turnedAway;
+
+    /** When the node had the answer, and for how much longer its state machine held that back. */
+    long answered;
+
+    long blocked;
+
+    /** How long the request waited for the processor. */
+    long queued;
+
+    /** The waits of the step that led to the answer. */
+    final NodeWaits.Wait last = new NodeWaits.Wait();
+
+    void send(int to, long now) {
+        node = to;
+        sent = now;
+        handled = -1;
+        turnedAway = false;
+        answered = -1;
+    }
+
+    void handle(NodeWaits at, long now) {
+        handled = now;
+        arrived = now - at.sinceArrival();
+        queued = at.current().processor();
+    }
+
+    void answer(NodeWaits at, long now) {
+        answered = now;
+        blocked = at.blocked();
+        last.set(at.current());
+    }
+
+    /** Returns true if a node has handled it and not answered. */
+    boolean waitsAt(int index) {
+        return node == index && handled >= 0 && answered < 0 && !turnedAway;
+    }
+}

@@ -1,0 +1,185 @@
+package dev.drydock.sim.workload;
+
+import dev.drydock.engine.client.Client.Setback;
+import dev.drydock.protocol.Reply;
+import dev.drydock.record.Action;
+import dev.drydock.record.Operation;
+import dev.drydock.record.course.GroupCondition;
+import dev.drydock.record.course.OperationCause;
+import dev.drydock.record.course.OperationWords.Detail;
+import dev.drydock.record.course.Setbacks;
+import dev.drydock.sim.node.NodeWaits;
+
+/** Follows the operations of one client process, one after the other, to find out what holds them up. */
+final class OperationTrace {
+    private final Diagnosis diagnosis;
+    private final GroupCondition condition;
+    private AttemptTrace current = new AttemptTrace();
+
+    /** The first attempt that has timed out and may still be answered, and why it is late; null if there is none. */
+    private AttemptTrace earlier;
+
+    private OperationCause late;
+
+    /** Null until the operation has had a setback, or its time is asked for. */
+    private Setbacks setbacks;
+
+    private long began;
+    private boolean writes;
+
+    /** Why the network lost a message of the current attempt; null if it did not. */
+    private OperationCause lost;
+
+    /** Why a node turned the client away, and the trouble of the group at that time. */
+    private OperationCause refusal;
+
+    private OperationCause trouble;
+
+    /** The node whose answer ended the operation; -1 if there is none, or if its time has been accounted for. */
+    private int answerer;
+
+    OperationTrace(Diagnosis diagnosis) {
+        this.diagnosis = diagnosis;
+        this.condition = diagnosis.causes.condition();
+    }
+
+    void begin(Action action, long now) {
+        began = now;
+        writes = !(action instanceof Action.Read);
+        answerer = -1;
+        earlier = null;
+    }
+
+    void send(int node, long now) {
+        if (setbacks != null) {
+            setbacks.retry(now);
+        }
+        current.send(node, now);
+        lost = null;
+        refusal = OperationCause.REDIRECT;
+        trouble = null;
+    }
+
+    void handled(NodeWaits at, long now) {
+        AttemptTrace attempt = earlier != null && earlier.node == at.node() && earlier.handled < 0 ? earlier : current;
+        if (attempt.node == at.node() && attempt.handled < 0) {
+            attempt.handle(at, now);
+        }
+    }
+
+    void replied(Reply reply, NodeWaits at, long now) {
+        AttemptTrace attempt = earlier != null && earlier.waitsAt(at.node()) ? earlier : current;
+        if (!(reply instanceof Reply.Answered)) {
+            turnedAway(reply, at.node(), now);
+        } else if (attempt.waitsAt(at.node())) {
+            attempt.answer(at, now);
+            if (writes && setbacks == null) {
+                condition.served(attempt.handled, now);
+            }
+        }
+    }
+
+    private void turnedAway(Reply reply, int node, long now) {
+        if (earlier != null && earlier.waitsAt(node) && !current.waitsAt(node)) {
+            earlier = null;
+        }
+        current.turnedAway |= current.node == node;
+        trouble = condition.trouble(now);
+        if (reply instanceof Reply.Refused(String reason)) {
+            refusal = OperationCause.REFUSED;
+            condition.words().detail(refusal, new Detail(reason, ""));
+        } else if (condition.handsOver(node)) {
+            refusal = OperationCause.HANDOVER;
+        }
+    }
+
+    /** Handles the loss of a message, to or from this endpoint of the client. */
+    void lose(boolean answer, int site) {
+        if (answer && earlier != null && earlier.answered >= 0 && current.answered < 0) {
+            earlier = null;
+        } else {
+            lost = diagnosis.loss(site, current.node);
+        }
+    }
+
+    void setBack(Setback setback, long now) {
+        if (setback != Setback.TIMED_OUT) {
+            OperationCause slow = diagnosis.ofRefusal(current);
+            setbacks().turnedAway(slow == null ? refusal : slow, trouble, now);
+            return;
+        }
+        OperationCause cause = lost != null ? lost : condition.silence(current.node, current.sent, now);
+        boolean pending = cause == null || cause == OperationCause.NODE_FROZEN || cause == OperationCause.NODE_CUT_OFF;
+        cause = cause == null ? diagnosis.ofSilence(current, now) : cause;
+        if (earlier != null && condition.isGone(earlier.node, earlier.sent)) {
+            earlier = null;
+        }
+        if (pending && lost == null && !current.turnedAway && earlier == null) {
+            setbacks().mark();
+            earlier = current;
+            late = cause;
+            current = new AttemptTrace();
+            current.send(-1, now);
+        }
+        setbacks().timedOut(cause, now);
+    }
+
+    void answeredBy(int node) {
+        answerer = node;
+    }
+
+    /** Counts an operation that has ended. It must be {@linkplain #release released} before the next begins. */
+    void ended(Operation operation, long now) {
+        if (answerer < 0) {
+            giveUp(now);
+        }
+        if (setbacks != null) {
+            setbacks.count(operation);
+        }
+        if (diagnosis.causes.takes(operation)) {
+            account(now).split();
+        }
+    }
+
+    /** Returns what held up an operation that has just been answered; empty if nothing did. */
+    String delay(long now) {
+        return account(now).text();
+    }
+
+    void release() {
+        if (setbacks != null) {
+            diagnosis.release(setbacks);
+            setbacks = null;
+        }
+    }
+
+    private void giveUp(long now) {
+        if (earlier != null && condition.silence(earlier.node, earlier.sent, now) == null) {
+            setbacks.rewind();
+            setbacks.spend(late, now);
+        }
+        setbacks().giveUp(now);
+    }
+
+    /** Accounts for the time of the attempt that was answered, unless that has been done. */
+    private Setbacks account(long now) {
+        Setbacks all = setbacks();
+        if (answerer >= 0 && earlier != null && earlier.node == answerer && earlier.answered >= 0) {
+            all.rewind();
+            diagnosis.split(earlier, all, now);
+        } else if (answerer >= 0 && current.node == answerer && current.answered >= 0) {
+            diagnosis.split(current, all, now);
+        } else if (answerer >= 0) {
+            all.giveUp(now);
+        }
+        answerer = -1;
+        return all;
+    }
+
+    private Setbacks setbacks() {
+        if (setbacks == null) {
+            setbacks = diagnosis.borrow(began);
+        }
+        return setbacks;
+    }
+}

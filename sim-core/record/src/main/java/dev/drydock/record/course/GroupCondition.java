@@ -1,0 +1,421 @@
+package dev.drydock.record.course;
+
+import dev.drydock.protocol.Role;
+import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.Tuning;
+import dev.drydock.record.TimelineEvent.Kind;
+import dev.drydock.record.course.OperationWords.Detail;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/**
+ * What kept a group, or one of its nodes, from answering at each moment. It follows from roles, processes and links alone,
+ * and so holds for every protocol. Each change must be reported before it takes effect: all changes of one instant are
+ * then assessed together.
+ */
+public final class GroupCondition {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** Elections keep failing if none is won within this many of the longest timeouts after a node first stood. */
+    private static final int FAILING_AFTER = 2;
+
+    /** A leader that checks its quorum has stepped down after this many of the longest timeouts. */
+    private static final int STUCK_AFTER = 3;
+
+    /** The members and links of a group as they are now. Nodes are numbered from 0. */
+    public interface Layout {
+        /** Returns true if no fault cuts the link from one node to another. */
+        boolean isOpen(int from, int to);
+
+        /** Returns true if a node may be a member. */
+        boolean isMember(int node);
+
+        /** Returns true if the condition holds for a majority of the members. */
+        boolean majority(IntPredicate holds);
+
+        /** Returns why nodes do not hear from a working leader in time; with -1, why they elect none. */
+        Detail obstacle(int leader);
+    }
+
+    /** A time in which the group could not answer. */
+    private static final class Period {
+        final OperationCause cause;
+        final long from;
+        long until = NEVER;
+
+        Period(OperationCause cause, long from) {
+            this.cause = cause;
+            this.from = from;
+        }
+    }
+
+    private static final class Node {
+        Kind process = Kind.CRASHED;
+
+        /** The last time in which it was down, frozen or cut off. */
+        Period absence;
+
+        long downUntil = -1;
+
+        /** Whether it has missed messages of the present leader. */
+        boolean lostTouch;
+
+        long lostOfficeAt = -1;
+        OperationCause lostOfficeBy;
+    }
+
+    private final Leadership leadership;
+    private final Layout layout;
+    private final Tuning tuning;
+    private final OperationWords words;
+
+    /** The longest timeout of the protocol; 0 if it is not known. */
+    private final long timeout;
+
+    private final Node[] nodes;
+    private final List<Period> periods = new ArrayList<>();
+
+    /** Null while the group can answer. */
+    private Period open;
+
+    private long changedAt;
+    private boolean operated;
+
+    /** The leader that reaches a majority; -1 if there is none. */
+    private int leader = -1;
+
+    private OperationCause lostBy = OperationCause.FIRST_ELECTION;
+
+    /** Why a node stood against the present leader; null if none did. */
+    private OperationCause challenge;
+
+    /** The cause of the last assessment, and what it turns into if it lasts until {@link #overdueAt}. */
+    private OperationCause assessed;
+
+    private OperationCause overdue;
+    private long overdueAt = NEVER;
+
+    /** Creates the condition of a group whose nodes are down. */
+    public GroupCondition(int count, Leadership leadership, Layout layout, Tuning tuning) {
+        this.leadership = leadership;
+        this.layout = layout;
+        this.tuning = tuning;
+        this.words = new OperationWords(tuning);
+        this.timeout = tuning.timeout().map(TimeRange::maxNanos).orElse(0L);
+        this.nodes = new Node[count];
+        for (int node = 0; node < count; node++) {
+            nodes[node] = new Node();
+        }
+    }
+
+    /** Returns the words for its causes. */
+    public OperationWords words() {
+        return words;
+    }
+
+    /** Announces a change of links, members or roles. */
+    public void changes(long now) {
+        if (changedAt != now) {
+            settle(now);
+            changedAt = now;
+        }
+    }
+
+    /** Records that a node starts, crashes, halts, is paused or resumes. */
+    public void becomes(long now, int node, Kind kind) {
+        changes(now);
+        nodes[node].process = kind;
+        if (!isRunning(node)) {
+            nodes[node].downUntil = kind == Kind.PAUSED ? nodes[node].downUntil : NEVER;
+        } else if (kind == Kind.STARTED) {
+            nodes[node].downUntil = now;
+        }
+    }
+
+    /** Records that the operator's task begins or ends. */
+    public void operates(long now, boolean begins) {
+        changes(now);
+        challenge = operated && leadership.leader() != leader ? OperationCause.HANDOVER : challenge;
+        operated = begins;
+    }
+
+    /**
+     * Announces a change of a node's role.
+     *
+     * @param invited true if a follower stands because of a message, and not because its timer fired
+     */
+    public void changesRole(long now, int node, Role role, boolean invited) {
+        changes(now);
+        if (role != Role.CANDIDATE && role != Role.PRE_CANDIDATE) {
+            return;
+        }
+        if (overdue == OperationCause.FAILING_ELECTIONS && overdueAt == NEVER && timeout > 0 && hasQuorum(node)) {
+            overdueAt = now + FAILING_AFTER * timeout;
+        }
+        if (leader < 0 || node == leader) {
+            return;
+        }
+        if (invited) {
+            challenge = OperationCause.HANDOVER;
+        } else if (nodes[node].lostTouch) {
+            challenge = role == Role.CANDIDATE ? OperationCause.DISRUPTED : challenge;
+        } else {
+            challenge = OperationCause.DEPOSED;
+            explain(OperationCause.DEPOSED, leader);
+        }
+    }
+
+    /** Records that a node has answered a write that it got at this time, which shows that the group could answer. */
+    public void served(long since, long now) {
+        settle(now);
+        if (open != null && open.from < since) {
+            periods.removeLast();
+            open = null;
+        }
+    }
+
+    /** Returns what keeps the group from answering now; null if nothing does. */
+    public OperationCause trouble(long now) {
+        settle(now);
+        return open == null ? null : open.cause;
+    }
+
+    /** Returns true if a node that sends clients on does so because of a change that was asked for. */
+    public boolean handsOver(int node) {
+        return operated || !layout.isMember(node);
+    }
+
+    /** Returns why a node has not answered a request that was sent at this time; null if it has been working. */
+    public OperationCause silence(int node, long since, long now) {
+        settle(now);
+        Node asked = nodes[node];
+        if (asked.downUntil > since) {
+            return layout.isMember(node) ? OperationCause.NODE_DOWN : OperationCause.HANDOVER;
+        } else if (2 * absent(node, since, now) > now - since) {
+            return asked.absence.cause;
+        }
+        return asked.lostOfficeAt > since ? asked.lostOfficeBy : null;
+    }
+
+    /** Returns true if a node has gone down or lost its office since this time, and so will not answer what it got then. */
+    public boolean isGone(int node, long since) {
+        return nodes[node].downUntil > since
+                || (nodes[node].lostOfficeAt > since && leadership.role(node) != Role.LEADER);
+    }
+
+    /** Returns true if a node has been down, frozen or cut off since this time. */
+    public boolean lacksPeer(long since) {
+        boolean lacks = false;
+        for (Node node : nodes) {
+            lacks |= node.absence != null && node.absence.until > since;
+        }
+        return lacks;
+    }
+
+    /** Returns true if the protocol has leaders. */
+    public boolean hasLeaders() {
+        return leadership.hasRoles();
+    }
+
+    /** Returns true if one trouble of the group lasted from before one time until after another. */
+    public boolean lasted(long from, long until) {
+        settle(until);
+        return open != null && open.from < from;
+    }
+
+    /** Returns for how long between two times the last absence of a node lasted. */
+    public long absent(int node, long from, long until) {
+        return nodes[node].absence == null ? 0 : overlap(nodes[node].absence, from, until);
+    }
+
+    /** Returns the kind of a node's last absence, if it had one. */
+    public OperationCause absence(int node) {
+        return nodes[node].absence.cause;
+    }
+
+    /**
+     * Adds the times between two moments in which the group could not answer, and returns their sum.
+     *
+     * @param nanos by the number of the cause
+     */
+    long spend(long from, long until, long[] nanos) {
+        long sum = 0;
+        for (int i = periods.size() - 1; i >= 0 && periods.get(i).until > from; i--) {
+            long some = overlap(periods.get(i), from, until);
+            nanos[periods.get(i).cause.number()] += some;
+            sum += some;
+        }
+        return sum;
+    }
+
+    /** Forgets the periods that ended before this time, if there are many. */
+    void forget(long before) {
+        if (periods.size() > 1024 && periods.get(512).until < before) {
+            periods.subList(0, 512).clear();
+        }
+    }
+
+    private static long overlap(Period period, long from, long until) {
+        return Math.max(0, Math.min(until, period.until) - Math.max(from, period.from));
+    }
+
+    /** Brings the periods up to date. */
+    void settle(long now) {
+        if (changedAt != NEVER) {
+            assess(changedAt);
+            changedAt = NEVER;
+        }
+        if (overdueAt <= now && open != null && open.cause != overdue) {
+            begin(overdue, overdueAt);
+            if (overdue == OperationCause.FAILING_ELECTIONS) {
+                explain(overdue, -1);
+            }
+        }
+    }
+
+    private void assess(long now) {
+        boolean connected = false;
+        for (int node = 0; node < nodes.length; node++) {
+            boolean quorum = hasQuorum(node);
+            connected |= quorum;
+            assessNode(node, quorum, now);
+        }
+        int nominal = leadership.isPresent() ? leadership.leader() : -1;
+        follow(nominal >= 0 && hasQuorum(nominal) ? nominal : -1, now);
+        OperationCause cause = null;
+        OperationCause later = null;
+        if (!connected) {
+            cause = layout.majority(this::isRunning)
+                    ? OperationCause.NO_CONNECTED_MAJORITY
+                    : OperationCause.NO_MAJORITY;
+        } else if (lacks(tuning.write()) || (leader < 0 && lacks(tuning.election()))) {
+            cause = OperationCause.NO_QUORUM;
+        } else if (leader < 0 && leadership.hasRoles()) {
+            cause = lostBy;
+            later = nominal >= 0 && blocks(nominal) ? OperationCause.STUCK_LEADER : OperationCause.FAILING_ELECTIONS;
+        }
+        if (cause != assessed || later != overdue) {
+            assessed = cause;
+            overdue = later;
+            overdueAt = later == OperationCause.STUCK_LEADER ? now + STUCK_AFTER * timeout : NEVER;
+            begin(cause, now);
+        }
+    }
+
+    private void assessNode(int index, boolean quorum, long now) {
+        Node node = nodes[index];
+        OperationCause cause = null;
+        if (node.process == Kind.PAUSED) {
+            cause = OperationCause.NODE_FROZEN;
+        } else if (!isRunning(index)) {
+            cause = OperationCause.NODE_DOWN;
+            node.downUntil = NEVER;
+        } else if (!quorum && layout.majority(this::isRunning)) {
+            cause = OperationCause.NODE_CUT_OFF;
+        }
+        boolean isAbsent = node.absence != null && node.absence.until == NEVER;
+        if (isAbsent && node.absence.cause == cause) {
+            return;
+        } else if (isAbsent) {
+            node.absence.until = now;
+        }
+        node.absence = cause == null ? node.absence : new Period(cause, now);
+    }
+
+    /** Notes which leader reaches a majority, why the last one no longer does, and which nodes do not hear from it. */
+    private void follow(int present, long now) {
+        if (present != leader) {
+            if (leader >= 0) {
+                loseLeader(now);
+            }
+            leader = present;
+            challenge = null;
+            for (Node node : nodes) {
+                node.lostTouch = false;
+            }
+        }
+        for (int node = 0; leader >= 0 && node < nodes.length; node++) {
+            nodes[node].lostTouch |= !isRunning(node) || !layout.isOpen(leader, node) || !layout.isMember(node);
+        }
+    }
+
+    private void loseLeader(long now) {
+        Node lost = nodes[leader];
+        lost.lostOfficeAt = now;
+        if (hasQuorum(leader)) {
+            lostBy = operated || !layout.isMember(leader) ? OperationCause.HANDOVER : challenge;
+            if (lostBy == null) {
+                lostBy = OperationCause.DEPOSED;
+                explain(lostBy, leader);
+            }
+            lost.lostOfficeBy = lostBy;
+            return;
+        }
+        boolean alone = isRunning(leader) && !layout.majority(this::isRunning);
+        lostBy = OperationCause.ELECTION;
+        lost.lostOfficeBy = alone ? OperationCause.NO_MAJORITY : lost.absence.cause;
+        words.leaderLost(
+                switch (lost.process) {
+                    case CRASHED -> "crashed";
+                    case HALTED -> "halted";
+                    case PAUSED -> "was frozen";
+                    default -> alone ? "lost its majority" : "was cut off";
+                });
+    }
+
+    /** Returns true if no node reaches as many as a quorum needs that is larger than a majority. */
+    private boolean lacks(Tuning.Quorum quorum) {
+        for (int node = 0; node < nodes.length; node++) {
+            int reached = 0;
+            for (int other = 0; other < nodes.length && reached < quorum.size(); other++) {
+                reached += reaches(node, other) && layout.isMember(other) ? 1 : 0;
+            }
+            if (reached == quorum.size()) {
+                return false;
+            }
+        }
+        words.detail(OperationCause.NO_QUORUM, new Detail(quorum.key() + " (" + quorum.size() + ")", quorum.key()));
+        return true;
+    }
+
+    private void explain(OperationCause cause, int node) {
+        if (words.lacksDetail(cause)) {
+            words.detail(cause, layout.obstacle(node));
+        }
+    }
+
+    private void begin(OperationCause cause, long now) {
+        if (open != null) {
+            open.until = now;
+        }
+        open = cause == null ? null : new Period(cause, now);
+        if (open != null) {
+            periods.add(open);
+        }
+    }
+
+    /** Returns true if no node has a majority without those that still hear from this leader. */
+    private boolean blocks(int stuck) {
+        for (int node = 0; node < nodes.length; node++) {
+            int candidate = node;
+            if (layout.majority(other -> other != stuck && !layout.isOpen(stuck, other) && reaches(candidate, other))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns true if a node exchanges messages with enough running members to make a majority. */
+    public boolean hasQuorum(int node) {
+        return isRunning(node) && layout.majority(other -> reaches(node, other));
+    }
+
+    private boolean reaches(int node, int other) {
+        return isRunning(node) && isRunning(other) && layout.isOpen(node, other) && layout.isOpen(other, node);
+    }
+
+    private boolean isRunning(int node) {
+        return nodes[node].process == Kind.STARTED || nodes[node].process == Kind.RESUMED;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Operation;
+import dev.drydock.record.Outcome;
+import dev.drydock.record.Population;
+
+/** Why the operations of a trial were lost or retried, and where their time went. {@link Setbacks} supplies each one. */
+public final class OperationCauses {
+    private static final Population OPERATIONS = new Population("", "operation");
+
+    final GroupCondition condition;
+    final long timeoutNanos;
+    final TimeSplit times = new TimeSplit();
+
+    private final long warmup;
+    private final long giveUpNanos;
+    private final CauseCounter failed = new CauseCounter(Fate.FAILED);
+    private final CauseCounter unknown = new CauseCounter(Fate.UNANSWERED);
+    private final CauseCounter retries = new CauseCounter(Fate.REPEATED);
+
+    /**
+     * Creates causes without operations.
+     *
+     * @param timeoutNanos how long clients wait for the answer to an attempt
+     * @param giveUpNanos how long after its intended start an operation is given up
+     */
+    public OperationCauses(Window window, GroupCondition condition, long timeoutNanos, long giveUpNanos) {
+        this.warmup = window.warmupNanos();
+        this.condition = condition;
+        this.timeoutNanos = timeoutNanos;
+        this.giveUpNanos = giveUpNanos;
+    }
+
+    /** Returns the condition of the group. */
+    public GroupCondition condition() {
+        return condition;
+    }
+
+    /** Returns how long clients wait for the answer to an attempt. */
+    public long timeoutNanos() {
+        return timeoutNanos;
+    }
+
+    /** Offers an operation that has ended. If this returns true, its time must be {@linkplain Setbacks#split split}. */
+    public boolean takes(Operation operation) {
+        return operation.outcome() == Outcome.OK
+                && operation.intendedNanos() >= warmup
+                && times.takes(operation.intendedNanos(), operation.latencyNanos());
+    }
+
+    void retried(int cause, Operation operation, int count) {
+        if (operation.intendedNanos() >= warmup) {
+            retries.count(cause, operation.intendedNanos(), count);
+        }
+    }
+
+    void ended(Operation operation, OperationCause cause) {
+        condition.forget(operation.intendedNanos() - giveUpNanos);
+        if (operation.intendedNanos() >= warmup
+                && operation.outcome() != Outcome.OK
+                && !OperationStats.isRefused(operation)) {
+            (operation.outcome() == Outcome.FAIL ? failed : unknown).count(cause.number(), operation.intendedNanos());
+        }
+    }
+
+    /** Adds the causes and the times, after the trial. */
+    public void record(OperationStats stats, Recording recording) {
+        OperationWords words = condition.words();
+        failed.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
+        unknown.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
+        retries.record(
+                OPERATIONS,
+                Measures.RETRIES,
+                stats.ended(),
+                cause -> words.ofLoss(OperationCause.ALL[cause], timeoutNanos, "workload.timeout", timeoutNanos),
+                recording);
+        times.record(OPERATIONS, "all", cause -> words.ofTime(OperationCause.ALL[cause], timeoutNanos), recording);
+    }
+
+    private Cause ofLoss(int cause) {
+        return condition.words().ofLoss(OperationCause.ALL[cause], timeoutNanos, "workload.giveUp", giveUpNanos);
+    }
+}

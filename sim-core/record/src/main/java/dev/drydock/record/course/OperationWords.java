@@ -1,0 +1,174 @@
+package dev.drydock.record.course;
+
+import dev.drydock.protocol.Tuning;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Cause;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Puts the causes of one trial of a group into words, with the keys and values of its scenario. */
+public final class OperationWords {
+    private static final String TIMEOUT = "workload.timeout";
+
+    private final Tuning tuning;
+    private final Detail[] details = new Detail[OperationCause.ALL.length];
+    private final List<String> leaderLosses = new ArrayList<>();
+
+    /**
+     * What a trial found out about a cause.
+     *
+     * @param text a clause
+     * @param key changes it; may be empty
+     */
+    public record Detail(String text, String key) {}
+
+    /** What happened, the rest of the sentence, and the key. */
+    private record Words(String what, String rest, String key) {}
+
+    /** Creates the words for a protocol with these options. */
+    public OperationWords(Tuning tuning) {
+        this.tuning = tuning;
+    }
+
+    /** Returns true if a cause has no detail yet. */
+    public boolean lacksDetail(OperationCause cause) {
+        return details[cause.number()] == null;
+    }
+
+    /** Adds a detail to a cause, unless it has one. */
+    public void detail(OperationCause cause, Detail detail) {
+        if (lacksDetail(cause)) {
+            details[cause.number()] = detail;
+        }
+    }
+
+    /** Notes a way in which a leader was lost, such as {@code crashed}. */
+    void leaderLost(String how) {
+        if (!leaderLosses.contains(how)) {
+            leaderLosses.add(how);
+        }
+    }
+
+    /** Returns the protocol's timeout with its value, such as {@code electionTimeout (150 ms to 300 ms)}. */
+    public String takeover() {
+        return tuning.timeout()
+                .map(range -> tuning.timeoutKey() + " (" + time(range.minNanos())
+                        + (range.maxNanos() > range.minNanos() ? " to " + time(range.maxNanos()) : "") + ")")
+                .orElse("their timeout");
+    }
+
+    /** Returns what happened, without keys. */
+    String what(OperationCause cause) {
+        return words(cause, "").what();
+    }
+
+    /**
+     * Returns why operations were lost or repeated.
+     *
+     * @param key of the clients' limit that ended the operations or attempts
+     */
+    Cause ofLoss(OperationCause cause, long timeoutNanos, String key, long limitNanos) {
+        if (cause == OperationCause.SHORT_TIMEOUT) {
+            return new Cause(cause.id, cause.ofLosses, what(cause) + " than " + setting(key, limitNanos), key);
+        }
+        Words words = words(cause, setting(TIMEOUT, timeoutNanos));
+        return new Cause(cause.id, cause.ofLosses, words.what() + words.rest(), words.key());
+    }
+
+    /** Returns what operations spent their time on. */
+    Cause ofTime(OperationCause cause, long timeoutNanos) {
+        Words words = words(cause, setting(TIMEOUT, timeoutNanos));
+        String reason = switch (cause) {
+            case PROCESSOR -> "waiting for the processors of the nodes" + words.rest();
+            case DISK -> "waiting for the disks of the nodes" + words.rest();
+            case REPLICATION -> "waiting for messages between the nodes" + words.rest();
+            case CLIENT_NETWORK -> "in the network between client and node" + words.rest();
+            case ANSWER -> "in the network and in the group, which a live run cannot tell apart";
+            default -> "waiting because " + words.what() + words.rest();
+        };
+        return new Cause(cause.id, cause.ofTime, reason, words.key());
+    }
+
+    private Words words(OperationCause cause, String timeout) {
+        Detail detail = lacksDetail(cause) ? new Detail("", "") : details[cause.number()];
+        String more = detail.text().isEmpty() ? "" : ": " + detail.text();
+        String waits = ", and the client waits for " + timeout;
+        return switch (cause) {
+            case NO_MAJORITY ->
+                new Words(
+                        "no majority of the members was running", ": too many were down or frozen (faults)", "faults");
+            case NO_QUORUM ->
+                new Words("too few nodes were running and connected", " for " + detail.text(), detail.key());
+            case NO_CONNECTED_MAJORITY ->
+                new Words("a partition left no node connected to a majority", " (faults)", "faults");
+            case FIRST_ELECTION ->
+                new Words(
+                        "the group had no leader yet",
+                        ", and the nodes elect one only after " + takeover(),
+                        tuning.timeoutKey());
+            case ELECTION ->
+                new Words(
+                        "the leader " + String.join(" or ", leaderLosses),
+                        ", and the others elect a new one only after " + takeover(),
+                        tuning.timeoutKey());
+            case FAILING_ELECTIONS -> new Words("elections kept failing", more, detail.key());
+            case STUCK_LEADER ->
+                new Words(
+                        "the leader could not reach a majority, but did not step down",
+                        off(tuning.stepDown()),
+                        tuning.stepDown());
+            case DEPOSED -> new Words("a working leader was deposed", more, detail.key());
+            case DISRUPTED ->
+                new Words(
+                        "a node that had lost touch with the leader deposed it",
+                        off(tuning.preVote()),
+                        tuning.preVote());
+            case HANDOVER ->
+                new Words(
+                        "the leadership or the members changed on request",
+                        ", and a request left at the old leader waits for " + timeout,
+                        TIMEOUT);
+            case NODE_DOWN -> new Words("the node that was asked was down", waits, TIMEOUT);
+            case NODE_FROZEN -> new Words("the node that was asked was frozen", waits, TIMEOUT);
+            case NODE_CUT_OFF -> new Words("the node that was asked was cut off", waits, TIMEOUT);
+            case MESSAGE_LOST ->
+                new Words("the network lost a request or its answer", " (network.loss)" + waits, "network.loss");
+            case PEER_LOSS ->
+                new Words("the network lost messages between the nodes", " (network.loss)", "network.loss");
+            case REDIRECT ->
+                new Words("the node that was asked did not lead", ", and sent the client on", detail.key());
+            case REFUSED -> new Words("a node refused the request", more, tuning.limit());
+            case SHORT_TIMEOUT -> new Words("the group worked, but needed longer", " than " + timeout, TIMEOUT);
+            case STALLED ->
+                new Words("the protocol did not answer, although a majority was working", more, detail.key());
+            case RECOVERY ->
+                new Words(
+                        "a command that a node left unfinished held up others",
+                        " until " + takeover(),
+                        tuning.timeoutKey());
+            case BANDWIDTH -> keyed("the nodes had more to send than their links carry", detail);
+            case PROCESSOR -> keyed("the processors of the nodes were too busy", detail);
+            case DISK -> keyed("the disks of the nodes were too slow", detail);
+            case REPLICATION, CLIENT_NETWORK, ANSWER -> keyed("the answer was still under way", detail);
+            case NO_FREE_CLIENT -> new Words("the load generator was late or had no free client", "", "");
+            case FAULT -> new Words("a node did not answer during the fault '" + detail.text() + "'", waits, TIMEOUT);
+            case NO_CONNECTION -> new Words("the connection to the node was refused or reset", waits, TIMEOUT);
+        };
+    }
+
+    private static Words keyed(String what, Detail detail) {
+        return new Words(what, detail.text().isEmpty() ? "" : " (" + detail.text() + ")", detail.key());
+    }
+
+    private static String off(String key) {
+        return key.isEmpty() ? "" : " (" + key + " is off)";
+    }
+
+    private static String setting(String key, long nanos) {
+        return key + " (" + time(nanos) + ")";
+    }
+
+    private static String time(long nanos) {
+        return nanos < 1_000_000_000 && nanos % 1_000_000 == 0 ? TimeText.millis(nanos) : TimeText.seconds(nanos);
+    }
+}

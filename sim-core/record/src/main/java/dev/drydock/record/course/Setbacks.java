@@ -1,0 +1,158 @@
+package dev.drydock.record.course;
+
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Operation;
+import java.util.Arrays;
+
+/**
+ * What has held up one operation: its time and its retries, by cause. Time in which the group could not answer belongs
+ * to the group's trouble, and the rest to what happened to the attempt.
+ */
+public final class Setbacks {
+    private final OperationCauses causes;
+    private final GroupCondition condition;
+    private final long[] nanos = new long[OperationCause.ALL.length];
+    private final int[] retries = new int[OperationCause.ALL.length];
+
+    /** The time is accounted for up to here. */
+    private long since;
+
+    private int timeouts;
+    private int retried;
+    private OperationCause ofLastTimeout;
+
+    /** What a pause is spent on, and why the attempt after it is needed; null before the first setback. */
+    private OperationCause pause;
+
+    private OperationCause retry;
+
+    /** The times at the last {@link #mark}, and its moment. */
+    private long[] marked;
+
+    private long markedAt;
+
+    /** Creates the setbacks of no operation; they can be used for one after the other. */
+    public Setbacks(OperationCauses causes) {
+        this.causes = causes;
+        this.condition = causes.condition;
+    }
+
+    /** Forgets everything, for an operation that was to begin at this time. */
+    public void begin(long intended) {
+        Arrays.fill(nanos, 0);
+        Arrays.fill(retries, 0);
+        since = intended;
+        timeouts = 0;
+        retried = 0;
+        pause = null;
+    }
+
+    /** Records that an attempt has timed out, for this cause unless the group's trouble took most of its time. */
+    public void timedOut(OperationCause cause, long now) {
+        long from = since;
+        long[] trouble = new long[nanos.length];
+        condition.settle(now);
+        ofLastTimeout = 2 * condition.spend(from, now, trouble) > now - from ? largest(trouble) : cause;
+        retry = ofLastTimeout;
+        pause = cause;
+        timeouts++;
+        spend(cause, now);
+    }
+
+    /**
+     * Records that a node sent the client on or refused it. A redirect after a timeout is a consequence of that.
+     *
+     * @param trouble that of the group when the node replied; null if it had none
+     */
+    public void turnedAway(OperationCause cause, OperationCause trouble, long now) {
+        retry = cause == OperationCause.REDIRECT && retried > 0 ? retry : cause;
+        retry = trouble == null ? retry : trouble;
+        pause = cause;
+        spend(cause, now);
+    }
+
+    /** Records that another attempt is sent. */
+    public void retry(long now) {
+        spend(pause, now);
+        retries[retry.number()]++;
+        retried++;
+    }
+
+    /** Records that the operation is given up during a pause, or with an attempt that the client could not follow. */
+    public void giveUp(long now) {
+        spend(pause == null ? OperationCause.ANSWER : pause, now);
+    }
+
+    /** Remembers the times so far, because the present attempt may still be answered after later ones were sent. */
+    public void mark() {
+        marked = nanos.clone();
+        markedAt = since;
+    }
+
+    /** Returns to the {@link #mark}: later attempts did not hold up the operation. */
+    public void rewind() {
+        System.arraycopy(marked, 0, nanos, 0, nanos.length);
+        since = markedAt;
+    }
+
+    /** Accounts for the time up to a moment: what the group's trouble leaves of it belongs to this cause. */
+    public void spend(OperationCause cause, long until) {
+        add(cause, advance(until));
+    }
+
+    /** Accounts for the group's trouble up to a moment, and returns the rest of the time, which must be {@linkplain #add added}. */
+    public long advance(long until) {
+        condition.settle(until);
+        long troubled = condition.spend(since, until, nanos);
+        return skip(until) - troubled;
+    }
+
+    /** Returns all the time up to a moment, which must be {@linkplain #add added}. */
+    public long skip(long until) {
+        long passed = until - since;
+        since = until;
+        return passed;
+    }
+
+    /** Adds time to a cause. */
+    public void add(OperationCause cause, long time) {
+        nanos[cause.number()] += time;
+    }
+
+    /** Counts the retries of an operation that is measured and has ended, and the operation itself if it is lost. */
+    public void count(Operation operation) {
+        for (int cause = 0; retried > 0 && cause < retries.length; cause++) {
+            causes.retried(cause, operation, retries[cause]);
+        }
+        causes.ended(operation, largest(nanos));
+    }
+
+    /** Adds the times of an operation that {@link OperationCauses#takes}. */
+    public void split() {
+        for (int cause = 0; cause < nanos.length; cause++) {
+            causes.times.add(cause, nanos[cause]);
+        }
+    }
+
+    /** Describes in a clause what held up the operation most; empty if it only took its way through the group. */
+    public String text() {
+        OperationCause most = largest(nanos);
+        if (most.compareTo(OperationCause.PROCESSOR) >= 0 && timeouts == 0) {
+            return "";
+        }
+        if (timeouts > 0) {
+            return condition.words().what(ofLastTimeout) + "; the client tried again after its time-out of "
+                    + TimeText.seconds(causes.timeoutNanos) + (timeouts > 1 ? ", " + timeouts + " times" : "");
+        }
+        return condition.words().what(most)
+                + (retried == 0 ? "" : "; the client tried again" + (retried > 1 ? " " + retried + " times" : ""));
+    }
+
+    private OperationCause largest(long[] times) {
+        int most = pause == null ? OperationCause.ANSWER.number() : pause.number();
+        for (int cause = 0; cause < times.length; cause++) {
+            most = times[cause] > times[most] ? cause : most;
+        }
+        return OperationCause.ALL[most];
+    }
+}
