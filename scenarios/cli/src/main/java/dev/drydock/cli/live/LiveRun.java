@@ -36,6 +36,7 @@ import dev.drydock.scenario.run.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Runs a scenario live, simulates it, compares both, and saves and prints the results.
@@ -109,7 +110,8 @@ record LiveRun(
         if (runner.done() == 0) {
             return nothingMeasured();
         }
-        RunRecord whole = sides.live().record(runner);
+        // What was measured does not depend on the model.
+        RunRecord whole = sides.live().record(runner).modelled(List.of(), new TreeMap<>());
         RunRecord ended = failure.map(each -> "The next trial could not run: " + each.getMessage())
                 .or(live::cutShort)
                 .map(sentence -> whole.stopped(List.of(sentence)))

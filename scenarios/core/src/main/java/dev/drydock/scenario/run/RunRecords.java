@@ -8,6 +8,7 @@ import dev.drydock.scenario.IgnoredInFiles;
 import dev.drydock.scenario.LimitsAsRequests;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.limit.Limits;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.remark.Remark;
 import dev.drydock.scenario.text.ScenarioText;
@@ -33,7 +34,7 @@ final class RunRecords {
         ScenarioText text = asked.source();
         String resolved = asked.resolved();
         List<VariantRecord> variants = run.allRecords();
-        return new RunRecord(
+        RunRecord record = new RunRecord(
                 RunFolder.FORMAT,
                 DrydockVersion.number(),
                 text.name(),
@@ -55,6 +56,7 @@ final class RunRecords {
                 scenario.answer(),
                 warnings(),
                 List.of());
+        return Limits.added(record, loaded.variants(), asked.protocols());
     }
 
     private List<String> notes(Run run, List<VariantRecord> variants) {

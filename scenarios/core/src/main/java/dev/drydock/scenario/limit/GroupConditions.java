@@ -1,0 +1,41 @@
+package dev.drydock.scenario.limit;
+
+import dev.drydock.record.Measures;
+import dev.drydock.scenario.Preset;
+
+/** When the model of a consensus group could change an answer about it. */
+final class GroupConditions {
+    /** The shortest median of a write that was measured in a real store. */
+    private static final double WRITE_NANOS = 8e6;
+
+    /** By how much the slowest of ZooKeeper's elections on an idle machine exceeded the simulated ones. */
+    private static final double SLOWER_NANOS = 4e8;
+
+    private GroupConditions() {}
+
+    static boolean writesAtOnce(Situation at) {
+        return at.scenario().nodes().filter(nodes -> nodes.like().isPresent() && nodes.disk().instant()).isPresent()
+                && at.movesLatency(WRITE_NANOS);
+    }
+
+    static boolean keepsClients(Situation at) {
+        return at.isLike(Preset.ZOOKEEPER)
+                && at.lostLeader()
+                && at.asks(Measures.OUTAGE, Measures.UNAVAILABILITY, Measures.RECOVERY, Measures.THROUGHPUT, "operations.", "lost.");
+    }
+
+    static boolean electsInFixedTime(Situation at) {
+        return at.isLike(Preset.ZOOKEEPER) && movesLeaderless(at, SLOWER_NANOS);
+    }
+
+    /** Returns true if a time without a leader is asked for, in which this much more or less for each election would be noticed. */
+    static boolean movesLeaderless(Situation at, double nanos) {
+        return at.lostLeader()
+                && nanos > Situation.NOTICEABLE * at.mean(Measures.LEADERLESS_MEAN)
+                && at.asks(Measures.LEADERLESS_MEAN, Measures.LEADERLESS_LONGEST, Measures.LEADERLESS_TOTAL);
+    }
+
+    static boolean countsSmallMessages(Situation at) {
+        return at.asks(Measures.LEADERLESS_BYTES);
+    }
+}

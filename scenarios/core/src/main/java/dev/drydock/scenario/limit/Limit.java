@@ -1,0 +1,227 @@
+package dev.drydock.scenario.limit;
+
+import static dev.drydock.scenario.limit.Topic.CONNECTIONS;
+import static dev.drydock.scenario.limit.Topic.DISCOVERY;
+import static dev.drydock.scenario.limit.Topic.GROUPS;
+import static dev.drydock.scenario.limit.Topic.ORCHESTRATORS;
+import static dev.drydock.scenario.limit.Topic.PROCESSORS;
+import static dev.drydock.scenario.limit.Topic.QUEUES;
+
+import java.util.Locale;
+import java.util.function.Predicate;
+
+/**
+ * The limits of the model that appear beside answers, those that can mislead most first. A text fits two lines of a terminal, and says
+ * which way the truth lies. Limits without a condition are in {@link ListedLimit}.
+ */
+public enum Limit {
+    @ShownIf("containers on one machine need over 50 % of its cores for their requests and the answer is about latency, or over 90 %")
+    SHARED_CORES(
+            PROCESSORS,
+            "Busy containers on one machine do not slow each other down here. They need most of its cores, so real requests take longer.",
+            ProcessorConditions::shareCores),
+
+    @ShownIf("a service with `holdsCore` and `calls` is scaled up by a target for `cpu`")
+    WAITING_COUNTS_AS_CPU(
+            PROCESSORS,
+            "Threads that wait for a call count as CPU use here. A real autoscaler sees less, and adds fewer replicas or none.",
+            ProcessorConditions::scalesOnWaiting),
+
+    @ShownIf("a container has more `cores` than CPUs, which adds a fifth to a latency of the answer, or to a timeout that expires")
+    THREADS_AS_CORES(
+            PROCESSORS,
+            "A container's CPUs are split evenly among its threads (cores), even idle ones. Real requests are faster unless all are busy.",
+            ProcessorConditions::splitsAmongThreads),
+
+    @ShownIf("a container with one core has less than one CPU, which adds a fifth to a latency of the answer, or to a timeout that expires")
+    CPU_LIMIT_AS_SPEED(
+            PROCESSORS,
+            "A CPU limit acts as a slower core here. A real container runs at full speed until its quota is used up, so most requests are faster.",
+            ProcessorConditions::slowsByLimit),
+
+    @ShownIf("the answer is about losses, and a queue's dead letters go to a queue that is consumed")
+    DEAD_LETTERS_NOT_FOLLOWED(
+            QUEUES,
+            "A dead letter counts as lost here even if the next queue handles it. Fewer messages are really lost: see that queue's measures.",
+            QueueConditions::handsOn),
+
+    @ShownIf("requests are lost to a server that is silent for over 15 minutes, and nothing closes its connections")
+    TCP_NEVER_GIVES_UP(
+            CONNECTIONS,
+            "Without a keepalive, a connection to a dead machine stays open for ever here. Real TCP gives up after 15 to 20 minutes.",
+            ConnectionConditions::waitsForEver),
+
+    @ShownIf("requests of a gRPC client with a `keepalive` are lost to a server that is silent for longer than its `timeout`")
+    KEEPALIVE_OF_BUSY_CONNECTION(
+            CONNECTIONS,
+            "A keepalive finds a dead machine after time + timeout here. On a busy connection, real grpc-go needs only the timeout.",
+            ConnectionConditions::waitsForPing),
+
+    @ShownIf("servers that fail requests are ejected in mode `tcp-proxy`")
+    EJECTION_BEHIND_TCP_PROXY(
+            CONNECTIONS,
+            "Outlier ejection sees the outcome of every request here. A real TCP proxy sees only connections, and keeps such servers in use.",
+            ConnectionConditions::ejectsUnseen),
+
+    @ShownIf("clients that choose for each connection start cold together with several containers")
+    RECONNECTING_AFTER_COLD_START(
+            CONNECTIONS,
+            "After a cold start, clients connect afresh once all replicas are listed. Real clients stay with the first that was ready.",
+            ConnectionConditions::reconnects),
+
+    @ShownIf("a gRPC client without `idleTimeout` gets less than a request in 10 minutes, in a trial of over 30")
+    IDLE_CHANNEL(
+            CONNECTIONS,
+            "An idle gRPC channel keeps its connections here. A real one closes them after 30 minutes, and chooses again.",
+            ConnectionConditions::idles),
+
+    @ShownIf("a classic queue redelivers messages that have reached `consumer_timeout`")
+    CONSUMER_TIMEOUT_OF_CLASSIC_QUEUE(
+            QUEUES,
+            "A classic queue enforces consumer_timeout here, as in RabbitMQ 4.2. From 4.3 on it does not: a hung consumer keeps its messages.",
+            QueueConditions::timesOutInClassicQueue),
+
+    @ShownIf("any queue of RabbitMQ redelivers messages that have reached `consumer_timeout`")
+    CHANNEL_REOPENS(
+            QUEUES,
+            "After consumer_timeout, a consumer drops its messages and reconnects here. The plain Java client handles them, and gets no more.",
+            QueueConditions::timesOut),
+
+    @ShownIf("failing handlers make dead letters in a quorum queue with `requeue`")
+    NACK_NOT_COUNTED(
+            QUEUES,
+            "Every failure counts towards delivery-limit here. RabbitMQ 4.3 does not count nack, which Spring uses: the message keeps returning.",
+            QueueConditions::reachesDeliveryLimit),
+
+    @ShownIf("the answer is about times or redeliveries, and a Kafka consumer that gets under 10 messages a second retries within 100 ms")
+    RETRY_WAITS_FOR_FETCH(
+            QUEUES,
+            "A Kafka consumer retries without waiting for its fetch here. On a quiet topic, each real retry takes up to 500 ms longer.",
+            QueueConditions::retriesOnQuietTopic),
+
+    @ShownIf("several consumers of RabbitMQ without a limit on `prefetch` meet a backlog")
+    NO_FLOW_CONTROL(
+            QUEUES,
+            "Without a prefetch, the first consumer takes the whole backlog here. Real flow control leaves some of it to the others.",
+            QueueConditions::takesWholeBacklog),
+
+    @ShownIf("more than 32 MiB are published to Kafka during an outage, within `deliveryTimeout`")
+    PRODUCER_BUFFER(
+            QUEUES,
+            "Kafka's producer buffers any amount while the broker is down. A real one blocks at 32 MiB, and then fails to send.",
+            QueueConditions::fillsBuffer),
+
+    @ShownIf("the answer is about replicas, and the lag asks for as many as there are partitions, which `max` exceeds")
+    KEDA_ROUNDING(
+            QUEUES,
+            "The autoscaler stops at the number of partitions here. Real KEDA rounds differently, and can run one replica more.",
+            QueueConditions::scalesToPartitions),
+
+    @ShownIf("a latency of the answer is below 15 ms, and the broker has no `latency`")
+    BROKER_TAKES_NO_TIME(
+            QUEUES,
+            "The broker takes no time here. A real one adds milliseconds: 2.5 to 5.5 ms were measured with RabbitMQ.",
+            QueueConditions::isAsFastAsBroker),
+
+    @ShownIf("the answer is about new servers or losses, and a new server waits for a `success_before_passing` above 1")
+    CONSUL_FIRST_CHECK(
+            DISCOVERY,
+            "A new server waits for success_before_passing checks here. Real Consul lists it after the first one that passes.",
+            DiscoveryConditions::waitsForChecks),
+
+    @ShownIf("the answer is about dead servers or losses, and both a server and Consul's leader fail")
+    CONSUL_AVOIDS_DEAD_NODES(
+            DISCOVERY,
+            "Consul's agents never report to a dead leader here. Real ones can, and a dead server then stays listed for seconds longer.",
+            DiscoveryConditions::losesConsulsLeader),
+
+    @ShownIf("the answer is about the time without a leader of ZooKeeper as a registry, and that is below 1 s")
+    ELECTIONS_OF_ZOOKEEPER_AS_REGISTRY(
+            DISCOVERY,
+            "As a registry, ZooKeeper elects by Raft's random timeouts here. A real election is faster: about 0.4 s, as with nodes.like.",
+            DiscoveryConditions::electsAsZooKeeper),
+
+    @ShownIf("the answer is about the time without a leader of etcd as a registry")
+    ELECTIONS_OF_ETCD_AS_REGISTRY(
+            DISCOVERY,
+            "As a registry, etcd elects without its ticks here. Real elections take slightly longer on average, as with nodes.like.",
+            DiscoveryConditions::electsAsEtcd),
+
+    @ShownIf("a latency of the answer is below 40 ms, with `nodes.like` and no times under `nodes.disk`")
+    PRESET_WITHOUT_DISK(
+            GROUPS,
+            "nodes.like sets no times for disks. Real writes took 8 to 20 ms at the median; set nodes.disk.sync to that of your disks.",
+            GroupConditions::writesAtOnce),
+
+    @ShownIf("the answer is about what clients notice, and a group like ZooKeeper loses its leader")
+    ZOOKEEPER_CLIENTS_RECONNECT(
+            GROUPS,
+            "Clients keep their connections through an election here. ZooKeeper's must reconnect: they wait about 1 s longer, and give up more.",
+            GroupConditions::keepsClients),
+
+    @ShownIf("the answer is about the time without a leader of a group like ZooKeeper, and that is below 2 s")
+    ZOOKEEPER_ELECTION_TIME(
+            GROUPS,
+            "Every election takes electionDelay here. ZooKeeper's depends on the machine: up to 0.8 s on an idle one, and 2.6 s on a busy one.",
+            GroupConditions::electsInFixedTime),
+
+    @ShownIf("the answer is about `leaderless.bytes`")
+    MESSAGES_WITHOUT_FRAMES(
+            GROUPS,
+            "Messages have no frames here. The small ones of an election came to 2.8 times as many bytes in live runs.",
+            GroupConditions::countsSmallMessages),
+
+    @ShownIf("under Kubernetes, a group with `volume: local` ends without a member although all its pods are placed")
+    LOCAL_VOLUME_DOES_NOT_TIE(
+            ORCHESTRATORS,
+            "A pod can move away from its local volume here. A real PersistentVolume keeps it pending until that machine is back.",
+            OrchestratorConditions::leavesItsDisk),
+
+    @ShownIf("under Kubernetes, replicas are lost while a container without a memory limit has a `leak`")
+    NO_EVICTION(
+            ORCHESTRATORS,
+            "On a full machine, the largest container is killed and restarts in place here. A real kubelet evicts pods earlier, and they move.",
+            OrchestratorConditions::fillsMemory),
+
+    @ShownIf("under Kubernetes, the answer is about an update or recovery of a workload with a ReadWriteOnce volume")
+    ATTACHING_TAKES_NO_TIME(
+            ORCHESTRATORS,
+            "Volumes attach in no time here, so a real pod that moves to another machine starts later. Add that time to its start.",
+            OrchestratorConditions::attaches),
+
+    @ShownIf("under Swarm, the answer is about an update that takes less than 3 s, plus 1.5 s for each batch")
+    JOINING_TAKES_NO_TIME(
+            ORCHESTRATORS,
+            "Containers join Swarm's network in no time here. Real ones need about 0.3 s each, and the first ones more than a second.",
+            OrchestratorConditions::joinsNetwork);
+
+    private final Topic topic;
+    private final String text;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Conditions are static methods.
+    private final Predicate<Situation> condition;
+
+    Limit(Topic topic, String text, Predicate<Situation> condition) {
+        this.topic = topic;
+        this.text = text;
+        this.condition = condition;
+    }
+
+    /** Returns its name in records, such as {@code shared-cores}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public Topic topic() {
+        return topic;
+    }
+
+    /** Returns what the model does and what a real system would do, as plain text. */
+    public String text() {
+        return text;
+    }
+
+    boolean couldChange(Situation situation) {
+        return condition.test(situation);
+    }
+}

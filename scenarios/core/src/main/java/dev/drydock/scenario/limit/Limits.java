@@ -1,0 +1,87 @@
+package dev.drydock.scenario.limit;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Measure;
+import dev.drydock.record.ModelLimit;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.report.wording.SettingWords;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.WorkloadNames;
+import dev.drydock.verdict.Variants;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Adds to a simulated run the limits of the model that could change its answer, and the systems that the model follows. */
+public final class Limits {
+    /** Longer words for variants are replaced by their number. */
+    private static final int LONGEST_SETTINGS = 40;
+
+    /** The variants and services that one limit concerns. */
+    private record Found(List<VariantRecord> variants, Set<String> services) {}
+
+    private Limits() {}
+
+    /** @param variants in the order of those of the run */
+    public static RunRecord added(RunRecord run, List<Variant> variants, Protocols protocols) {
+        if (Variants.trialsDone(run) == 0) {
+            return run;
+        }
+        RunRecord begun = Variants.begun(run);
+        List<Measure> stated = Answer.stated(begun);
+        SortedMap<Limit, Found> found = new TreeMap<>();
+        SortedMap<String, String> systems = new TreeMap<>();
+        for (int i = 0; i < variants.size(); i++) {
+            VariantRecord results = run.variants().get(i);
+            if (results.trialsDone() > 0) {
+                for (Situation each : Situation.all(variants.get(i), protocols, results, stated)) {
+                    addLimits(each, found);
+                    for (ModelledSystem system : ModelledSystem.values()) {
+                        if (system.isIn(each)) {
+                            systems.put(system.title(), system.version());
+                        }
+                    }
+                }
+            }
+        }
+        List<ModelLimit> limits = new ArrayList<>();
+        found.forEach((limit, where) -> limits.add(new ModelLimit(
+                limit.id(), words(where, begun), limit.text(), limit.topic().page())));
+        return run.modelled(limits, systems);
+    }
+
+    private static void addLimits(Situation situation, SortedMap<Limit, Found> found) {
+        for (Limit limit : Limit.values()) {
+            if (limit.topic().isOfService() == (situation.service() != null) && limit.couldChange(situation)) {
+                Found where = found.computeIfAbsent(limit, any -> new Found(new ArrayList<>(), new LinkedHashSet<>()));
+                if (where.variants().isEmpty() || !where.variants().getLast().equals(situation.results())) {
+                    where.variants().add(situation.results());
+                }
+                if (situation.service() != null && situation.services().size() > 1) {
+                    where.services().add(situation.service().name());
+                }
+            }
+        }
+    }
+
+    private static String words(Found where, RunRecord run) {
+        List<String> parts = new ArrayList<>();
+        if (!where.services().isEmpty()) {
+            parts.add(WorkloadNames.of(List.copyOf(where.services())));
+        }
+        if (where.variants().size() < run.variants().size()) {
+            parts.add(new SettingWords(run)
+                    .exactly(where.variants())
+                    .filter(settings -> settings.length() <= LONGEST_SETTINGS)
+                    .orElse(where.variants().size() + " of "
+                            + CountText.grouped(run.variants().size(), "variant")));
+        }
+        return String.join(", ", parts);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.drydock.scenario.limit;
+
+import dev.drydock.scenario.Preset;
+import dev.drydock.sim.registry.consul.ConsulSpec;
+import dev.drydock.sim.registry.etcd.EtcdSpec;
+import dev.drydock.sim.registry.zookeeper.ZooKeeperSpec;
+import java.util.function.Predicate;
+
+/** A real system whose keys scenarios borrow, with the version that the model was compared with. */
+public enum ModelledSystem {
+    @ShownIf("`orchestrator: kubernetes`, or `placement: kubernetes`")
+    KUBERNETES("Kubernetes", "1.34", each -> each.schedulesAs("kubernetes")),
+
+    @ShownIf("`orchestrator: swarm`")
+    SWARM("Docker Swarm", "20.10.24", each -> each.runsUnder("swarm")),
+
+    @ShownIf("`kafka`, as a queue or a policy")
+    KAFKA("Kafka", "4.1.1", each -> QueueConditions.kafka(each).isPresent()),
+
+    @ShownIf("`rabbitmq`, as a queue or a policy")
+    RABBITMQ("RabbitMQ", "4.2.5", each -> QueueConditions.rabbit(each).isPresent()),
+
+    @ShownIf("`discovery.zookeeper`, or `like: zookeeper`")
+    ZOOKEEPER("ZooKeeper", "3.8.0", each -> each.isLike(Preset.ZOOKEEPER) || each.registry() instanceof ZooKeeperSpec),
+
+    @ShownIf("`discovery.etcd`, or `like: etcd`")
+    ETCD("etcd", "3.4.23", each -> each.isLike(Preset.ETCD) || each.registry() instanceof EtcdSpec),
+
+    @ShownIf("`discovery.consul`")
+    CONSUL("Consul", "1.7.3", each -> each.registry() instanceof ConsulSpec),
+
+    @ShownIf("`connections` with `protocol: grpc`")
+    GRPC("grpc-go", "1.81.1", each -> ConnectionConditions.grpc(each).isPresent()),
+
+    @ShownIf("`nginx-least-conn`")
+    NGINX("nginx", "1.22.1", each -> each.balancesBy("nginx-least-conn")),
+
+    @ShownIf("`haproxy-leastconn`")
+    HAPROXY("HAProxy", "2.6.12", each -> each.balancesBy("haproxy-leastconn"));
+
+    private final String title;
+    private final String version;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Conditions have no state.
+    private final Predicate<Situation> condition;
+
+    ModelledSystem(String title, String version, Predicate<Situation> condition) {
+        this.title = title;
+        this.version = version;
+        this.condition = condition;
+    }
+
+    /** Returns the name as its makers write it. */
+    public String title() {
+        return title;
+    }
+
+    public String version() {
+        return version;
+    }
+
+    boolean isIn(Situation situation) {
+        return condition.test(situation);
+    }
+}
