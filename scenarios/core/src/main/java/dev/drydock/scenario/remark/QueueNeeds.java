@@ -56,12 +56,17 @@ final class QueueNeeds implements RemarkRule {
             }
             service.broker().ifPresent(broker -> {
                 boolean queue = service.queue().isPresent();
-                String prefix = service.key() + (queue ? "." : ".balancer.policy.")
-                        + service.balancer().policy().provider().name() + ".";
+                String prefix = brokerKey(service);
                 (queue ? OF_QUEUES : OF_SERVICES).forEach(need -> need.check(service, service.key() + ".", view));
                 of(broker).ifPresent(needs -> needs.ofKeys().forEach(need -> need.check(service, prefix, view)));
             });
         }
+    }
+
+    /** Returns the path of the settings of a service's broker, with a dot at its end. */
+    static String brokerKey(ServiceSpec service) {
+        return service.key() + (service.queue().isPresent() ? "." : ".balancer.policy.")
+                + service.balancer().policy().provider().name() + ".";
     }
 
     /** Returns what is known about this kind of broker; empty if it has no remarks of its own. */

@@ -91,6 +91,7 @@ public final class Remarks {
                         ScaledProfiles.remarks(variant),
                         CancelledCopies.remarks(variant),
                         DiscoveryNeeds.replaced(view),
+                        RefusedValues.remarks(variant.services()),
                         GroupNeeds.leaderless(view),
                         QueueNeeds.idleConsumers(variant))
                 .flatMap(List::stream)

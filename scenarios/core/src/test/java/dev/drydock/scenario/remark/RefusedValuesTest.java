@@ -1,0 +1,59 @@
+package dev.drydock.scenario.remark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.text.ScenarioText;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A value that the real system would refuse or replace gets a warning, and the nearest one that it accepts gets none. */
+class RefusedValuesTest {
+    private static final ScenarioLoader LOADER = new ScenarioLoader(Protocols.builtIn());
+
+    private static List<String> warnings(String scenario) {
+        return LOADER.load(new ScenarioText("test.yaml", "scenario: a test\n" + scenario), List.of()).remarks().stream()
+                .map(Remark::toString)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sessionTimeout: %s                             | 5s  | 6s  | sessionTimeout is simulated as 5s, but a real broker refuses less than 6s by default; raise it, or lower group.min.session.timeout.ms
+            sessionTimeout: %s                             | 31m | 30m | raise group.max.session.timeout.ms
+            groupProtocol: consumer, sessionTimeout: %s    | 44s | 45s | lower group.consumer.min.session.timeout.ms
+            groupProtocol: consumer, sessionTimeout: %s    | 61s | 60s | raise group.consumer.max.session.timeout.ms
+            groupProtocol: consumer, heartbeatInterval: %s | 4s  | 5s  | lower group.consumer.min.heartbeat.interval.ms
+            groupProtocol: consumer, heartbeatInterval: %s | 16s | 15s | raise group.consumer.max.heartbeat.interval.ms
+            """)
+    void kafka(String setting, String refused, String accepted, String warning) {
+        String queue = """
+                queues:
+                  jobs:
+                    kafka: { %s }
+                    publish: { poisson: 5/s }
+                    consumers: { faults: [ { at: 5s, for: 1s, crash: s1 } ] }
+                """.formatted(setting);
+
+        assertThat(warnings(queue.formatted(refused))).singleElement().asString().startsWith("queues.jobs.kafka.").contains(warning);
+        assertThat(warnings(queue.formatted(accepted))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"grpc, 9s, 1", "grpc, 10s, 0", "http2, 1s, 0"})
+    void keepalive(String protocol, String time, int count) {
+        String service = """
+                services:
+                  api:
+                    traffic: { arrivals: { poisson: 5/s } }
+                    servers: { count: 2, faults: [ { at: 5s, pause: s1 } ] }
+                    balancer: { policy: random, connections: { protocol: %s, keepalive: { time: %s } } }
+                """;
+
+        assertThat(warnings(service.formatted(protocol, time)))
+                .hasSize(count)
+                .allMatch(warning -> warning.contains("keepalive.time is simulated as 9s, but a real gRPC client raises it to 10s"));
+    }
+}
