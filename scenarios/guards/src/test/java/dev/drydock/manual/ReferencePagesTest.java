@@ -36,6 +36,11 @@ class ReferencePagesTest {
     }
 
     @Test
+    void limits() throws IOException {
+        compare(LimitsPage.FILE, LimitsPage.page());
+    }
+
+    @Test
     void commands() throws IOException {
         compare(CommandsPage.FILE, CommandsPage.page(Drydock.commandLine()));
     }

@@ -21,7 +21,8 @@ final class ConnectionConditions {
     }
 
     private static Optional<ConnectionSpec> connections(Situation at) {
-        return Optional.ofNullable(at.service()).flatMap(service -> service.balancer().connections());
+        return Optional.ofNullable(at.service())
+                .flatMap(service -> service.balancer().connections());
     }
 
     /** A client of HTTP/1.1 closes the connection of a request that it gives up. */
@@ -34,7 +35,7 @@ final class ConnectionConditions {
 
     static boolean waitsForPing(Situation at) {
         return grpc(at).filter(each -> each.keepalive().isPresent()
-                        && losesToSilence(at, each, each.keepalive().get().timeoutNanos()))
+                        && losesToSilence(at, each, (double) each.keepalive().get().timeoutNanos()))
                 .isPresent();
     }
 
@@ -69,18 +70,28 @@ final class ConnectionConditions {
     /** A proxy does notice a crash, by its connections. */
     static boolean ejectsUnseen(Situation at) {
         BalancerSpec balancer = at.service().balancer();
-        return connections(at).filter(each -> each.modeWith(balancer.policy()) == ConnectionSpec.Mode.TCP_PROXY).isPresent()
+        return connections(at)
+                        .filter(each -> each.modeWith(balancer.policy()) == ConnectionSpec.Mode.TCP_PROXY)
+                        .isPresent()
                 && balancer.health().orElse(null) instanceof HealthOptions health
                 && health.outliers().isPresent()
                 && at.own(Measures.EJECTIONS) > 0
                 && at.asksOfService()
-                && at.service().servers().faults().stream().anyMatch(fault -> !(fault.trouble() instanceof Trouble.Crash));
+                && at.service().servers().faults().stream()
+                        .anyMatch(fault -> !(fault.trouble() instanceof Trouble.Crash));
     }
 
     static boolean reconnects(Situation at) {
-        return connections(at).filter(each -> each.choosesPerConnection(at.service().balancer().policy())).isPresent()
+        return connections(at)
+                        .filter(each -> each.choosesPerConnection(
+                                at.service().balancer().policy()))
+                        .isPresent()
                 && !TrialStart.isRunning(at.scenario())
-                && at.service().servers().containers().filter(in -> in.replicas() > 1).isPresent()
+                && at.service()
+                        .servers()
+                        .containers()
+                        .filter(in -> in.replicas() > 1)
+                        .isPresent()
                 && (at.asks(Measures.SOJOURN, Measures.WAIT, Measures.IMBALANCE, "connections.") || at.asksOfLosses());
     }
 

@@ -21,7 +21,8 @@ final class DiscoveryConditions {
                 && consul.check().successes() > 1
                 && consul.check().ttlNanos().isEmpty()
                 && at.own(NEW_WAIT) > 0
-                && (at.asks(NEW_WAIT, "discovery.lost.new", "discovery.stale") || (at.asksOfLosses() && at.own("discovery.lost.new") > 0));
+                && (at.asks(NEW_WAIT, "discovery.lost.new", "discovery.stale")
+                        || (at.asksOfLosses() && at.own("discovery.lost.new") > 0));
     }
 
     static boolean losesConsulsLeader(Situation at) {
@@ -32,15 +33,20 @@ final class DiscoveryConditions {
     }
 
     static boolean electsAsZooKeeper(Situation at) {
-        return at.registry() instanceof ZooKeeperSpec && electsAsSystem(at) && GroupConditions.movesLeaderless(at, FASTER_NANOS);
+        return at.registry() instanceof ZooKeeperSpec
+                && electsAsSystem(at)
+                && GroupConditions.movesLeaderless(at, FASTER_NANOS);
     }
 
     static boolean electsAsEtcd(Situation at) {
-        return at.registry() instanceof EtcdSpec && electsAsSystem(at) && GroupConditions.movesLeaderless(at, Double.POSITIVE_INFINITY);
+        return at.registry() instanceof EtcdSpec
+                && electsAsSystem(at)
+                && GroupConditions.movesLeaderless(at, Double.POSITIVE_INFINITY);
     }
 
     private static boolean electsAsSystem(Situation at) {
         return at.scenario().nodes().stream()
-                .noneMatch(nodes -> nodes.options().get("raft") instanceof RaftOptions raft && RegistryGroup.hasOwnElections(raft));
+                .noneMatch(nodes ->
+                        nodes.options().get("raft") instanceof RaftOptions raft && RegistryGroup.hasOwnElections(raft));
     }
 }

@@ -14,14 +14,24 @@ final class GroupConditions {
     private GroupConditions() {}
 
     static boolean writesAtOnce(Situation at) {
-        return at.scenario().nodes().filter(nodes -> nodes.like().isPresent() && nodes.disk().instant()).isPresent()
+        return at.scenario()
+                        .nodes()
+                        .filter(nodes ->
+                                nodes.like().isPresent() && nodes.disk().instant())
+                        .isPresent()
                 && at.movesLatency(WRITE_NANOS);
     }
 
     static boolean keepsClients(Situation at) {
         return at.isLike(Preset.ZOOKEEPER)
                 && at.lostLeader()
-                && at.asks(Measures.OUTAGE, Measures.UNAVAILABILITY, Measures.RECOVERY, Measures.THROUGHPUT, "operations.", "lost.");
+                && at.asks(
+                        Measures.OUTAGE,
+                        Measures.UNAVAILABILITY,
+                        Measures.RECOVERY,
+                        Measures.THROUGHPUT,
+                        "operations.",
+                        "lost.");
     }
 
     static boolean electsInFixedTime(Situation at) {

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
  * which way the truth lies. Limits without a condition are in {@link ListedLimit}.
  */
 public enum Limit {
-    @ShownIf("containers on one machine need over 50 % of its cores for their requests and the answer is about latency, or over 90 %")
+    @ShownIf(
+            "containers on one machine need over 50 % of its cores for their requests and the answer is about latency, or over 90 %")
     SHARED_CORES(
             PROCESSORS,
             "Busy containers on one machine do not slow each other down here. They need most of its cores, so real requests take longer.",
@@ -27,13 +28,15 @@ public enum Limit {
             "Threads that wait for a call count as CPU use here. A real autoscaler sees less, and adds fewer replicas or none.",
             ProcessorConditions::scalesOnWaiting),
 
-    @ShownIf("a container has more `cores` than CPUs, which adds a fifth to a latency of the answer, or to a timeout that expires")
+    @ShownIf(
+            "a container has more `cores` than CPUs, which adds a fifth to a latency of the answer, or to a timeout that expires")
     THREADS_AS_CORES(
             PROCESSORS,
             "A container's CPUs are split evenly among its threads (cores), even idle ones. Real requests are faster unless all are busy.",
             ProcessorConditions::splitsAmongThreads),
 
-    @ShownIf("a container with one core has less than one CPU, which adds a fifth to a latency of the answer, or to a timeout that expires")
+    @ShownIf(
+            "a container with one core has less than one CPU, which adds a fifth to a latency of the answer, or to a timeout that expires")
     CPU_LIMIT_AS_SPEED(
             PROCESSORS,
             "A CPU limit acts as a slower core here. A real container runs at full speed until its quota is used up, so most requests are faster.",
@@ -51,7 +54,8 @@ public enum Limit {
             "Without a keepalive, a connection to a dead machine stays open for ever here. Real TCP gives up after 15 to 20 minutes.",
             ConnectionConditions::waitsForEver),
 
-    @ShownIf("requests of a gRPC client with a `keepalive` are lost to a server that is silent for longer than its `timeout`")
+    @ShownIf(
+            "requests of a gRPC client with a `keepalive` are lost to a server that is silent for longer than its `timeout`")
     KEEPALIVE_OF_BUSY_CONNECTION(
             CONNECTIONS,
             "A keepalive finds a dead machine after time + timeout here. On a busy connection, real grpc-go needs only the timeout.",
@@ -93,7 +97,8 @@ public enum Limit {
             "Every failure counts towards delivery-limit here. RabbitMQ 4.3 does not count nack, which Spring uses: the message keeps returning.",
             QueueConditions::reachesDeliveryLimit),
 
-    @ShownIf("the answer is about times or redeliveries, and a Kafka consumer that gets under 10 messages a second retries within 100 ms")
+    @ShownIf(
+            "the answer is about times or redeliveries, and a Kafka consumer that gets under 10 messages a second retries within 100 ms")
     RETRY_WAITS_FOR_FETCH(
             QUEUES,
             "A Kafka consumer retries without waiting for its fetch here. On a quiet topic, each real retry takes up to 500 ms longer.",

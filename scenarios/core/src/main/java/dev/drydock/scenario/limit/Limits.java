@@ -79,6 +79,7 @@ public final class Limits {
             parts.add(new SettingWords(run)
                     .exactly(where.variants())
                     .filter(settings -> settings.length() <= LONGEST_SETTINGS)
+                    .map(settings -> "with " + settings)
                     .orElse(where.variants().size() + " of "
                             + CountText.grouped(run.variants().size(), "variant")));
         }

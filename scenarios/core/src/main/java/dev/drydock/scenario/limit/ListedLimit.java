@@ -19,32 +19,79 @@ import java.util.List;
 public record ListedLimit(Topic topic, String text) {
     /** All of them, in the order of the manual. */
     public static final List<ListedLimit> ALL = List.of(
-            new ListedLimit(PROCESSORS, "Machines cannot pause, their disks never fill up, and pulls of images neither fail nor time out."),
-            new ListedLimit(PROCESSORS, "A listen backlog is never full, so a `tcpSocket` probe passes under any load."),
-            new ListedLimit(CONNECTIONS, "A look-up takes no time, and clients learn of a reset or a drain without delay."),
-            new ListedLimit(CONNECTIONS, "A server never closes an idle connection, so no request fails because it crosses that close."),
-            new ListedLimit(CONNECTIONS, "A server has no limit on connections or pings, and no grace period after the maximum age."),
-            new ListedLimit(CONNECTIONS, "gRPC's pause between attempts to connect cannot be capped, and attempts are not parallel (Happy Eyeballs)."),
+            new ListedLimit(
+                    PROCESSORS,
+                    "Machines cannot pause, their disks never fill up, and pulls of images neither fail nor time out."),
+            new ListedLimit(
+                    PROCESSORS, "A listen backlog is never full, so a `tcpSocket` probe passes under any load."),
+            new ListedLimit(
+                    CONNECTIONS, "A look-up takes no time, and clients learn of a reset or a drain without delay."),
+            new ListedLimit(
+                    CONNECTIONS,
+                    "A server never closes an idle connection, so no request fails because it crosses that close."),
+            new ListedLimit(
+                    CONNECTIONS,
+                    "A server has no limit on connections or pings, and no grace period after the maximum age."),
+            new ListedLimit(
+                    CONNECTIONS,
+                    "gRPC's pause between attempts to connect cannot be capped, and attempts are not parallel (Happy Eyeballs)."),
             new ListedLimit(CONNECTIONS, "Health checks and probes need no connections."),
-            new ListedLimit(QUEUES, "A broker is up or down as a whole. Its nodes, replication, disks and memory alarms are not simulated."),
-            new ListedLimit(QUEUES, "RabbitMQ has no exchanges or priorities; to copy a message, call several queues. One channel cannot feed a pool of workers."),
-            new ListedLimit(QUEUES, "Dead letters cannot return to their queue, so there are no delayed retries. Such a scenario is refused."),
-            new ListedLimit(QUEUES, "Two faults of RabbitMQ 3.10 are left out: it raises a consumer's prefetch by one for each rejected message that reaches the delivery limit, and a classic queue stalls after its single active consumer cancels, until the next event."),
-            new ListedLimit(QUEUES, "Kafka has no retention, static membership or transactions, and one group reads a queue. The producer has no linger."),
-            new ListedLimit(QUEUES, "Members of Kafka's group are ordered by their servers, not by random ids. One that stops commits only what it handled, and such commits always succeed."),
-            new ListedLimit(QUEUES, "Autoscalers do not scale to or from zero, and have neither KEDA's `fallback` nor its `excludePersistentLag`."),
-            new ListedLimit(DISCOVERY, "Servers in containers cannot register with a registry: balancers find them through the orchestrator. Such a scenario is refused."),
-            new ListedLimit(DISCOVERY, "ZooKeeper's nodes run Raft, not Zab. There are no observers and no read-only mode."),
+            new ListedLimit(
+                    QUEUES,
+                    "A broker is up or down as a whole. Its nodes, replication, disks and memory alarms are not simulated."),
+            new ListedLimit(
+                    QUEUES,
+                    "RabbitMQ has no exchanges or priorities; to copy a message, call several queues. One channel cannot feed a pool of workers."),
+            new ListedLimit(
+                    QUEUES,
+                    "Dead letters cannot return to their queue, so there are no delayed retries. Such a scenario is refused."),
+            new ListedLimit(
+                    QUEUES,
+                    "Two faults of RabbitMQ 3.10 are left out: it raises a consumer's prefetch by one for each rejected message that reaches the delivery limit, and a classic queue stalls after its single active consumer cancels, until the next event."),
+            new ListedLimit(
+                    QUEUES,
+                    "Kafka has no retention, static membership or transactions, and one group reads a queue. The producer has no linger."),
+            new ListedLimit(
+                    QUEUES,
+                    "Members of Kafka's group are ordered by their servers, not by random ids. One that stops commits only what it handled, and such commits always succeed."),
+            new ListedLimit(
+                    QUEUES,
+                    "Autoscalers do not scale to or from zero, and have neither KEDA's `fallback` nor its `excludePersistentLag`."),
+            new ListedLimit(
+                    DISCOVERY,
+                    "Servers in containers cannot register with a registry: balancers find them through the orchestrator. Such a scenario is refused."),
+            new ListedLimit(
+                    DISCOVERY, "ZooKeeper's nodes run Raft, not Zab. There are no observers and no read-only mode."),
             new ListedLimit(DISCOVERY, "etcd takes no checkpoints of long leases."),
-            new ListedLimit(DISCOVERY, "Consul has no status `warning`, no sessions and one datacenter. Its agents are never cut off or slow, so gossip never suspects a living one."),
-            new ListedLimit(BALANCING, "Ejection of outliers is always enforced (Envoy's `enforcing_*`), has no jitter, and does not tell local errors from those of servers."),
-            new ListedLimit(BALANCING, "Balancers have no limit on the requests of each server, such as HAProxy's `maxconn`, apart from a pool's `size`."),
-            new ListedLimit(BALANCING, "Two random choices do not break ties by the rate of requests, as HAProxy 3.4 does."),
-            new ListedLimit(BALANCING, "Proxies and servers have no overhead. With requests of 60 ms, live latencies were 1 to 9 % higher behind nginx and HAProxy, and up to 31 % on a busy machine."),
-            new ListedLimit(GROUPS, "etcd keeps a drawn timeout until its term or role changes; the model draws at every silence. This only shows if one leader falls silent repeatedly."),
-            new ListedLimit(GROUPS, "etcd shortens its first timeout after a start, and counts no ticks while it is paused; the model does neither."),
-            new ListedLimit(GROUPS, "A group like ZooKeeper replicates with Raft, not Zab. Its leader does not watch the connections of its followers: without a majority, it steps down after one to two timeouts."),
-            new ListedLimit(ORCHESTRATORS, "Swarm has no plugin filter, CSI volumes, jobs, paused nodes or labels that change. What a deposed manager had proposed is always lost; in reality it may survive."),
-            new ListedLimit(ORCHESTRATORS, "Kubernetes has no volumes that tie a pod to a machine or zone, no quotas on other objects than pods, no labels of namespaces other than their names, and no spread of single Pods that a Service selects."),
-            new ListedLimit(ORCHESTRATORS, "Clients of Kubernetes' API have no rate limits, and its etcd never fails."));
+            new ListedLimit(
+                    DISCOVERY,
+                    "Consul has no status `warning`, no sessions and one datacenter. Its agents are never cut off or slow, so gossip never suspects a living one."),
+            new ListedLimit(
+                    BALANCING,
+                    "Ejection of outliers is always enforced (Envoy's `enforcing_*`), has no jitter, and does not tell local errors from those of servers."),
+            new ListedLimit(
+                    BALANCING,
+                    "Balancers have no limit on the requests of each server, such as HAProxy's `maxconn`, apart from a pool's `size`."),
+            new ListedLimit(
+                    BALANCING, "Two random choices do not break ties by the rate of requests, as HAProxy 3.4 does."),
+            new ListedLimit(
+                    BALANCING,
+                    "Proxies and servers have no overhead. With requests of 60 ms, live latencies were 1 to 9 % higher behind nginx and HAProxy, and up to 31 % on a busy machine."),
+            new ListedLimit(
+                    GROUPS,
+                    "etcd keeps a drawn timeout until its term or role changes; the model draws at every silence. This only shows if one leader falls silent repeatedly."),
+            new ListedLimit(
+                    GROUPS,
+                    "etcd shortens its first timeout after a start, and counts no ticks while it is paused; the model does neither."),
+            new ListedLimit(
+                    GROUPS,
+                    "A group like ZooKeeper replicates with Raft, not Zab. Its leader does not watch the connections of its followers: without a majority, it steps down after one to two timeouts."),
+            new ListedLimit(
+                    ORCHESTRATORS,
+                    "Swarm has no plugin filter, CSI volumes, jobs, paused nodes or labels that change. What a deposed manager had proposed is always lost; in reality it may survive."),
+            new ListedLimit(
+                    ORCHESTRATORS,
+                    "Kubernetes has no volumes that tie a pod to a machine or zone, no quotas on other objects than pods, no labels of namespaces other than their names, and no spread of single Pods that a Service selects."),
+            new ListedLimit(
+                    ORCHESTRATORS, "Clients of Kubernetes' API have no rate limits, and its etcd never fails."));
 }

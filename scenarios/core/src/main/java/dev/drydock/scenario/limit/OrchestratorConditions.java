@@ -24,21 +24,29 @@ final class OrchestratorConditions {
 
     static boolean leavesItsDisk(Situation at) {
         return at.runsUnder(KUBERNETES)
-                && at.scenario().nodes().flatMap(Nodes::group)
+                && at.scenario()
+                        .nodes()
+                        .flatMap(Nodes::group)
                         .flatMap(group -> group.containers()
                                 .filter(in -> in.volume() == ContainerNodes.Volume.LOCAL
-                                        && at.placed(in.workload()).mapToInt(MachineReplicas::after).sum() == group.count()))
+                                        && at.placed(in.workload())
+                                                        .mapToInt(MachineReplicas::after)
+                                                        .sum()
+                                                == group.count()))
                         .isPresent()
                 && Endings.of(at.results()).stream()
-                        .anyMatch(ending -> ending.state() == Ending.State.SHORT || ending.state() == Ending.State.DOWN);
+                        .anyMatch(
+                                ending -> ending.state() == Ending.State.SHORT || ending.state() == Ending.State.DOWN);
     }
 
     static boolean fillsMemory(Situation at) {
         return at.runsUnder(KUBERNETES)
                 && at.workloads().stream()
                         .flatMap(workload -> workload.containers().stream())
-                        .anyMatch(each -> each.behaviour().leakBytesPerSecond() > 0 && each.limits().memoryBytes() == 0)
-                && at.workloads().stream().anyMatch(each -> at.mean(Situation.owner(each.name()) + "." + Measures.DEGRADED) > 0);
+                        .anyMatch(each -> each.behaviour().leakBytesPerSecond() > 0
+                                && each.limits().memoryBytes() == 0)
+                && at.workloads().stream()
+                        .anyMatch(each -> at.mean(Situation.owner(each.name()) + "." + Measures.DEGRADED) > 0);
     }
 
     /** On a single machine, a volume stays attached. */
@@ -46,9 +54,12 @@ final class OrchestratorConditions {
         return at.runsUnder(KUBERNETES)
                 && at.trial().deployment().orElseThrow().machines().machines().size() > 1
                 && at.workloads().stream()
-                        .filter(each -> each.kube().filter(terms -> !terms.claims().isEmpty()).isPresent())
+                        .filter(each -> each.kube()
+                                .filter(terms -> !terms.claims().isEmpty())
+                                .isPresent())
                         .flatMap(each -> asked(at, each, Measures.ROLLOUT, Measures.DEGRADED))
-                        .anyMatch(time -> time.mean().value() > 0 && time.censored().isEmpty());
+                        .anyMatch(time ->
+                                time.mean().value() > 0 && time.censored().isEmpty());
     }
 
     static boolean joinsNetwork(Situation at) {
@@ -56,7 +67,8 @@ final class OrchestratorConditions {
                 && at.workloads().stream()
                         .filter(each -> each.swarm().filter(SwarmTerms::bridged).isEmpty())
                         .anyMatch(each -> asked(at, each, Measures.ROLLOUT)
-                                .anyMatch(time -> FIRST_JOIN_NANOS + JOIN_NANOS * batches(each) > Situation.NOTICEABLE * time.mean().value()));
+                                .anyMatch(time -> FIRST_JOIN_NANOS + JOIN_NANOS * batches(each)
+                                        > Situation.NOTICEABLE * time.mean().value()));
     }
 
     private static int batches(WorkloadSpec workload) {

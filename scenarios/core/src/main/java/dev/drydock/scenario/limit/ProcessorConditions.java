@@ -25,7 +25,9 @@ final class ProcessorConditions {
         double enough = at.asks(Measures.SOJOURN, Measures.WAIT) ? BUSY : FULL;
         return at.asksOfService()
                 && at.workloadOf(at.service()).isPresent()
-                && machines(at).stream().anyMatch(machine -> replicas(at, at.service(), machine) > 0 && contendedUse(at, machine) > enough);
+                && machines(at).stream()
+                        .anyMatch(machine ->
+                                replicas(at, at.service(), machine) > 0 && contendedUse(at, machine) > enough);
     }
 
     /** Returns the share of a machine's cores that requests need; 0 if all its containers can compute at once. */
@@ -42,12 +44,16 @@ final class ProcessorConditions {
                         * service.legs()
                         * workNanos(service, machine)
                         / 1e9;
-                int replicas = at.placed(workload.name()).mapToInt(MachineReplicas::after).sum();
+                int replicas = at.placed(workload.name())
+                        .mapToInt(MachineReplicas::after)
+                        .sum();
                 needed += here * Math.min(most, all / replicas);
                 threads += here * most;
             }
         }
-        return threads > cpus(machine.capacity().cpuMillis()) ? needed / cpus(machine.capacity().cpuMillis()) : 0;
+        return threads > cpus(machine.capacity().cpuMillis())
+                ? needed / cpus(machine.capacity().cpuMillis())
+                : 0;
     }
 
     private static int replicas(Situation at, ServiceSpec service, MachineSpec machine) {
@@ -66,7 +72,10 @@ final class ProcessorConditions {
                         .filter(scaler -> scaler.targets().stream()
                                 .anyMatch(target -> target.metric() == KubeTerms.Metric.CPU_UTILISATION
                                         || target.metric() == KubeTerms.Metric.CPU_MILLIS))
-                        .filter(scaler -> at.mean(Situation.owner(at.workloadOf(at.service()).orElseThrow().name()) + "." + Measures.REPLICAS) > scaler.min())
+                        .filter(scaler -> at.mean(Situation.owner(at.workloadOf(at.service())
+                                                .orElseThrow()
+                                                .name()) + "." + Measures.REPLICAS)
+                                > scaler.min())
                         .isPresent();
     }
 
@@ -86,7 +95,11 @@ final class ProcessorConditions {
                 || (at.asksOfLosses()
                         && at.own(Measures.TIMED_OUT) > 0
                         && at.service().caller().orElse(null) instanceof CallerOptions caller
-                        && added > Situation.NOTICEABLE * caller.timeoutNanos().or(caller::deadlineNanos).orElse(Long.MAX_VALUE));
+                        && added
+                                > Situation.NOTICEABLE
+                                        * caller.timeoutNanos()
+                                                .or(caller::deadlineNanos)
+                                                .orElse(Long.MAX_VALUE));
     }
 
     /** Returns how much longer a lone request takes in the model than under a real quota, which lets its last period run at full speed. */
@@ -106,7 +119,9 @@ final class ProcessorConditions {
     }
 
     private static double allowed(WorkloadSpec workload, MachineSpec machine) {
-        return Math.min(cpus(workload.containers().getFirst().limits().cpuMillis()), cpus(machine.capacity().cpuMillis()));
+        return Math.min(
+                cpus(workload.containers().getFirst().limits().cpuMillis()),
+                cpus(machine.capacity().cpuMillis()));
     }
 
     /** An amount of 0 is no limit. */

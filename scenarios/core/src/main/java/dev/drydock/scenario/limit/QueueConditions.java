@@ -41,12 +41,19 @@ final class QueueConditions {
         Optional<String> next = broker(at).flatMap(BrokerSpec::deadLetters);
         return at.own(QueueMeasures.DEAD_LETTERS) > 0
                 && at.asksOfLosses()
-                && at.services().stream().anyMatch(each -> next.equals(Optional.of(each.name()))
-                        && (each.isConsumed() || each.broker().flatMap(BrokerSpec::deadLetters).isPresent()));
+                && at.services().stream()
+                        .anyMatch(each -> next.equals(Optional.of(each.name()))
+                                && (each.isConsumed()
+                                        || each.broker()
+                                                .flatMap(BrokerSpec::deadLetters)
+                                                .isPresent()));
     }
 
     static boolean timesOut(Situation at) {
-        return rabbit(at).filter(rabbit -> !rabbit.autoAck() && at.own(QueueMeasures.AGE) >= rabbit.consumerTimeoutNanos()).isPresent()
+        return rabbit(at)
+                        .filter(rabbit ->
+                                !rabbit.autoAck() && at.own(QueueMeasures.AGE) >= rabbit.consumerTimeoutNanos())
+                        .isPresent()
                 && at.own(QueueMeasures.REDELIVERED) > 0
                 && at.asksOfService();
     }
@@ -56,7 +63,8 @@ final class QueueConditions {
     }
 
     static boolean reachesDeliveryLimit(Situation at) {
-        return rabbit(at).filter(rabbit -> rabbit.type() == RabbitMqSpec.Type.QUORUM
+        return rabbit(at)
+                        .filter(rabbit -> rabbit.type() == RabbitMqSpec.Type.QUORUM
                                 && rabbit.requeue()
                                 && !rabbit.deliveryLimit().equals(Optional.of(-1)))
                         .isPresent()
@@ -69,30 +77,52 @@ final class QueueConditions {
     private static boolean failsHandlers(Situation at) {
         ServiceSpec queue = at.service();
         return at.own(QueueMeasures.REDELIVERED) > 0
-                && (queue.contents().poison().filter(poison -> poison.crashForNanos().isEmpty()).isPresent()
+                && (queue.contents()
+                                .poison()
+                                .filter(poison -> poison.crashForNanos().isEmpty())
+                                .isPresent()
                         || queue.servers().faults().stream()
-                                .anyMatch(fault -> fault.trouble() instanceof Trouble.Errors || fault.trouble() instanceof Trouble.Sinkhole)
-                        || at.services().stream().anyMatch(callee -> queue.targets().contains(callee.name())
-                                && at.mean(at.prefix(callee) + Measures.ERRORS) > 0));
+                                .anyMatch(fault -> fault.trouble() instanceof Trouble.Errors
+                                        || fault.trouble() instanceof Trouble.Sinkhole)
+                        || at.services().stream()
+                                .anyMatch(callee -> queue.targets().contains(callee.name())
+                                        && at.mean(at.prefix(callee) + Measures.ERRORS) > 0));
     }
 
     /** Poison that is tried for ever blocks its partition either way. */
     static boolean retriesOnQuietTopic(Situation at) {
-        return kafka(at).filter(kafka -> kafka.backOffNanos() < QUIET_NANOS
-                                && kafka.maxAttempts().map(most -> most > 1).orElse(at.service().contents().poison().isEmpty())
-                                && at.own(Measures.ARRIVALS) * QUIET_NANOS / 1e9 < Math.min(consumers(at), kafka.allPartitions()))
+        return kafka(at)
+                        .filter(kafka -> kafka.backOffNanos() < QUIET_NANOS
+                                && kafka.maxAttempts()
+                                        .map(most -> most > 1)
+                                        .orElse(at.service().contents().poison().isEmpty())
+                                && at.own(Measures.ARRIVALS) * QUIET_NANOS / 1e9
+                                        < Math.min(consumers(at), kafka.allPartitions()))
                         .isPresent()
                 && failsHandlers(at)
-                && at.asks(Measures.SOJOURN, Measures.WAIT, QueueMeasures.AGE, QueueMeasures.CATCH_UP, QueueMeasures.REDELIVERED);
+                && at.asks(
+                        Measures.SOJOURN,
+                        Measures.WAIT,
+                        QueueMeasures.AGE,
+                        QueueMeasures.CATCH_UP,
+                        QueueMeasures.REDELIVERED);
     }
 
     private static int consumers(Situation at) {
-        return at.service().servers().servers().stream().mapToInt(ServerSpec::cores).sum()
-                * at.service().servers().containers().map(ContainerServers::replicas).orElse(1);
+        return at.service().servers().servers().stream()
+                        .mapToInt(ServerSpec::cores)
+                        .sum()
+                * at.service()
+                        .servers()
+                        .containers()
+                        .map(ContainerServers::replicas)
+                        .orElse(1);
     }
 
     static boolean takesWholeBacklog(Situation at) {
-        return rabbit(at).filter(rabbit -> !rabbit.limitsDeliveries() && !rabbit.singleActiveConsumer()).isPresent()
+        return rabbit(at)
+                        .filter(rabbit -> !rabbit.limitsDeliveries() && !rabbit.singleActiveConsumer())
+                        .isPresent()
                 && at.service().isConsumed()
                 && consumers(at) > 1
                 && at.service().contents().backlog() + at.own(QueueMeasures.LENGTH_MAX) > consumers(at)
@@ -100,9 +130,15 @@ final class QueueConditions {
     }
 
     static boolean fillsBuffer(Situation at) {
-        return kafka(at).filter(kafka -> at.service().contents().outages().stream()
-                                .anyMatch(outage -> Math.min(ConnectionConditions.length(at, outage.at(), outage.lasting()), (double) kafka.deliveryTimeoutNanos())
-                                                / 1e9 * at.own(Measures.ARRIVALS) * kafka.messageSize() > BUFFER_BYTES))
+        return kafka(at)
+                        .filter(kafka -> at.service().contents().outages().stream()
+                                .anyMatch(outage -> Math.min(
+                                                        ConnectionConditions.length(at, outage.at(), outage.lasting()),
+                                                        (double) kafka.deliveryTimeoutNanos())
+                                                / 1e9
+                                                * at.own(Measures.ARRIVALS)
+                                                * kafka.messageSize()
+                                        > BUFFER_BYTES))
                         .isPresent()
                 && at.asksOfService();
     }

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  * @param asked the measures of the answer and of the expectations; for a service, those that it can affect
  * @param service null for the variant as a whole
  */
-record Situation(Scenario scenario, TrialSpec trial, VariantRecord results, List<MeasureSummary> asked, ServiceSpec service) {
+record Situation(
+        Scenario scenario, TrialSpec trial, VariantRecord results, List<MeasureSummary> asked, ServiceSpec service) {
     /** A difference matters from this share of a value on, which is about the tolerance of live comparisons. */
     static final double NOTICEABLE = 0.2;
 
@@ -105,7 +106,9 @@ record Situation(Scenario scenario, TrialSpec trial, VariantRecord results, List
 
     /** Returns the mean of a measure, by its full name; 0 if no trial has it. */
     double mean(String measure) {
-        return Variants.summary(results, measure).map(each -> each.mean().value()).orElse(0.0);
+        return Variants.summary(results, measure)
+                .map(each -> each.mean().value())
+                .orElse(0.0);
     }
 
     /** Returns the mean of a measure of the service; 0 if no trial has it. */
@@ -115,7 +118,8 @@ record Situation(Scenario scenario, TrialSpec trial, VariantRecord results, List
 
     /** Returns the measures that are asked for and whose plain names begin with one of these. */
     Stream<MeasureSummary> asked(String... beginnings) {
-        return asked.stream().filter(each -> Stream.of(beginnings).anyMatch(each.measure().plainName()::startsWith));
+        return asked.stream()
+                .filter(each -> Stream.of(beginnings).anyMatch(each.measure().plainName()::startsWith));
     }
 
     boolean asks(String... beginnings) {
@@ -128,7 +132,13 @@ record Situation(Scenario scenario, TrialSpec trial, VariantRecord results, List
     }
 
     boolean asksOfLosses() {
-        return asks(Measures.ERRORS, Measures.LOST, Measures.UNFINISHED, Measures.TIMED_OUT, Measures.GOODPUT, Measures.RECOVERED);
+        return asks(
+                Measures.ERRORS,
+                Measures.LOST,
+                Measures.UNFINISHED,
+                Measures.TIMED_OUT,
+                Measures.GOODPUT,
+                Measures.RECOVERED);
     }
 
     /** Returns true if this much more or less time would be noticed in a latency of requests, or of a group's operations, that is asked for. */
@@ -162,11 +172,14 @@ record Situation(Scenario scenario, TrialSpec trial, VariantRecord results, List
 
     /** Like {@link #runsUnder}, but also true if only its placement policy is used. */
     boolean schedulesAs(String orchestrator) {
-        return chosen().filter(each -> each.policy().orElse(each.name()).equals(orchestrator)).isPresent();
+        return chosen().filter(each -> each.policy().orElse(each.name()).equals(orchestrator))
+                .isPresent();
     }
 
     private Optional<Deployed.Chosen> chosen() {
-        return scenario.nodes().flatMap(Nodes::deployed).map(deployed -> deployed.orchestrators().getFirst());
+        return scenario.nodes()
+                .flatMap(Nodes::deployed)
+                .map(deployed -> deployed.orchestrators().getFirst());
     }
 
     List<WorkloadSpec> workloads() {
@@ -175,18 +188,26 @@ record Situation(Scenario scenario, TrialSpec trial, VariantRecord results, List
 
     /** Returns the workload in whose containers a service runs. */
     Optional<WorkloadSpec> workloadOf(ServiceSpec of) {
-        return of.servers().containers().flatMap(in -> workloads().stream()
-                .filter(each -> each.name().equals(in.workload()))
-                .findFirst());
+        return of.servers()
+                .containers()
+                .flatMap(in -> workloads().stream()
+                        .filter(each -> each.name().equals(in.workload()))
+                        .findFirst());
     }
 
     /** Returns the autoscaler of the service's containers, if it is at work. */
     Optional<KubeTerms.Autoscaler> autoscaler() {
-        return workloadOf(service).filter(any -> runsUnder("kubernetes")).flatMap(WorkloadSpec::kube).flatMap(KubeTerms::autoscaler);
+        return workloadOf(service)
+                .filter(any -> runsUnder("kubernetes"))
+                .flatMap(WorkloadSpec::kube)
+                .flatMap(KubeTerms::autoscaler);
     }
 
     /** Returns where a workload's replicas served in the first trial. */
     Stream<MachineReplicas> placed(String workload) {
-        return results.trials().stream().limit(1).flatMap(first -> first.machines().stream()).filter(each -> each.workload().equals(workload));
+        return results.trials().stream()
+                .limit(1)
+                .flatMap(first -> first.machines().stream())
+                .filter(each -> each.workload().equals(workload));
     }
 }

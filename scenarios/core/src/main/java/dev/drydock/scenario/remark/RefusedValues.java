@@ -26,7 +26,13 @@ final class RefusedValues {
                     within(prefix + "sessionTimeout", session, 6, 1_800, "group.%s.session.timeout.ms", all);
                 } else {
                     within(prefix + "sessionTimeout", session, 45, 60, "group.consumer.%s.session.timeout.ms", all);
-                    within(prefix + "heartbeatInterval", kafka.heartbeatNanos(), 5, 15, "group.consumer.%s.heartbeat.interval.ms", all);
+                    within(
+                            prefix + "heartbeatInterval",
+                            kafka.heartbeatNanos(),
+                            5,
+                            15,
+                            "group.consumer.%s.heartbeat.interval.ms",
+                            all);
                 }
             }
             service.balancer()
@@ -44,7 +50,8 @@ final class RefusedValues {
     }
 
     /** @param setting of Kafka's broker that has the bound, with {@code %s} for min or max */
-    private static void within(String key, long nanos, int leastSeconds, int mostSeconds, String setting, List<Remark> all) {
+    private static void within(
+            String key, long nanos, int leastSeconds, int mostSeconds, String setting, List<Remark> all) {
         long bound = Math.clamp(nanos, leastSeconds * SECOND, mostSeconds * SECOND);
         if (bound != nanos) {
             boolean low = nanos < bound;
@@ -52,7 +59,8 @@ final class RefusedValues {
                     key,
                     "is simulated as " + Quantity.DURATION.print(nanos) + ", but a real broker refuses "
                             + (low ? "less" : "more") + " than " + Quantity.DURATION.print(bound) + " by default",
-                    (low ? "raise it, or lower " : "lower it, or raise ") + setting.replace("%s", low ? "min" : "max") + " on your brokers"));
+                    (low ? "raise it, or lower " : "lower it, or raise ") + setting.replace("%s", low ? "min" : "max")
+                            + " on your brokers"));
         }
     }
 }

@@ -69,19 +69,38 @@ final class LimitCases {
                 """.formatted(system, answer);
     }
 
-    private static final String HUNG = "rabbitmq: { type: classic, prefetch: 1, consumer_timeout: 1m }, publish: { constant: 1/s },"
-            + " consumers: { count: 2, work: 50ms, faults: [ { at: 5s, blackHole: s1 } ] }";
+    private static final String HUNG =
+            "rabbitmq: { type: classic, prefetch: 1, consumer_timeout: 1m }, publish: { constant: 1/s },"
+                    + " consumers: { count: 2, work: 50ms, faults: [ { at: 5s, blackHole: s1 } ] }";
 
     private static final String LEADER_DIES = "{ at: 5s, crash: leader }";
 
     static final List<Case> ALL = List.of(
-            of(Limit.SHARED_CORES,
-                    inPods("count: 1, cpu: 2", "replicas: 5, cpu: 0.2", "traffic: { arrivals: { constant: 30/s } }, work: 50ms, servers: { containers: web }", "sojourn.p99"),
-                    "30/s", "10/s", "cpu: 2", "cpu: 5", "sojourn.p99", "errors"),
-            of(Limit.SHARED_CORES,
-                    inPods("count: 1, cpu: 2", "replicas: 5, cpu: 0.2", "traffic: { arrivals: { constant: 50/s } }, work: 50ms, servers: { containers: web }", "errors"),
-                    "replicas: 5", "replicas: 2"),
-            of(Limit.WAITING_COUNTS_AS_CPU, """
+            of(
+                    Limit.SHARED_CORES,
+                    inPods(
+                            "count: 1, cpu: 2",
+                            "replicas: 5, cpu: 0.2",
+                            "traffic: { arrivals: { constant: 30/s } }, work: 50ms, servers: { containers: web }",
+                            "sojourn.p99"),
+                    "30/s",
+                    "10/s",
+                    "cpu: 2",
+                    "cpu: 5",
+                    "sojourn.p99",
+                    "errors"),
+            of(
+                    Limit.SHARED_CORES,
+                    inPods(
+                            "count: 1, cpu: 2",
+                            "replicas: 5, cpu: 0.2",
+                            "traffic: { arrivals: { constant: 50/s } }, work: 50ms, servers: { containers: web }",
+                            "errors"),
+                    "replicas: 5",
+                    "replicas: 2"),
+            of(
+                    Limit.WAITING_COUNTS_AS_CPU,
+                    """
                     duration: 90s
                     machines: { count: 2, cpu: 8 }
                     nodes: { orchestrator: kubernetes, containers: { web: { cpu: 1, autoscale: { min: 1, max: 4, cpu: 50% } } } }
@@ -89,78 +108,240 @@ final class LimitCases {
                       api: { traffic: { arrivals: { constant: 2/s } }, work: 1ms, holdsCore: true, servers: { containers: web, cores: 4 }, calls: [ { service: bank } ] }
                       bank: { work: 1s, servers: { cores: 100 }, balancer: { policy: random } }
                     answer: web.replicas
-                    """, "holdsCore: true", "holdsCore: false", "work: 1s", "work: 10ms", "answer: web.replicas", "answer: bank.errors"),
-            of(Limit.THREADS_AS_CORES,
-                    inPods("count: 1, cpu: 8", "cpuLimit: 2", "traffic: { arrivals: { constant: 2/s } }, work: 20ms, servers: { containers: web, cores: 6 }", "sojourn.p50"),
-                    "cores: 6", "cores: 2", "sojourn.p50", "errors"),
-            of(Limit.THREADS_AS_CORES,
-                    inPods("count: 1, cpu: 2", "cpu: 1", "traffic: { arrivals: { constant: 2/s } }, work: 20ms, servers: { containers: web, cores: 16 }, caller: { timeout: 100ms }", "errors"),
-                    "100ms", "200ms"),
-            of(Limit.CPU_LIMIT_AS_SPEED,
-                    inPods("count: 1, cpu: 4", "cpuLimit: 0.25", "traffic: { arrivals: { constant: 0.5/s } }, work: 5ms, servers: { containers: web }", "sojourn.p50"),
-                    "0.25", "1", "5ms", "300ms", "sojourn.p50", "errors"),
+                    """,
+                    "holdsCore: true",
+                    "holdsCore: false",
+                    "work: 1s",
+                    "work: 10ms",
+                    "answer: web.replicas",
+                    "answer: bank.errors"),
+            of(
+                    Limit.THREADS_AS_CORES,
+                    inPods(
+                            "count: 1, cpu: 8",
+                            "cpuLimit: 2",
+                            "traffic: { arrivals: { constant: 2/s } }, work: 20ms, servers: { containers: web, cores: 6 }",
+                            "sojourn.p50"),
+                    "cores: 6",
+                    "cores: 2",
+                    "sojourn.p50",
+                    "errors"),
+            of(
+                    Limit.THREADS_AS_CORES,
+                    inPods(
+                            "count: 1, cpu: 2",
+                            "cpu: 1",
+                            "traffic: { arrivals: { constant: 2/s } }, work: 20ms, servers: { containers: web, cores: 16 }, caller: { timeout: 100ms }",
+                            "errors"),
+                    "100ms",
+                    "200ms"),
+            of(
+                    Limit.CPU_LIMIT_AS_SPEED,
+                    inPods(
+                            "count: 1, cpu: 4",
+                            "cpuLimit: 0.25",
+                            "traffic: { arrivals: { constant: 0.5/s } }, work: 5ms, servers: { containers: web }",
+                            "sojourn.p50"),
+                    "0.25",
+                    "1",
+                    "5ms",
+                    "300ms",
+                    "sojourn.p50",
+                    "errors"),
             of(Limit.DEAD_LETTERS_NOT_FOLLOWED, """
                     duration: 5s
                     queues:
                       delay: { rabbitmq: { message-ttl: 1s, dead-letter-exchange: due }, publish: { constant: 5/s } }
                       due: { rabbitmq: { prefetch: 5 }, consumers: { work: 50ms } }
                     """, ", consumers: { work: 50ms }", ""),
-            of(Limit.TCP_NEVER_GIVES_UP,
+            of(
+                    Limit.TCP_NEVER_GIVES_UP,
                     connected("30m", "0.1/s", "at: 1m, crash: s1, silent: true", "connections: { mode: client }"),
-                    "30m", "10m", "silent: true", "silent: false", "at: 1m", "at: 1m, for: 5m", "mode: client", "mode: client, keepalive: { time: 1m }"),
-            of(Limit.KEEPALIVE_OF_BUSY_CONNECTION,
-                    connected("1m", "1/s", "at: 5s, crash: s1, silent: true", "connections: { mode: client, keepalive: { time: 30s, timeout: 5s } }"),
-                    "crash: s1, silent: true", "pause: s1", "at: 5s", "at: 5s, for: 3s"),
-            of(Limit.EJECTION_BEHIND_TCP_PROXY,
-                    connected("20s", "5/s", "at: 1s, sinkhole: s1", "count: 2, connections: { mode: tcp-proxy }, health: { outliers: { maxEjectionShare: 50% } }"),
-                    "tcp-proxy", "http-proxy", "sinkhole", "crash"),
-            of(Limit.RECONNECTING_AFTER_COLD_START,
-                    "measure: { start: cold, trials: 1, warmup: 0s }\n" + inPods("count: 2", "replicas: 2", "traffic: { arrivals: { constant: 5/s } }, servers: { containers: web }, balancer: { connections: {} }", "sojourn.mean"),
-                    "cold", "running", "replicas: 2", "replicas: 1"),
-            of(Limit.IDLE_CHANNEL,
+                    "30m",
+                    "10m",
+                    "silent: true",
+                    "silent: false",
+                    "at: 1m",
+                    "at: 1m, for: 5m",
+                    "mode: client",
+                    "mode: client, keepalive: { time: 1m }"),
+            of(
+                    Limit.KEEPALIVE_OF_BUSY_CONNECTION,
+                    connected(
+                            "1m",
+                            "1/s",
+                            "at: 5s, crash: s1, silent: true",
+                            "connections: { mode: client, keepalive: { time: 30s, timeout: 5s } }"),
+                    "crash: s1, silent: true",
+                    "pause: s1",
+                    "at: 5s",
+                    "at: 5s, for: 3s"),
+            of(
+                    Limit.EJECTION_BEHIND_TCP_PROXY,
+                    connected(
+                            "20s",
+                            "5/s",
+                            "at: 1s, sinkhole: s1",
+                            "count: 2, connections: { mode: tcp-proxy }, health: { outliers: { maxEjectionShare: 50% } }"),
+                    "tcp-proxy",
+                    "http-proxy",
+                    "sinkhole",
+                    "crash"),
+            of(
+                    Limit.RECONNECTING_AFTER_COLD_START,
+                    "measure: { start: cold, trials: 1, warmup: 0s }\n"
+                            + inPods(
+                                    "count: 2",
+                                    "replicas: 2",
+                                    "traffic: { arrivals: { constant: 5/s } }, servers: { containers: web }, balancer: { connections: {} }",
+                                    "sojourn.mean"),
+                    "cold",
+                    "running",
+                    "replicas: 2",
+                    "replicas: 1"),
+            of(
+                    Limit.IDLE_CHANNEL,
                     connected("1h", "0.01/s", "at: 1m, drain: s1", "count: 20, connections: { mode: client }"),
-                    "count: 20", "count: 2", "1h", "20m"),
-            of(Limit.CONSUMER_TIMEOUT_OF_CLASSIC_QUEUE, queue("3m", HUNG, "age.max"), "classic", "quorum", "timeout: 1m", "timeout: 30m"),
+                    "count: 20",
+                    "count: 2",
+                    "1h",
+                    "20m"),
+            of(
+                    Limit.CONSUMER_TIMEOUT_OF_CLASSIC_QUEUE,
+                    queue("3m", HUNG, "age.max"),
+                    "classic",
+                    "quorum",
+                    "timeout: 1m",
+                    "timeout: 30m"),
             of(Limit.CHANNEL_REOPENS, queue("3m", HUNG.replace("classic", "quorum"), "age.max"), "blackHole", "crash"),
-            of(Limit.NACK_NOT_COUNTED,
-                    queue("5s", "rabbitmq: { type: quorum, prefetch: 1, delivery-limit: 2 }, publish: { constant: 2/s }, consumers: { work: 50ms }, poison: { at: [1s] }", "deadLetters"),
-                    "delivery-limit: 2", "requeue: false", "at: [1s]", "at: [1s], crashFor: 10ms"),
-            of(Limit.RETRY_WAITS_FOR_FETCH,
-                    queue("10s", "kafka: { maxAttempts: 5 }, publish: { constant: 2/s }, consumers: { work: 20ms }, poison: { at: [1s] }", "age.max"),
-                    "2/s", "20/s", "maxAttempts: 5", "maxAttempts: 5, backOff: 1s", "age.max", "lost"),
-            of(Limit.NO_FLOW_CONTROL,
-                    queue("5s", "rabbitmq: { prefetch: 0 }, backlog: 50, publish: { constant: 1/s }, consumers: { count: 3, work: 50ms }", "catchUp"),
-                    "prefetch: 0", "prefetch: 5", "backlog: 50", "backlog: 0", "count: 3", "count: 1"),
-            of(Limit.PRODUCER_BUFFER,
-                    queue("20s", "kafka: { messageSize: 1MiB }, outages: [ { at: 2s, for: 10s } ], publish: { constant: 5/s }, consumers: { work: 20ms }", "lost"),
-                    "1MiB", "100KiB", "for: 10s", "for: 2s"),
-            of(Limit.KEDA_ROUNDING, """
+            of(
+                    Limit.NACK_NOT_COUNTED,
+                    queue(
+                            "5s",
+                            "rabbitmq: { type: quorum, prefetch: 1, delivery-limit: 2 }, publish: { constant: 2/s }, consumers: { work: 50ms }, poison: { at: [1s] }",
+                            "deadLetters"),
+                    "delivery-limit: 2",
+                    "requeue: false",
+                    "at: [1s]",
+                    "at: [1s], crashFor: 10ms"),
+            of(
+                    Limit.RETRY_WAITS_FOR_FETCH,
+                    queue(
+                            "10s",
+                            "kafka: { maxAttempts: 5 }, publish: { constant: 2/s }, consumers: { work: 20ms }, poison: { at: [1s] }",
+                            "age.max"),
+                    "2/s",
+                    "20/s",
+                    "maxAttempts: 5",
+                    "maxAttempts: 5, backOff: 1s",
+                    "age.max",
+                    "lost"),
+            of(
+                    Limit.NO_FLOW_CONTROL,
+                    queue(
+                            "5s",
+                            "rabbitmq: { prefetch: 0 }, backlog: 50, publish: { constant: 1/s }, consumers: { count: 3, work: 50ms }",
+                            "catchUp"),
+                    "prefetch: 0",
+                    "prefetch: 5",
+                    "backlog: 50",
+                    "backlog: 0",
+                    "count: 3",
+                    "count: 1"),
+            of(
+                    Limit.PRODUCER_BUFFER,
+                    queue(
+                            "20s",
+                            "kafka: { messageSize: 1MiB }, outages: [ { at: 2s, for: 10s } ], publish: { constant: 5/s }, consumers: { work: 20ms }",
+                            "lost"),
+                    "1MiB",
+                    "100KiB",
+                    "for: 10s",
+                    "for: 2s"),
+            of(
+                    Limit.KEDA_ROUNDING,
+                    """
                     duration: 1m
                     machines: { count: 2 }
                     nodes: { orchestrator: kubernetes, containers: { worker: { autoscale: { min: 1, max: 6, lagThreshold: 5 } } } }
                     queues:
                       jobs: { kafka: { partitions: 2 }, publish: { constant: 5/s }, consumers: { containers: worker, work: 300ms } }
                     answer: worker.replicas
-                    """, "max: 6", "max: 2", "worker.replicas", "lag.max", "lagThreshold: 5", "lagThreshold: 5000"),
-            of(Limit.BROKER_TAKES_NO_TIME,
-                    queue("5s", "rabbitmq: { prefetch: 1 }, publish: { constant: 5/s }, consumers: { work: 2ms }", "sojourn.p99"),
-                    "2ms", "50ms", "sojourn.p99", "lost"),
-            of(Limit.CONSUL_FIRST_CHECK,
-                    registered("consul: { check: { http: true, interval: 2s, success_before_passing: 4 } }", "{ at: 0s, for: 5s, crash: s2 }", "", "discovery.newWait"),
-                    "passing: 4", "passing: 1", "discovery.newWait", "sojourn.p99"),
-            of(Limit.CONSUL_AVOIDS_DEAD_NODES,
+                    """,
+                    "max: 6",
+                    "max: 2",
+                    "worker.replicas",
+                    "lag.max",
+                    "lagThreshold: 5",
+                    "lagThreshold: 5000"),
+            of(
+                    Limit.BROKER_TAKES_NO_TIME,
+                    queue(
+                            "5s",
+                            "rabbitmq: { prefetch: 1 }, publish: { constant: 5/s }, consumers: { work: 2ms }",
+                            "sojourn.p99"),
+                    "2ms",
+                    "50ms",
+                    "sojourn.p99",
+                    "lost"),
+            of(
+                    Limit.CONSUL_FIRST_CHECK,
+                    registered(
+                            "consul: { check: { http: true, interval: 2s, success_before_passing: 4 } }",
+                            "{ at: 0s, for: 5s, crash: s2 }",
+                            "",
+                            "discovery.newWait"),
+                    "passing: 4",
+                    "passing: 1",
+                    "discovery.newWait",
+                    "sojourn.p99"),
+            of(
+                    Limit.CONSUL_AVOIDS_DEAD_NODES,
                     registered("consul: {}", "{ at: 5s, crash: s2 }", LEADER_DIES, "discovery.deadListed"),
-                    LEADER_DIES, "", "consul", "etcd"),
-            of(Limit.ELECTIONS_OF_ZOOKEEPER_AS_REGISTRY,
+                    LEADER_DIES,
+                    "",
+                    "consul",
+                    "etcd"),
+            of(
+                    Limit.ELECTIONS_OF_ZOOKEEPER_AS_REGISTRY,
                     registered("zookeeper: {}", "", LEADER_DIES, "leaderless.longest"),
-                    "crash: leader", "crash: follower", "leaderless.longest", "errors"),
-            of(Limit.ELECTIONS_OF_ETCD_AS_REGISTRY,
+                    "crash: leader",
+                    "crash: follower",
+                    "leaderless.longest",
+                    "errors"),
+            of(
+                    Limit.ELECTIONS_OF_ETCD_AS_REGISTRY,
                     registered("etcd: {}", "", LEADER_DIES, "leaderless.longest"),
-                    "duration:", "nodes: { group: { protocol: raft }, raft: { electionTimeout: 1s..3s } }\nduration:"),
-            of(Limit.PRESET_WITHOUT_DISK, like("etcd", "write.p50"), "like: etcd", "like: etcd, disk: { sync: 2ms }", "write.p50", "leaderless.longest", "like: etcd, ", ""),
-            of(Limit.ZOOKEEPER_CLIENTS_RECONNECT, like("zookeeper", "outage"), "zookeeper", "etcd", "crash: leader", "crash: follower"),
-            of(Limit.ZOOKEEPER_ELECTION_TIME, like("zookeeper", "leaderless.longest"), "zookeeper", "etcd", "crash: leader", "pause: leader"),
-            of(Limit.MESSAGES_WITHOUT_FRAMES, like("etcd", "leaderless.bytes"), "leaderless.bytes", "leaderless.messages"),
+                    "duration:",
+                    "nodes: { group: { protocol: raft }, raft: { electionTimeout: 1s..3s } }\nduration:"),
+            of(
+                    Limit.PRESET_WITHOUT_DISK,
+                    like("etcd", "write.p50"),
+                    "like: etcd",
+                    "like: etcd, disk: { sync: 2ms }",
+                    "write.p50",
+                    "leaderless.longest",
+                    "like: etcd, ",
+                    ""),
+            of(
+                    Limit.ZOOKEEPER_CLIENTS_RECONNECT,
+                    like("zookeeper", "outage"),
+                    "zookeeper",
+                    "etcd",
+                    "crash: leader",
+                    "crash: follower"),
+            of(
+                    Limit.ZOOKEEPER_ELECTION_TIME,
+                    like("zookeeper", "leaderless.longest"),
+                    "zookeeper",
+                    "etcd",
+                    "crash: leader",
+                    "pause: leader"),
+            of(
+                    Limit.MESSAGES_WITHOUT_FRAMES,
+                    like("etcd", "leaderless.bytes"),
+                    "leaderless.bytes",
+                    "leaderless.messages"),
             of(Limit.LOCAL_VOLUME_DOES_NOT_TIE, """
                     duration: 40s
                     machines: { count: 4 }
@@ -177,12 +358,18 @@ final class LimitCases {
                     nodes: { orchestrator: kubernetes, containers: { web: { memory: 100MiB, leak: 50MiB } } }
                     measure: { start: running, trials: 1, warmup: 0s }
                     """, "memory: 100MiB", "memory: 100MiB, memoryLimit: 500MiB", "50MiB", "1KiB"),
-            of(Limit.ATTACHING_TAKES_NO_TIME, """
+            of(
+                    Limit.ATTACHING_TAKES_NO_TIME,
+                    """
                     duration: 1m
                     machines: { count: 2 }
                     nodes: { orchestrator: kubernetes, kubernetes: [ src/test/resources/limits/volume.yaml ], changes: [ { at: 5s, update: db } ] }
                     answer: db.rollout
-                    """, "count: 2", "count: 1", "orchestrator: kubernetes", "orchestrator: swarm"),
+                    """,
+                    "count: 2",
+                    "count: 1",
+                    "orchestrator: kubernetes",
+                    "orchestrator: swarm"),
             of(Limit.JOINING_TAKES_NO_TIME, """
                     duration: 1m
                     machines: { count: 2 }

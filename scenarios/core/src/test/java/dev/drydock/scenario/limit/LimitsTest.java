@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LimitsTest {
     private static final Protocols PROTOCOLS = Protocols.builtIn();
 
-    /** The entry calls a store whose pods have a small limit, and publishes nothing. */
+    /** The first service calls a store whose pods have a small limit; admin does not. */
     private static final String CHAIN = """
             duration: 3s
             machines: { count: 1, cpu: 4 }
@@ -37,7 +37,8 @@ class LimitsTest {
 
     private static ScenarioRun read(String scenario) {
         String measure = scenario.contains("measure:") ? "" : "measure: { trials: 1, warmup: 0s }\n";
-        return ScenarioRun.of(new ScenarioText("test.yaml", "scenario: a test\n" + measure + scenario), List.of(), PROTOCOLS);
+        return ScenarioRun.of(
+                new ScenarioText("test.yaml", "scenario: a test\n" + measure + scenario), List.of(), PROTOCOLS);
     }
 
     private static RunRecord run(String scenario) {
@@ -58,7 +59,8 @@ class LimitsTest {
         assertThat(names(each.scenario())).contains(each.limit().id());
         assertThat(each.edits()).isNotEmpty();
         for (int i = 0; i < each.edits().size(); i += 2) {
-            String near = each.scenario().replace(each.edits().get(i), each.edits().get(i + 1));
+            String near =
+                    each.scenario().replace(each.edits().get(i), each.edits().get(i + 1));
             assertThat(names(near)).as("%s", near).doesNotContain(each.limit().id());
         }
     }
@@ -71,23 +73,29 @@ class LimitsTest {
 
     @Test
     void reachesTheCallersOfItsServiceOnly() {
-        assertThat(run(CHAIN + "answer: sojourn.p50").limits()).extracting(ModelLimit::where).containsExactly("store");
+        assertThat(run(CHAIN + "answer: sojourn.p50").limits())
+                .extracting(ModelLimit::where)
+                .containsExactly("store");
         assertThat(names(CHAIN + "answer: admin.sojourn.p50")).isEmpty();
     }
 
     @Test
     void anExpectationCountsLikeTheAnswer() {
         assertThat(names(CHAIN + "answer: errors")).isEmpty();
-        assertThat(names(CHAIN + "answer: errors\nexpect: [ p99(sojourn) < 1s ]")).containsExactly("cpu-limit-as-speed");
+        assertThat(names(CHAIN + "answer: errors\nexpect: [ p99(sojourn) < 1s ]"))
+                .containsExactly("cpu-limit-as-speed");
     }
 
     @Test
     void soDoesTheMeasureOfARanking() {
         ScenarioRun sweep = read(CHAIN + "answer: errors\nsweep: { nodes.containers.db.cpuLimit: [0.2, 1] }");
-        ComparisonChoices choices = new ComparisonChoices("nodes.containers.db.cpuLimit", null, "sojourn.mean", null, false, 2);
+        ComparisonChoices choices =
+                new ComparisonChoices("nodes.containers.db.cpuLimit", null, "sojourn.mean", null, false, 2);
 
         assertThat(sweep.run().limits()).isEmpty();
-        assertThat(sweep.compared(choices).run().limits()).extracting(ModelLimit::where).containsExactly("store, cpuLimit = 0.2");
+        assertThat(sweep.compared(choices).run().limits())
+                .extracting(ModelLimit::where)
+                .containsExactly("store, with 0.2");
     }
 
     @Test
@@ -105,7 +113,7 @@ class LimitsTest {
     void recordsTheSystemsOfAllVariants() {
         String sweep = """
                 duration: 1s
-                services: { api: { traffic: { arrivals: { constant: 5/s } } } }
+                services: { api: { traffic: { arrivals: { constant: 5/s } }, balancer: { policy: random } } }
                 sweep:
                   services.api.balancer:
                     a: { policy: kafka }
@@ -116,9 +124,15 @@ class LimitsTest {
                 """;
 
         assertThat(LimitNotes.systems(run(sweep)))
-                .contains("Consul 1.7.3, HAProxy 2.6.12, Kafka 4.1.1, RabbitMQ 4.2.5, ZooKeeper 3.8.0, etcd 3.4.23, grpc-go 1.81.1, nginx 1.22.1");
-        assertThat(run("duration: 1s\nnodes: { like: etcd, group: { protocol: raft } }").systems()).containsOnlyKeys("etcd");
-        assertThat(run("duration: 1s\nmachines: {}\nnodes: { orchestrator: swarm, containers: { web: {} } }").systems()).containsOnlyKeys("Docker Swarm");
-        assertThat(run("duration: 1s\nnodes: { group: { protocol: raft } }").systems()).isEmpty();
+                .contains(
+                        "Consul 1.7.3, HAProxy 2.6.12, Kafka 4.1.1, RabbitMQ 4.2.5, ZooKeeper 3.8.0, etcd 3.4.23, grpc-go 1.81.1, nginx 1.22.1");
+        assertThat(run("duration: 1s\nnodes: { like: etcd, group: { protocol: raft } }")
+                        .systems())
+                .containsOnlyKeys("etcd");
+        assertThat(run("duration: 1s\nmachines: {}\nnodes: { orchestrator: swarm, containers: { web: {} } }")
+                        .systems())
+                .containsOnlyKeys("Docker Swarm");
+        assertThat(run("duration: 1s\nnodes: { group: { protocol: raft } }").systems())
+                .isEmpty();
     }
 }

@@ -37,7 +37,11 @@ class RefusedValuesTest {
                     consumers: { faults: [ { at: 5s, for: 1s, crash: s1 } ] }
                 """.formatted(setting);
 
-        assertThat(warnings(queue.formatted(refused))).singleElement().asString().startsWith("queues.jobs.kafka.").contains(warning);
+        assertThat(warnings(queue.formatted(refused)))
+                .singleElement()
+                .asString()
+                .startsWith("queues.jobs.kafka.")
+                .contains(warning);
         assertThat(warnings(queue.formatted(accepted))).isEmpty();
     }
 
@@ -54,6 +58,7 @@ class RefusedValuesTest {
 
         assertThat(warnings(service.formatted(protocol, time)))
                 .hasSize(count)
-                .allMatch(warning -> warning.contains("keepalive.time is simulated as 9s, but a real gRPC client raises it to 10s"));
+                .allMatch(warning ->
+                        warning.contains("keepalive.time is simulated as 9s, but a real gRPC client raises it to 10s"));
     }
 }

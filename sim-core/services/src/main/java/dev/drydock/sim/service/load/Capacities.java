@@ -149,10 +149,7 @@ final class Capacities {
                 new Capacity(replicas * servers.stream().mapToDouble(this::rate).sum(), isPlain(), describe(cores));
         if (ceiling().isPresent()) {
             capacity = byCpus(capacity, ceiling().get().cpus(), "its containers can use %s in all");
-            capacity = byCpus(
-                    capacity,
-                    ceiling().get().machineCpus(),
-                    "the machines have %s in all, a limit that the simulated latencies leave out");
+            capacity = byCpus(capacity, ceiling().get().machineCpus(), "the machines have %s in all");
         }
         if (service.broker().isPresent()) {
             return byBroker(byWindow(capacity, replicas), (int) Math.min(cores, Integer.MAX_VALUE), flows);
