@@ -35,7 +35,8 @@ final class ConnectionConditions {
 
     static boolean waitsForPing(Situation at) {
         return grpc(at).filter(each -> each.keepalive().isPresent()
-                        && losesToSilence(at, each, (double) each.keepalive().get().timeoutNanos()))
+                        && losesToSilence(
+                                at, each, (double) each.keepalive().get().timeoutNanos()))
                 .isPresent();
     }
 

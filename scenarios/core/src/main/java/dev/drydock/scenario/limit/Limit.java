@@ -82,7 +82,7 @@ public enum Limit {
     @ShownIf("a classic queue redelivers messages that have reached `consumer_timeout`")
     CONSUMER_TIMEOUT_OF_CLASSIC_QUEUE(
             QUEUES,
-            "A classic queue enforces consumer_timeout here, as in RabbitMQ 4.2. From 4.3 on it does not: a hung consumer keeps its messages.",
+            "A classic queue enforces consumer_timeout here, as in RabbitMQ 4.2. From 4.3 on it does not, and consumers keep their messages.",
             QueueConditions::timesOutInClassicQueue),
 
     @ShownIf("any queue of RabbitMQ redelivers messages that have reached `consumer_timeout`")
@@ -122,7 +122,7 @@ public enum Limit {
             "The autoscaler stops at the number of partitions here. Real KEDA rounds differently, and can run one replica more.",
             QueueConditions::scalesToPartitions),
 
-    @ShownIf("a latency of the answer is below 15 ms, and the broker has no `latency`")
+    @ShownIf("a latency of the answer is below 10 ms, and the broker has no `latency`")
     BROKER_TAKES_NO_TIME(
             QUEUES,
             "The broker takes no time here. A real one adds milliseconds: 2.5 to 5.5 ms were measured with RabbitMQ.",

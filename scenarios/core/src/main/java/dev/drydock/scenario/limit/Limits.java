@@ -28,7 +28,7 @@ public final class Limits {
 
     private Limits() {}
 
-    /** @param variants in the order of those of the run */
+    /** Returns the run with both; {@code variants} are in the order of its own. */
     public static RunRecord added(RunRecord run, List<Variant> variants, Protocols protocols) {
         if (Variants.trialsDone(run) == 0) {
             return run;

@@ -14,8 +14,8 @@ import java.util.Optional;
 
 /** When the model of a broker could change an answer about its queue. */
 final class QueueConditions {
-    /** About what RabbitMQ added to the time of a message. */
-    private static final double BROKER_NANOS = 3e6;
+    /** The least that RabbitMQ added to the time of a message, rounded down. */
+    private static final double BROKER_NANOS = 2e6;
 
     /** A fetch that waits this long for the next message delays a retry noticeably. */
     private static final double QUIET_NANOS = 1e8;

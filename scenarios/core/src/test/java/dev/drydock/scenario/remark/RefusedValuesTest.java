@@ -54,9 +54,9 @@ class RefusedValuesTest {
                     traffic: { arrivals: { poisson: 5/s } }
                     servers: { count: 2, faults: [ { at: 5s, pause: s1 } ] }
                     balancer: { policy: random, connections: { protocol: %s, keepalive: { time: %s } } }
-                """;
+                """.formatted(protocol, time);
 
-        assertThat(warnings(service.formatted(protocol, time)))
+        assertThat(warnings(service))
                 .hasSize(count)
                 .allMatch(warning ->
                         warning.contains("keepalive.time is simulated as 9s, but a real gRPC client raises it to 10s"));
