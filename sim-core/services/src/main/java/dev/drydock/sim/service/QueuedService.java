@@ -156,6 +156,7 @@ final class QueuedService extends Service implements InProgress {
     /** Takes stock when the trial is over. */
     @Override
     void close(long now) {
+        consumers.close();
         broker.close(now);
     }
 

@@ -243,6 +243,18 @@ public abstract class Consumer implements JobSender {
         return !parts.spec().calls().calls().isEmpty();
     }
 
+    /** Returns true if its handler has been waiting for other services for far longer than usual. */
+    protected final boolean isStuckInCalls() {
+        return row >= 0 && !hung && makesCalls() && causes.isFarAboveMean(log.ran());
+    }
+
+    /** Charges its lanes with the time of its present handler, if that is stuck. */
+    final void noteStuckCalls() {
+        if (isStuckInCalls()) {
+            loses(Reason.CALLS, log.ran());
+        }
+    }
+
     private void blame(Reason why) {
         causes.blame(row, why, started);
     }
@@ -255,6 +267,9 @@ public abstract class Consumer implements JobSender {
         long calls = makesCalls() && server.rate() > 0 ? Math.max(0, ran - Math.round(needs / server.rate())) : 0;
         long usual = server.usual() == 1 ? needs : Math.round(needs / server.usual());
         long work = Math.min(ran - calls, usual);
+        if (useful && calls > work) {
+            noteStuckCalls();
+        }
         causes.durations().handled(ran, calls);
         if (useful && ran - calls > 2 * work) {
             loses(Reason.SLOW, ran - calls - work);

@@ -13,6 +13,7 @@ import dev.drydock.sim.service.spec.QueueSpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 
@@ -208,6 +209,11 @@ public final class Consumers implements ServerObserver {
         if (host != null) {
             host.update();
         }
+    }
+
+    /** Notes that the trial is over, before the broker takes stock. */
+    public void close() {
+        hosts.stream().filter(Objects::nonNull).forEach(host -> host.consumers.forEach(Consumer::noteStuckCalls));
     }
 
     /** Leaves crashes by poison to the containers in which the servers run, and with them the time until a restart. */

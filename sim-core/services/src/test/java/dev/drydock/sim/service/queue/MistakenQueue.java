@@ -33,6 +33,14 @@ public final class MistakenQueue {
 
     /** Returns the names of the laws that are broken. */
     public static List<String> brokenLaws(BrokerSpec settings, Function<QueueParts, Broker> brokers) {
+        return QueueLaws.verdicts(List.of(run(settings, brokers).laws())).stream()
+                .filter(verdict -> verdict.status() != Verdict.Status.HELD)
+                .map(Verdict::name)
+                .toList();
+    }
+
+    /** Returns the broker after the trial. */
+    static Broker run(BrokerSpec settings, Function<QueueParts, Broker> brokers) {
         ServiceSpec spec = new ServiceSpec(
                 "orders",
                 Optional.of(new TrafficSpec(new ArrivalSpec.Poisson(300), Optional.empty())),
@@ -51,10 +59,7 @@ public final class MistakenQueue {
         servers.at(0).condition(Condition.of(List.of(new Trouble.Crash(false))));
         simulation.runUntil(END);
         broker.close(END);
-        return QueueLaws.verdicts(List.of(broker.laws())).stream()
-                .filter(verdict -> verdict.status() != Verdict.Status.HELD)
-                .map(Verdict::name)
-                .toList();
+        return broker;
     }
 
     private static final class Unlisted implements Discovery {

@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 public final class MessageCauses {
     /** Marks a blame that belongs to the latest delivery of a message, and not to an earlier one. */
     private static final int FRESH = Messages.MOST_NOTE / 2 + 1;
+    /** A handler that takes this many times the mean is stuck. */
+    private static final int STUCK = 20;
 
     final Messages messages;
     final Attendance attendance;
@@ -182,6 +184,11 @@ public final class MessageCauses {
         return durations.meanHandler(spec.work().mean());
     }
 
+    /** Returns true if a handler that takes this long is stuck, compared with those that have ended. */
+    public boolean isFarAboveMean(long nanos) {
+        return (double) nanos > STUCK * durations.meanHandler(Double.POSITIVE_INFINITY);
+    }
+
     /** Counts messages that are left when the trial is over, for one reason. */
     public void left(IntStream rows, Reason why) {
         rows.filter(row -> !messages.isSettled(row)).forEach(row -> left(row, why));
@@ -236,13 +243,13 @@ public final class MessageCauses {
         redelivered.record(
                 all,
                 prefix + QueueMeasures.REDELIVERED,
-                0,
+                measured,
                 number -> words.repeated("redeliveries", Reason.of(number)),
                 recording);
         duplicates.record(
                 all,
                 prefix + QueueMeasures.DUPLICATES,
-                0,
+                measured,
                 number -> words.repeated("duplicates", Reason.of(number)),
                 recording);
         rebalances.record(

@@ -38,10 +38,7 @@ public class QueueWords {
     /** Returns why messages waited. */
     protected Why waited(Reason reason) {
         return switch (reason) {
-            case LOAD -> consumers(reason.event + " " + Math.round(100 * busy) + " % of the time: " + handler());
-            case BACKLOG ->
-                consumers(reason.event + " of "
-                        + CountText.grouped(spec.contents().backlog()) + ": " + handler());
+            case LOAD, BACKLOG -> consumers(busy(reason));
             case NO_CONSUMERS ->
                 spec.isConsumed() ? consumers(reason.event) : new Why("the queue has no consumers", "consumers");
             case LATENCY ->
@@ -49,6 +46,8 @@ public class QueueWords {
                         "consumers waited for the broker: latency is " + TimeText.rounded((double) causes.latency)
                                 + " each way",
                         "latency");
+            case SLOWER -> named(reason.event, inContainers() ? "machines" : servers() + ".groups");
+            case CALLS -> named("handlers were stuck in calls to " + callees() + " for far longer than usual", "calls");
             case SLOW -> named(reason.event, changesOfSpeed());
             case FROZEN -> named(reason.event, hasFaults() ? faults() : servers() + ".pauses");
             case CALL_FAILURE -> named("calls to " + callees() + " failed", "calls");
@@ -57,7 +56,7 @@ public class QueueWords {
             case MEMORY -> named(reason.event, "memoryLimit");
             case KILLED ->
                 new Why(
-                        "a scale-down or an update killed consumers before they had finished: grace is "
+                        "a scale-down or an update killed consumers before they had finished: grace leaves them "
                                 + TimeText.seconds(causes.durations().grace()) + ", and " + handler(),
                         "grace");
             case STOPPED ->
@@ -95,6 +94,15 @@ public class QueueWords {
         return new Why(clause + " (" + key + " is " + value + ")", key);
     }
 
+    /** Returns how much the consumers had to do, as a clause, for {@link Reason#LOAD} or {@link Reason#BACKLOG}. */
+    protected final String busy(Reason reason) {
+        return reason.event
+                + (reason == Reason.LOAD
+                        ? " " + Math.round(100 * busy) + " % of the time"
+                        : " of " + CountText.grouped(spec.contents().backlog()))
+                + ": " + handler();
+    }
+
     /** Returns how long a message takes, as a clause. */
     protected final String handler() {
         return "a " + noun() + " takes " + TimeText.rounded(causes.meanNanos())
@@ -117,7 +125,7 @@ public class QueueWords {
         return "failed calls to " + callees();
     }
 
-    private boolean inContainers() {
+    protected final boolean inContainers() {
         return spec.servers().containers().isPresent();
     }
 
@@ -159,7 +167,9 @@ public class QueueWords {
         return new Cause(
                 loss.id + "-" + reason.id,
                 loss.things + " due to " + reason.subject,
-                loss.endsAWait() ? rule.clause() + " while " + root.clause() : event + ", and " + rule.clause(),
+                loss.endsAWait()
+                        ? rule.clause() + (reason == Reason.LOAD ? " while " : ", since ") + root.clause()
+                        : event + ", and " + rule.clause(),
                 root.key());
     }
 

@@ -1,6 +1,6 @@
 package dev.drydock.sim.service.queue.cause;
 
-/** The root causes of a queue, and the other things on which its messages spend time. */
+/** The root causes of a queue, and the other things on which its messages spend time. A message's note has room for 32. */
 @SuppressWarnings("EnumOrdinal") // Times and counts are kept in arrays.
 public enum Reason {
     /** A broker took a message back from a consumer that was well. */
@@ -13,6 +13,7 @@ public enum Reason {
     ASSIGNOR("uneven-assignment", "the assignor", "some consumers have more partitions than others"),
     PARTITIONS("too-few-partitions", "too few partitions", "the partitions do not go round"),
     HOT_PARTITION("hot-partition", "hot partitions", "popular keys send more messages to some partitions"),
+    SLOWER("slower-consumer", "slower consumers", "some partitions have a slower consumer than others"),
     BURSTS("producer-batches", "producer batches", "the producer fills one partition at a time"),
     OUTAGE("broker-down", "broker outages", "the broker was down"),
     REBALANCE("rebalance", "rebalances", "consumers joined or left"),

@@ -161,7 +161,10 @@ final class KafkaConsumer extends Consumer {
 
     /** Returns why one of its memberships has not polled in time. */
     Reason lateness(Member late) {
-        return late.trouble() != null ? late.trouble() : backsOffTooLong ? Reason.BACK_OFF : Reason.LONG_POLL;
+        if (late.trouble() != null) {
+            return late.trouble();
+        }
+        return backsOffTooLong ? Reason.BACK_OFF : isStuckInCalls() ? Reason.CALLS : Reason.LONG_POLL;
     }
 
     /** Notes that the group has removed one of its memberships. */

@@ -23,10 +23,12 @@ final class KafkaWords extends QueueWords {
         int consumers = causes.consumers();
         return switch (reason) {
             case LOAD, BACKLOG -> {
-                Why why = super.waited(reason);
-                yield consumers < spec.allPartitions()
-                        ? why
-                        : new Why(why.clause() + "; more consumers need more partitions", why.key());
+                if (consumers < spec.allPartitions()) {
+                    yield super.waited(reason);
+                }
+                yield inContainers()
+                        ? named(busy(reason) + ", and more would get no partition", "partitions", spec.partitions())
+                        : consumers(busy(reason) + ", and more would need more partitions");
             }
             case LONG_POLL -> longPoll();
             case BACK_OFF ->
@@ -80,13 +82,14 @@ final class KafkaWords extends QueueWords {
     private Why longPoll() {
         Durations times = causes.durations();
         boolean batch = times.longestBatch() > 1 && times.longestHandler() < spec.maxPollIntervalNanos();
+        String poll = batch ? "a poll of " + CountText.grouped(times.longestBatch()) + " (maxPollRecords)" : "a poll";
         return new Why(
                 LEAVING
-                        + (batch
-                                ? "a poll of " + CountText.grouped(times.longestBatch()) + " (maxPollRecords) takes "
-                                : "a poll takes ")
-                        + TimeText.rounded((double) Math.max(times.longestPoll(), spec.maxPollIntervalNanos()))
-                        + ", and maxPollInterval is " + pollInterval(),
+                        + poll
+                        + (times.longestPoll() > spec.maxPollIntervalNanos()
+                                ? " takes " + TimeText.rounded((double) times.longestPoll())
+                                        + ", and maxPollInterval is " + pollInterval()
+                                : " takes longer than maxPollInterval (" + pollInterval() + ")"),
                 batch ? "maxPollRecords" : "maxPollInterval");
     }
 

@@ -163,6 +163,12 @@ final class Member {
         if (kafka.spec.hashesKeys() && messages > Math.max(CROWDED * share, share + CHANCE * Math.sqrt(share))) {
             return Reason.HOT_PARTITION;
         }
+        for (int at = 0; at < kafka.group.members.size(); at++) {
+            if (kafka.group.members.get(at).consumer.server().usual()
+                    > CROWDED * consumer.server().usual()) {
+                return Reason.SLOWER;
+            }
+        }
         if (owned.size() * members >= CROWDED * all) {
             return Reason.PARTITIONS;
         }

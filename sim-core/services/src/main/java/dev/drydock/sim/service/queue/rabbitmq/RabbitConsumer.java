@@ -48,7 +48,11 @@ final class RabbitConsumer extends Consumer {
     private void reconnect() {
         boolean connects = due && !broker.isDown();
         due = false;
-        hindered(connects ? null : channel == null ? Reason.OUTAGE : channel.reason());
+        if (connects || broker.isDown()) {
+            hindered(connects ? null : Reason.OUTAGE);
+        } else if (channel != null) {
+            hindered(channel.reason());
+        }
         channel = connects ? broker.subscribe(this) : null;
         if (connects) {
             broker.dispatch();

@@ -46,8 +46,7 @@ final class RabbitMqWords extends QueueWords {
         long longest = causes.durations().longestHandler();
         String begins = "the broker kept closing channels: ";
         if (spec.window() > 1 && longest > 0 && longest < spec.consumerTimeoutNanos()) {
-            return window(begins + "messages waited at their consumer for longer than consumer_timeout (" + ackTimeout()
-                    + ")");
+            return window(begins + "messages waited at their consumer beyond the consumer_timeout of " + ackTimeout());
         }
         return new Why(
                 begins

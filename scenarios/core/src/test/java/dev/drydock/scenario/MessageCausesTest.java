@@ -1,0 +1,264 @@
+package dev.drydock.scenario;
+
+import static dev.drydock.scenario.InlineTrials.trial;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.CauseCount;
+import dev.drydock.record.TimeSpent;
+import dev.drydock.record.TrialRecord;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The causes of queues: each is the largest where it should be, goes with the key that it names, and all add up. */
+class MessageCausesTest {
+    private static final String SLOWEST = "sojourn";
+
+    /** Returns how much of a measure each cause explains: a count, or the time of the slowest percent. */
+    private static Map<Cause, Double> amounts(TrialRecord trial, String measure) {
+        Map<Cause, Double> amounts = new TreeMap<>(Comparator.comparing(Cause::name));
+        trial.causes().stream()
+                .filter(count -> count.measure().equals(measure))
+                .forEach(count -> amounts.put(count.cause(), (double) count.count()));
+        trial.times().stream()
+                .filter(time -> time.measure().equals(measure))
+                .flatMap(time -> time.parts().stream())
+                .forEach(part -> amounts.put(part.cause(), part.slowestNanos()));
+        return amounts;
+    }
+
+    /** @param values the value that shows the cause and the one that cures it, with a slash between them */
+    private static void isLargestUntilCured(String scenario, String values, String measure, String name, String key) {
+        String[] both = values.split(" / ", -1);
+        Map<Cause, Double> before = amounts(trial(scenario.replace("$", both[0])), measure);
+        assertThat(before).isNotEmpty();
+        Cause largest = before.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .orElseThrow()
+                .getKey();
+        Map<Cause, Double> after = amounts(trial(scenario.replace("$", both[1])), measure);
+
+        assertThat(largest.name()).as(before.toString()).isEqualTo(name);
+        assertThat(largest.key()).isEqualTo(key);
+        assertThat(largest.reason()).contains(key);
+        assertThat(after.getOrDefault(largest, 0.0)).isLessThan(before.get(largest) / 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        unfinished | poll-too-long | maxPollRecords | 100 / 10 | kafka: { partitions: 4, maxPollInterval: 4s, maxPollRecords: $ }, backlog: 600, publish: { poisson: 2/s }, consumers: { count: 2, work: 100ms }
+        duplicates | poll-too-long | maxPollInterval | 2s / 5s | kafka: { partitions: 2, maxPollInterval: $, maxPollRecords: 1 }, backlog: 9, consumers: { count: 2, work: 3s }
+        unfinished | back-off-too-long | backOff | 4500ms / 1s | kafka: { partitions: 2, maxPollInterval: 5s, maxAttempts: 3, backOff: $, maxPollRecords: 1 }, publish: { poisson: 0.5/s }, poison: { at: [5s] }, consumers: { count: 2, work: 1s }
+        unfinished | poison | maxAttempts | backOff: 1s / maxAttempts: 3 | kafka: { partitions: 4, $ }, publish: { poisson: 50/s }, poison: { at: [5s] }, consumers: { count: 2, work: 10ms }
+        sojourn | poison | backOff | 5s / 100ms | kafka: { partitions: 4, maxAttempts: 3, backOff: $ }, publish: { poisson: 50/s }, poison: { at: [5s] }, consumers: { count: 2, work: 10ms }
+        unfinished | poison-crash | poison | [5s] / [] | kafka: { partitions: 2, maxAttempts: 3, sessionTimeout: 6s }, publish: { poisson: 50/s }, poison: { at: $, crashFor: 1s }, consumers: { count: 2, work: 10ms }
+        sojourn | consumer-crashed | sessionTimeout | 30s / 4s | kafka: { partitions: 6, sessionTimeout: $ }, publish: { poisson: 50/s }, consumers: { count: 3, work: 10ms, faults: [ { at: 9s, for: 2s, crash: s1 } ] }
+        duplicates | consumer-crashed | autoCommitInterval | 30s / 100ms | kafka: { partitions: 6, sessionTimeout: 6s, autoCommitInterval: $ }, publish: { poisson: 50/s }, consumers: { count: 3, work: 10ms, faults: [ { at: 39s, crash: s1 } ] }
+        sojourn | consumer-frozen | sessionTimeout | 45s / 4s | kafka: { partitions: 6, sessionTimeout: $, maxPollRecords: 1 }, publish: { poisson: 90/s }, consumers: { count: 3, work: 10ms, faults: [ { at: 9s, for: 30s, pause: s1 } ] }
+        sojourn | consumer-hung | maxPollInterval | 40s / 4s | kafka: { partitions: 6, maxPollInterval: $ }, publish: { poisson: 50/s }, consumers: { count: 3, work: 10ms, faults: [ { at: 9s, blackHole: s1 } ] }
+        sojourn | consumer-stopped | leaveGroupOnClose | false / true | kafka: { partitions: 6, leaveGroupOnClose: $ }, publish: { poisson: 50/s }, consumers: { count: 3, work: 10ms, faults: [ { at: 9s, drain: s1 } ] }
+        sojourn | uneven-assignment | assignor | range / roundrobin | kafka: { topics: 6, assignor: $ }, publish: { poisson: 130/s }, consumers: { count: 3, work: 10ms }
+        unfinished | too-few-partitions | partitions | 1 / 4 | kafka: { partitions: $ }, publish: { poisson: 60/s }, consumers: { count: 4, work: 50ms }
+        sojourn | hot-partition | keys | 1 / 5000 | kafka: { partitions: 4 }, keys: { uniform: $ }, publish: { poisson: 120/s }, consumers: { count: 4, work: 10ms }
+        sojourn | slower-consumer | consumers.groups | 0.2 / 1 | kafka: { partitions: 3 }, publish: { poisson: 90/s }, consumers: { groups: [ { count: 1, speed: $ }, { count: 2 } ], work: 10ms }
+        sojourn | producer-batches | ignoreKeys | true / false | kafka: { partitions: 8, ignoreKeys: $ }, publish: { poisson: 40/s }, consumers: { count: 8, work: 100ms }
+        errors | refused-broker-down | deliveryTimeout | 5s / 1m | kafka: { deliveryTimeout: $ }, publish: { poisson: 20/s }, outages: [ { at: 9s, for: 20s } ], consumers: { work: 10ms }
+        sojourn | broker-down | outages | 20s / 1s | kafka: {}, publish: { poisson: 20/s }, outages: [ { at: 9s, for: $ } ], consumers: { work: 10ms }
+        errors | given-up-handler-failed | maxAttempts | 1 / 9 | kafka: { maxAttempts: $ }, publish: { poisson: 20/s }, consumers: { work: 10ms, faults: [ { at: 9s, errors: all, share: 20% } ] }
+        redelivered | consumer-timeout | consumer_timeout | 1s / 5m | rabbitmq: { prefetch: 1, consumer_timeout: $ }, backlog: 1, consumers: { count: 2, work: 70s }
+        redelivered | consumer-timeout | prefetch | 0 / 1 | rabbitmq: { prefetch: $, consumer_timeout: 5s }, backlog: 100, consumers: { work: 1s }
+        unfinished | busy-consumers | consumers.count | 1 / 4 | rabbitmq: { prefetch: 1 }, publish: { poisson: 30/s }, consumers: { count: $, work: 100ms }
+        sojourn | busy-consumers | consumers.count | 2 / 4 | rabbitmq: {}, publish: { poisson: 30/s }, consumers: { count: $, work: 100ms }
+        sojourn | busy-consumers | consumers.count | 2 / 6 | kafka: { partitions: 12 }, publish: { poisson: 30/s }, consumers: { count: $, work: 100ms }
+        sojourn | initial-backlog | consumers.count | 1 / 8 | rabbitmq: { prefetch: 1 }, backlog: 1000, publish: { poisson: 20/s }, consumers: { count: $, work: 10ms }
+        unfinished | no-consumers | consumers | latency: 1ms / consumers: {} | rabbitmq: {}, publish: { poisson: 20/s }, $
+        sojourn | prefetch | prefetch | 100 / 1 | rabbitmq: { prefetch: $ }, publish: { poisson: 100/s }, consumers: { groups: [ { count: 1, speed: 0.1 }, { count: 2 } ], work: 10ms }
+        unfinished | prefetch | prefetch | 0 / 1 | rabbitmq: { prefetch: $ }, backlog: 300, consumers: { count: 4, work: 1s }
+        sojourn | broker-latency | prefetch | 1 / 20 | rabbitmq: { prefetch: $ }, latency: 10ms, publish: { poisson: 60/s }, consumers: { work: 1ms }
+        sojourn | single-active-consumer | single-active-consumer | true / false | rabbitmq: { prefetch: 1, single-active-consumer: $ }, publish: { poisson: 15/s }, consumers: { count: 3, work: 100ms }
+        unfinished | consumer-hung | consumer_timeout | 30m / 1s | rabbitmq: { prefetch: 20, consumer_timeout: $ }, publish: { poisson: 50/s }, consumers: { count: 2, work: 10ms, faults: [ { at: 9s, blackHole: s1 } ] }
+        unfinished | not-acknowledged | consumer_timeout | 30m / 1s | rabbitmq: { prefetch: 5, consumer_timeout: $ }, publish: { poisson: 5/s }, consumers: { work: 10ms, faults: [ { at: 9s, for: 9s, leak: all, share: 50% } ] }
+        sojourn | machine-died | heartbeat | 20s / 1s | rabbitmq: { prefetch: 50, heartbeat: $ }, publish: { poisson: 50/s }, consumers: { count: 2, work: 10ms, faults: [ { at: 9s, crash: s1, silent: true } ] }
+        redelivered | consumer-crashed | prefetch | 100 / 1 | rabbitmq: { prefetch: $ }, backlog: 3000, consumers: { count: 2, work: 10ms, faults: [ { at: 9s, for: 1s, crash: s1 } ] }
+        redelivered | poison | delivery-limit | classic / quorum | rabbitmq: { prefetch: 1, type: $ }, publish: { poisson: 5/s }, poison: { at: [5s] }, consumers: { count: 2, work: 100ms }
+        errors | vanished-consumer-crashed | autoAck | true / false | rabbitmq: { autoAck: $ }, backlog: 3000, consumers: { work: 10ms, faults: [ { at: 9s, for: 1s, crash: s1 } ] }
+        errors | vanished-broker-down | durable | false / true | rabbitmq: { prefetch: 1, durable: $ }, backlog: 3000, outages: [ { at: 9s, for: 1s } ], consumers: { work: 10ms }
+        errors | refused-broker-down | outages | 20s / 1s | rabbitmq: {}, publish: { poisson: 20/s }, outages: [ { at: 9s, for: $ } ], consumers: { work: 10ms }
+        errors | expired-busy-consumers | consumers.count | 1 / 4 | rabbitmq: { prefetch: 1, message-ttl: 2s }, publish: { poisson: 20/s }, consumers: { count: $, work: 100ms, faults: [ { at: 5s, for: 1s, crash: s1 } ] }
+        errors | overflow-consumer-crashed | consumers.faults | 30s / 1s | rabbitmq: { prefetch: 1, max-length: 50 }, publish: { poisson: 15/s }, consumers: { count: 2, work: 100ms, faults: [ { at: 5s, for: $, crash: s1 } ] }
+        sojourn | slow-consumer | consumers.faults | 20s / 1s | rabbitmq: { prefetch: 1 }, publish: { poisson: 50/s }, consumers: { work: 10ms, faults: [ { at: 5s, for: $, slow: all, factor: 5 } ] }
+        """)
+    void aCauseGoesWithItsKey(String measure, String name, String key, String values, String queue) {
+        isLargestUntilCured("duration: 60s\nqueues: { orders: { " + queue + " } }", values, measure, name, key);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        redelivered | killed-after-grace | grace | 1s / 30s | grace: $ | rabbitmq: { prefetch: 1 }, backlog: 40, consumers: { containers: worker, work: 10s }
+        sojourn | rebalance | assignor | assignor: range / groupProtocol: consumer, heartbeatInterval: 500ms | minReady: 9s | kafka: { partitions: 12, $ }, publish: { poisson: 50/s }, consumers: { containers: worker, work: 10ms }
+        """)
+    void aCauseInContainersGoesWithItsKey(
+            String measure, String name, String key, String values, String worker, String queue) {
+        isLargestUntilCured("""
+                duration: 2m
+                machines: { count: 3 }
+                nodes:
+                  orchestrator: kubernetes
+                  containers: { worker: { replicas: 4, %s } }
+                  changes: [ { at: 22s, update: worker } ]
+                queues: { orders: { %s } }
+                """.formatted(worker, queue), values, measure, name, key);
+    }
+
+    @Test
+    void aQueueBehindAServiceBlamesTheServiceThatItCalls() {
+        String scenario = """
+                duration: 30s
+                services:
+                  api: { traffic: { arrivals: { poisson: 20/s } }, work: 1ms, balancer: { policy: random }, calls: [ { service: orders } ] }
+                  db: { work: 30ms, balancer: { policy: random }, servers: { count: 4, faults: [ { at: 9s, $ } ] } }
+                queues:
+                  orders: { rabbitmq: { prefetch: 1 }, consumers: { count: 2, work: 1ms, calls: [ { service: db } ] } }
+                """;
+        String failing = "for: 5s, sinkhole: all / for: 100ms, sinkhole: all";
+        String stuck = "pause: all / for: 100ms, pause: all";
+
+        isLargestUntilCured(scenario, stuck, "orders.unfinished", "calls", "calls");
+        isLargestUntilCured(
+                scenario.replace("rabbitmq: { prefetch: 1 }", "kafka: { partitions: 2, maxPollInterval: 9s }"),
+                stuck,
+                "orders.unfinished",
+                "calls",
+                "calls");
+        isLargestUntilCured(scenario, failing, "orders.redelivered", "call-failed", "calls");
+        isLargestUntilCured(scenario, failing, "orders.sojourn", "call-failed", "calls");
+        assertThat(trial(scenario.replace("$", "for: 5s, sinkhole: all")).times())
+                .filteredOn(time -> time.of().owner().equals("orders"))
+                .singleElement()
+                .satisfies(time -> assertThat(time.of().noun()).isEqualTo("message"))
+                .satisfies(time -> assertThat(time.parts())
+                        .filteredOn(part -> part.cause().name().equals("calls"))
+                        .singleElement()
+                        .satisfies(part -> assertThat(part.medianNanos()).isGreaterThanOrEqualTo(29e6)));
+    }
+
+    /** Most of these messages are published after the consumer is back. */
+    @Test
+    void theBacklogThatAFaultLeavesIsDueToTheFault() {
+        TimeSpent time = trial("""
+                duration: 100s
+                queues:
+                  orders:
+                    rabbitmq: { prefetch: 1 }
+                    publish: { constant: 90/s }
+                    consumers: { work: 10ms, faults: [ { at: 1s, for: 9s, crash: s1 } ] }
+                """).times().getFirst();
+
+        assertThat(time.parts())
+                .filteredOn(part -> part.cause().name().equals("consumer-crashed"))
+                .singleElement()
+                .satisfies(part -> assertThat(part.medianNanos()).isCloseTo(time.medianNanos() - 10e6, within(10e6)));
+    }
+
+    static List<String> generated() {
+        Random random = new Random(8);
+        return IntStream.range(0, 40).mapToObj(number -> generate(random)).toList();
+    }
+
+    private static String generate(Random random) {
+        String broker = random.nextBoolean()
+                ? "kafka: { " + one(random, "partitions: 1", "partitions: 5", "topics: 3, partitions: 2")
+                        + one(random, "", ", assignor: cooperative-sticky", ", groupProtocol: consumer")
+                        + one(random, "", ", maxAttempts: 2", ", backOff: 900ms")
+                        + one(random, "", ", maxPollInterval: 1s", ", enableAutoCommit: false")
+                        + ", sessionTimeout: 6s, deliveryTimeout: 2s }"
+                : "rabbitmq: { " + one(random, "prefetch: 0", "prefetch: 1", "prefetch: 9", "autoAck: true")
+                        + one(random, "", ", type: quorum, delivery-limit: 1", ", durable: false", ", requeue: false")
+                        + one(
+                                random,
+                                "",
+                                ", message-ttl: 1s",
+                                ", max-length: 9",
+                                ", max-length: 9, overflow: reject-publish")
+                        + ", heartbeat: 1s, consumer_timeout: 3s }";
+        String fault = one(
+                random,
+                "crash: s1",
+                "crash: all, silent: true",
+                "pause: s1",
+                "drain: s1",
+                "blackHole: s1",
+                "sinkhole: s1",
+                "leak: s1, share: 30%");
+        return "duration: 20s\nmeasure: { warmup: " + one(random, "0s", "4s") + " }\nqueues: { orders: { " + broker
+                + ", publish: { poisson: " + one(random, "9", "40", "90") + "/s }"
+                + one(random, "", ", backlog: 200", ", latency: 1ms..9ms")
+                + one(random, "", "", ", poison: { at: [3s] }", ", poison: { share: 1%, crashFor: 1s }")
+                + one(random, "", "", ", outages: [ { at: 6s, for: 4s } ]")
+                + ", consumers: { count: " + one(random, "1", "3") + ", cores: " + one(random, "1", "2")
+                + ", work: { exponential: 40ms }, faults: [ { at: 5s, " + one(random, "", "for: 1s, ", "for: 9s, ")
+                + fault
+                + " } ] } } }";
+    }
+
+    private static String one(Random random, String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    @ParameterizedTest
+    @MethodSource("generated")
+    void causesAddUpToTheMeasures(String scenario) {
+        TrialRecord trial = trial(scenario);
+        Map<String, Double> measures = trial.measures();
+
+        for (String name : List.of("errors", "unfinished", "redelivered", "duplicates", "rebalances")) {
+            boolean share = name.equals("errors") || name.equals("unfinished");
+            double sum = trial.causes().stream()
+                    .filter(count -> count.measure().equals(name))
+                    .mapToDouble(count -> (double) count.count() / (share ? count.among() : 1))
+                    .sum();
+            assertThat(sum).as(name).isCloseTo(measures.getOrDefault(name, 0.0), within(1e-9));
+        }
+        assertThat(trial.causes()).extracting(CauseCount::cause).allSatisfy(cause -> {
+            assertThat(cause.name()).doesNotContain("taken-back");
+            assertThat(cause.title()).hasSizeLessThanOrEqualTo(44);
+        });
+        assertThat(trial.times()).hasSize(measures.containsKey("sojourn.max") ? 1 : 0);
+        for (TimeSpent time : trial.times()) {
+            assertThat(time.parts()).allSatisfy(part -> {
+                assertThat(Math.min(part.medianNanos(), part.slowestNanos())).isNotNegative();
+                assertThat(part.cause().name()).isNotEqualTo("taken-back");
+            });
+            assertThat(time.slowestNanos())
+                    .isBetween(0.96 * measures.get("sojourn.p99"), 1.01 * measures.get("sojourn.max"));
+        }
+    }
+
+    /** With one message, the median and the slowest percent are that message. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        rabbitmq: {}, latency: 3ms, consumers: { work: 2s, faults: [ { at: 1s, for: 700ms, pause: s1 } ] }
+        rabbitmq: {}, consumers: { work: 2s, faults: [ { at: 1s, for: 700ms, crash: s1 } ] }
+        kafka: { sessionTimeout: 7s }, latency: 3ms, consumers: { count: 2, work: 2s, faults: [ { at: 1s, crash: s1 } ] }
+        kafka: {}, consumers: { work: 2s, faults: [ { at: 1s, slow: all, factor: 3 } ] }
+        """)
+    void thePartsOfAMessageAreExactlyItsTime(String queue) {
+        TrialRecord trial = trial("duration: 20s\nqueues: { orders: { backlog: 1, " + queue + " } }");
+
+        TimeSpent time = trial.times().getFirst();
+        assertThat(time.slowestNanos()).isCloseTo(trial.measures().get("sojourn.mean"), within(0.01));
+        assertThat(amounts(trial, SLOWEST).entrySet())
+                .filteredOn(part -> part.getKey().name().equals("work"))
+                .singleElement()
+                .satisfies(part -> assertThat(part.getValue()).isCloseTo(2e9, within(100.0)));
+    }
+}
