@@ -1,0 +1,163 @@
+package dev.drydock.scenario.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.protocol.About;
+import dev.drydock.record.Cause;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Population;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.course.CauseCounter;
+import dev.drydock.record.course.Recording;
+import dev.drydock.record.files.RunFolder;
+import dev.drydock.report.HtmlReport;
+import dev.drydock.report.JsonReport;
+import dev.drydock.report.Reports;
+import dev.drydock.report.TextReport;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.report.text.TextStyle;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.sim.measure.Part;
+import dev.drydock.trial.Assembly;
+import dev.drydock.trial.PartProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The way of a cause from a plug-in to the answer, the report, JSON and CSV. */
+class OwnCausesTest {
+    private static final String SCENARIO = """
+            scenario: x
+            duration: 1s
+            services:
+              api: { traffic: { arrivals: { poisson: 10/s } }, work: 1ms, servers: { count: 3 }, balancer: { policy: random } }
+            gate: { locked: 40 }
+            measure: { trials: 2 }
+            answer: turnedAway
+            """;
+
+    @TempDir
+    private Path folder;
+
+    public record Visitors(
+            @About("Of 1,000.") int locked,
+            @About("Of 1,000.") int full) {}
+
+    /** Turns visitors away for two causes. */
+    public static final class Gate implements PartProvider<Visitors> {
+        @Override
+        public String key() {
+            return "gate";
+        }
+
+        @Override
+        public String summary() {
+            return "Turns visitors away.";
+        }
+
+        @Override
+        public Visitors defaults() {
+            return new Visitors(0, 0);
+        }
+
+        @Override
+        public List<Measure> measures() {
+            return List.of(Measure.share("turnedAway", "Turned away", "Share of the visitors."));
+        }
+
+        @Override
+        public Part create(Visitors options, Assembly trial) {
+            return new Part() {
+                @Override
+                public void start() {}
+
+                @Override
+                public void markEnd() {}
+
+                @Override
+                public void measure(Map<String, Double> measures) {
+                    measures.put("turnedAway", (options.locked() + options.full()) / 1000.0);
+                }
+
+                @Override
+                public void record(Recording recording) {
+                    CauseCounter failed = new CauseCounter(Fate.FAILED);
+                    failed.count(0, 5, options.locked());
+                    failed.count(1, 7, options.full());
+                    List<Cause> causes = List.of(
+                            new Cause("locked", "visitors at a <locked> gate", "=the gate was locked", "gate.locked"),
+                            new Cause("full", "visitors of a full yard", "the yard was full", "gate.full"));
+                    failed.record(new Population("", "visitor"), "turnedAway", 1000, causes::get, recording);
+                }
+            };
+        }
+    }
+
+    private RunRecord run(String more) throws IOException {
+        Path services = Files.createDirectories(folder.resolve("plugin/META-INF/services"));
+        Files.writeString(services.resolve(PartProvider.class.getName()), Gate.class.getName() + "\n");
+        return ScenarioRun.of(
+                        new ScenarioText("x.yaml", SCENARIO), more.lines().toList(), List.of(folder.resolve("plugin")))
+                .run();
+    }
+
+    private String answer(String more) throws IOException {
+        return Answer.of(run(more)).orElseThrow();
+    }
+
+    @Test
+    void theAnswerSaysHowMuchOfTheLossesTheLargestCauseExplains() throws IOException {
+        assertThat(answer("gate.full=1")).endsWith("Visitors failed because =the gate was locked.");
+        assertThat(answer("gate.full=60")).endsWith("Visitors failed, mostly because the yard was full.");
+        assertThat(answer("gate.locked=0")).doesNotContain("because");
+    }
+
+    @Test
+    void variantsAreToldApartByTheirCause() throws IOException {
+        assertThat(answer("sweep={gate.locked: [0, 47, 40]}"))
+                .endsWith("With locked = 47, visitors failed because =the gate was locked; with locked = 0, visitors at"
+                        + " a <locked> gate fall from 4.70 % to 0.");
+    }
+
+    @Test
+    void aVariantThatOnlyTradesOneCauseForAnotherIsNoCure() throws IOException {
+        assertThat(answer("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}"))
+                .contains("With gate = shut, visitors failed because")
+                .doesNotContain("fall from");
+    }
+
+    @Test
+    void aSmallDifferenceOrOneOfFewEventsIsNoCure() throws IOException {
+        assertThat(answer("sweep={gate.locked: [40, 30]}")).doesNotContain("fall from");
+        assertThat(answer("sweep={gate.locked: [3, 0]}\nmeasure.trials=1")).doesNotContain("fall from");
+    }
+
+    @Test
+    void aStoredRunShowsTheCausesEverywhereWithoutThePlugIn() throws IOException {
+        RunFolder stored = RunFolder.create(folder.resolve("run"));
+        stored.write(run("gate.full=10"));
+        RunRecord run = RunFolder.open(folder.resolve("run")).read();
+        Reports.writeMeasures(run, stored);
+
+        assertThat(TextReport.render(run, TextStyle.PLAIN))
+                .containsPattern("<locked> gate +failed +4.00 % +40 +gate.locked\n.*full yard +failed +1.00 %");
+        assertThat(HtmlReport.render(run))
+                .contains("visitors at a &lt;locked&gt; gate", "the yard was full", "Slowest 1 %")
+                .doesNotContain("<locked>");
+        JsonNode cause = JsonMapper.shared().readTree(JsonReport.of(run, null)).at("/variants/0/causes/0");
+        assertThat(cause.path("name").asString()).isEqualTo("locked");
+        assertThat(cause.path("share").doubleValue()).isEqualTo(0.04);
+        assertThat(Files.readAllLines(stored.file(RunFolder.CAUSES)))
+                .hasSize(3)
+                .contains("1,,visitor,turnedAway,locked,visitors at a <locked> gate,'=the gate was locked,gate.locked,"
+                        + "failed,40,0.04,0,2");
+        assertThat(Files.readString(stored.file(RunFolder.TIMES))).contains("\n1,api,request,sojourn,");
+    }
+}
