@@ -58,32 +58,29 @@ public final class Answer {
         }
         List<Failure> failures = Failure.of(run);
         if (!failures.isEmpty()) {
-            String failed = withLosses(
-                    run,
-                    run.variants(),
-                    followed(
-                            FailureAnswer.of(run, failures),
-                            Stream.concat(
-                                    DiskLossAnswer.of(failures.getFirst()).stream(),
-                                    overload(run, failures.getFirst()))));
+            Failure first = failures.getFirst();
+            String what = followed(
+                    FailureAnswer.of(run, failures),
+                    Stream.concat(DiskLossAnswer.of(first).stream(), overload(run, first)));
+            String failed = withLosses(run, run.variants(), followed(what, why(run, first, what)));
             return Optional.of(followed(
                     failed,
-                    Stream.of(
-                                    why(run, failures.getFirst()),
-                                    Caveats.otherLosses(run, failed),
-                                    Caveats.percentile(run, run.variants(), List.of()).stream())
-                            .flatMap(each -> each)));
+                    Stream.concat(
+                            Caveats.otherLosses(run, failed),
+                            Caveats.percentile(run, run.variants(), List.of()).stream())));
         }
         String answer = beside.flatMap(comparison -> LiveAnswer.of(run, comparison))
+                .map(text -> withCauses(run, run.variants(), List.of(), text))
                 .map(text -> followed(withLosses(run, run.variants(), text), Caveats.overload(run).stream()))
                 .or(() -> ranking(run))
-                .or(() -> LivenessAnswer.of(run).map(text -> followed(text, Caveats.clientTimeout(run).stream())))
+                .or(() -> LivenessAnswer.of(run)
+                        .map(text -> followed(text, Caveats.clientTimeout(run).stream()))
+                        .map(text -> withCauses(run, run.variants(), List.of(), text)))
                 .orElseGet(() -> findings(run));
         boolean ofOutages = run.comparing() == null
                 ? isOfOutages(measures(run))
                 : OF_OUTAGES.contains(run.comparing().measure());
         Stream<String> caveats = Stream.of(
-                        beside.isPresent() ? Stream.<String>empty() : why(run),
                         DiskLossAnswer.ofExpected(run).stream(),
                         DiskLossAnswer.stillBehind(run).stream(),
                         DiskLossAnswer.harmlessLies(run).stream(),
@@ -101,24 +98,19 @@ public final class Answer {
                 .or(() -> EndingWords.sentence(run));
     }
 
-    /** Explains the measures of an answer. */
-    private static Stream<String> why(RunRecord run) {
-        List<Measure> stated = stated(run);
-        Optional<Blame> told = run.variants().size() == 1 && run.comparing() == null
-                ? SingleAnswer.blame(run.variants().getFirst(), stated)
-                : Optional.empty();
-        return new CauseAnswer(run).sentences(run.variants(), stated, told).stream();
+    private static String withCauses(RunRecord run, List<VariantRecord> variants, List<Measure> measures, String text) {
+        return followed(text, new CauseAnswer(run, text).sentences(variants, measures, Optional.empty()).stream());
     }
 
     /** Explains a bound that failed, or a lack of progress. Losses do not explain a broken rule or a wrong result. */
-    private static Stream<String> why(RunRecord run, Failure failure) {
+    private static Stream<String> why(RunRecord run, Failure failure, String said) {
         if (failure.isOfHistory() || failure.isOfInvariant()) {
             return Stream.empty();
         }
         VariantRecord variant = run.variants().get(failure.variant());
         List<Measure> bounded = WrittenBound.of(failure.what(), variant).map(Bound::measure).stream()
                 .toList();
-        return new CauseAnswer(run).sentences(List.of(variant), bounded, Optional.empty()).stream();
+        return new CauseAnswer(run, said).sentences(List.of(variant), bounded, Optional.empty()).stream();
     }
 
     /** Names the overloaded tier, or else says that there is no steady state, unless that is why the bound failed. */
@@ -135,6 +127,7 @@ public final class Answer {
         List<Contest> contests = Contest.of(run);
         return RankingAnswer.of(run, contests)
                 .or(() -> RankingAnswer.none(run))
+                .map(text -> withCauses(run, RankingAnswer.contenders(contests), stated(run), text))
                 .map(text -> followed(
                         withLosses(run, RankingAnswer.unranked(contests), text), BottleneckAnswer.sentences(run)));
     }
@@ -182,6 +175,7 @@ public final class Answer {
         if (!missing.isEmpty()) {
             sentences.add("no trial has a value for " + Words.listed(missing, "or"));
         }
+        explain(run, measures, sentences);
         if (run.variants().size() > 1 && measures.stream().noneMatch(Answer::countsLosses)) {
             Caveats.losses(run, run.variants(), String.join(" ", sentences)).ifPresent(sentences::add);
         }
@@ -192,6 +186,21 @@ public final class Answer {
             Caveats.slowKind(run, measures).ifPresent(sentences::add);
         }
         return followed("", sentences.stream());
+    }
+
+    /** Adds the causes to the findings. Many losses come first in a sweep, unless the scenario asks about something else. */
+    private static void explain(RunRecord run, List<Measure> measures, List<String> sentences) {
+        boolean single = run.variants().size() == 1;
+        boolean leads = !single
+                && run.answer().isEmpty()
+                && Blame.ofLosses(run.variants())
+                        .filter(blame -> blame.whole() > Caveats.MANY_LOST)
+                        .isPresent();
+        Optional<Blame> told = single ? SingleAnswer.blame(run.variants().getFirst(), measures) : Optional.empty();
+        sentences.addAll(
+                leads ? 0 : sentences.size(),
+                new CauseAnswer(run, leads ? "" : String.join(" ", sentences))
+                        .sentences(run.variants(), measures, told));
     }
 
     private static boolean isOfOutages(List<Measure> measures) {

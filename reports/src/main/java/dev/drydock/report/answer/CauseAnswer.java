@@ -7,6 +7,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.CauseWords;
+import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.verdict.Blame;
@@ -22,10 +23,13 @@ final class CauseAnswer {
     private static final double NEARLY_ALL = 0.95;
 
     private final RunRecord run;
+    private final String said;
     private final CauseWords words;
 
-    CauseAnswer(RunRecord run) {
+    /** @param said the answer so far, whose shares of lost requests are not repeated */
+    CauseAnswer(RunRecord run, String said) {
         this.run = run;
+        this.said = said;
         this.words = new CauseWords(run);
     }
 
@@ -84,9 +88,14 @@ final class CauseAnswer {
 
     private String stated(Blame blame) {
         CauseSummary cause = blame.cause();
-        return cause.fate() == Fate.HAPPENED
-                ? cause.cause().title() + ": " + cause.cause().reason()
-                : words.things(cause.of()) + " " + CauseWords.verb(cause) + because(blame);
+        if (cause.fate() == Fate.HAPPENED) {
+            return cause.cause().title() + ": " + cause.cause().reason();
+        }
+        return blame.losses()
+                        .filter(lost -> !LeftOutWords.isStatedIn(lost, said))
+                        .map(LeftOutWords::clause)
+                        .orElse(words.things(cause.of()) + " " + CauseWords.verb(cause))
+                + because(blame);
     }
 
     private static String amount(double amount, CauseSummary like) {

@@ -15,6 +15,7 @@ import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Overload;
@@ -100,11 +101,13 @@ final class Caveats {
 
     /**
      * Names the workloads in which probes restarted containers, other services than the first that listed dead
-     * servers, and queues with duplicates, dead letters or refusals, in the variant with the most, unless the answer does.
+     * servers, and queues with duplicates, dead letters or refusals, in the variant with the most, unless the answer does
+     * or they are counted under causes.
      */
     static Stream<String> causes(RunRecord run, String answer) {
         return Variants.measures(run).stream()
                 .filter(measure -> CAUSES.contains(measure.plainName()) && !answer.contains(measure.phrase()))
+                .filter(measure -> Blame.of(measure, run.variants()).isEmpty())
                 .filter(measure ->
                         !measure.name().equals(DEAD_LISTED) && !measure.name().equals(QueueMeasures.REFUSED))
                 .flatMap(measure -> run.variants().stream()
@@ -265,8 +268,7 @@ final class Caveats {
         String cause = disturbed ? "the trials differ in " : "the trials are too short for ";
         if (pooled.hasTooFew()) {
             long each = Math.round((double) pooled.requests() / trials);
-            cause = "a trial measures about "
-                    + CountText.grouped(each, measure.traits().ownable() ? "request" : "operation") + ", too few for ";
+            cause = "a trial measures about " + CountText.grouped(each, measure.noun()) + ", too few for ";
         }
         return cause
                 + measure.name()

@@ -179,7 +179,7 @@ final class SweepAnswer {
         if (together) {
             all.add(all.remove(all.size() - 1) + ", without the "
                     + Quantities.range(lost.getFirst(), lost.getLast(), Measure.Unit.SHARE)
-                            .replace("–", "to") + " of the requests that did not succeed");
+                            .replace("–", "to") + " of the " + measure.noun() + "s that did not succeed");
         }
         return all;
     }

@@ -60,6 +60,15 @@ public final class RankingAnswer {
                 .toList();
     }
 
+    /** Returns the variants that are compared, without the references. */
+    public static List<VariantRecord> contenders(List<Contest> all) {
+        Stream<VariantRecord> ranked = all.stream()
+                .flatMap(contest -> contest.rows().stream()
+                        .filter(row -> !row.isReference())
+                        .map(row -> contest.records().get(row.at())));
+        return Stream.concat(ranked, unranked(all).stream()).toList();
+    }
+
     /** Says why a run that was to rank variants ranks none; only for runs without a ranking. */
     public static Optional<String> none(RunRecord run) {
         return Optional.ofNullable(run.comparing()).map(terms -> "Nothing was ranked" + why(terms));
@@ -104,10 +113,10 @@ public final class RankingAnswer {
                     .min(Comparator.comparingDouble(Row::lost))
                     .orElseThrow();
             Row most = losing.getLast();
-            sentences.add(
-                    most.name() + " loses " + Contests.lost(most) + " of the requests, and " + least.name() + " loses "
-                            + Contests.lost(least)
-                            + alsoLosing(losing.subList(0, losing.size() - 1)) + ".");
+            sentences.add(most.name() + " loses " + Contests.lost(most) + " of the "
+                    + contest.comparison().orElseThrow().measure().noun() + "s, and " + least.name() + " loses "
+                    + Contests.lost(least)
+                    + alsoLosing(losing.subList(0, losing.size() - 1)) + ".");
         }
         List<String> overloaded =
                 having(ranked, Drawback.NO_STEADY_STATE).stream().map(Row::name).toList();
@@ -171,7 +180,7 @@ public final class RankingAnswer {
                 + LeftOut.of(measure, variant)
                         .map(out -> nameLosses || !measure.is(Traits.Kind.LATENCY)
                                 ? ", but " + LeftOutWords.clause(out)
-                                : " for the requests that succeed")
+                                : " for the " + measure.noun() + "s that succeed")
                         .orElse("")
                 + ".";
         if (competing.size() == 1) {

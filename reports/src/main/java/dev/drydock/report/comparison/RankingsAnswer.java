@@ -99,9 +99,9 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
         boolean rankedLast = contests.stream().anyMatch(contest -> contest.has(Drawback.LOSES_MORE));
         return loser(worst)
                 .filter(row -> row.lost() > LeftOut.notable(measure()) || row.drawback() == Drawback.LOSES_MORE)
-                .map(row -> (rankedLast ? "variants that lose more requests are ranked last: " : "")
+                .map(row -> (rankedLast ? "variants that lose more " + measure().noun() + "s are ranked last: " : "")
                         + where(List.of(worst)) + ", " + row.name() + " loses " + Contests.lost(row)
-                        + (rankedLast ? "" : " of the requests")
+                        + (rankedLast ? "" : " of the " + measure().noun() + "s")
                         + worst.rows().stream()
                                 .filter(Row::competes)
                                 .findFirst()

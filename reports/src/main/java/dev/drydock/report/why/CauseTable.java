@@ -28,14 +28,10 @@ final class CauseTable {
         boolean single = run.variants().size() == 1;
         CauseWords words = new CauseWords(run);
         VariantCells variants = new VariantCells(run);
-        List<Column> columns = new ArrayList<>(List.of(Column.text("cause"), Column.text("outcome")));
-        columns.addAll(
-                single
-                        ? List.of(
-                                Column.number("share"),
-                                Column.number("per trial").ifItFits())
-                        : variants.columns());
-        columns.add(Column.text("key").ifItFits());
+        List<Column> columns = new ArrayList<>(
+                List.of(Column.text("cause"), Column.text("outcome").ifItFits()));
+        columns.addAll(single ? List.of(Column.number("share"), Column.number("per trial")) : variants.columns());
+        columns.add(Column.text("key"));
         List<List<Cell>> rows = new ArrayList<>();
         for (CauseSummary cause : causes) {
             String owner = words.namesOwner(cause.of()) ? cause.of().owner() + ": " : "";

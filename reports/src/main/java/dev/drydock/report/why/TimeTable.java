@@ -22,7 +22,7 @@ final class TimeTable {
         List<Column> columns = new ArrayList<>();
         columns.add(Column.text(single ? "time of the " + things : "slowest 1 % of the " + things));
         columns.addAll(single ? List.of(Column.number("median"), Column.number("slowest 1 %")) : variants.columns());
-        columns.add(Column.text("key").ifItFits());
+        columns.add(Column.text("key"));
         List<List<Cell>> rows = new ArrayList<>();
         for (Cause part : times.parts()) {
             List<Cell> row = new ArrayList<>(List.of(Cell.of(part.title()).withDetail(part.reason())));

@@ -15,23 +15,25 @@ final class VariantCells {
 
     private final RunRecord run;
     private final List<String> labels;
+    private final boolean areListed;
 
     VariantCells(RunRecord run) {
         this.run = run;
-        this.labels = VariantNames.keys(run).size() == 1
-                ? run.variants().stream()
-                        .map(variant -> VariantNames.shown(variant.settings()
-                                .getOrDefault(VariantNames.keys(run).getFirst(), "–")))
-                        .toList()
-                : VariantNames.labels(run);
+        List<String> keys = VariantNames.keys(run).stream()
+                .filter(key -> values(key).stream().distinct().count() > 1)
+                .toList();
+        this.labels = keys.size() == 1 ? values(keys.getFirst()) : VariantNames.labels(run);
+        this.areListed = keys.size() == 1 && labels.size() <= MOST_COLUMNS;
     }
 
-    private boolean areListed() {
-        return labels.size() <= MOST_COLUMNS && VariantNames.keys(run).size() == 1;
+    private List<String> values(String key) {
+        return run.variants().stream()
+                .map(variant -> VariantNames.shown(variant.settings().getOrDefault(key, "–")))
+                .toList();
     }
 
     List<Column> columns() {
-        return areListed()
+        return areListed
                 ? labels.stream().map(Column::numberOf).toList()
                 : List.of(
                         Column.number("lowest").ifItFits(),
@@ -43,7 +45,7 @@ final class VariantCells {
     List<Cell> cells(ToDoubleFunction<VariantRecord> amount, Measure.Unit unit) {
         List<Double> amounts =
                 run.variants().stream().map(amount::applyAsDouble).toList();
-        if (areListed()) {
+        if (areListed) {
             return amounts.stream().map(each -> cell(each, unit)).toList();
         }
         List<Double> known = amounts.stream().filter(Double::isFinite).sorted().toList();

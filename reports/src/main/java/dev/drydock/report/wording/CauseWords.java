@@ -6,6 +6,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Population;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
+import dev.drydock.record.course.QueueMeasures;
 import java.util.stream.Stream;
 
 /** Words for the things that the causes of a run are about. */
@@ -41,7 +42,10 @@ public final class CauseWords {
         return switch (cause.fate()) {
             case FAILED -> "failed";
             case UNANSWERED -> message ? "never handled" : "never answered";
-            case REPEATED -> message ? "delivered again" : "sent again";
+            case REPEATED ->
+                !message
+                        ? "sent again"
+                        : cause.measure().endsWith(QueueMeasures.DUPLICATES) ? "handled again" : "delivered again";
             case HAPPENED -> "";
         };
     }

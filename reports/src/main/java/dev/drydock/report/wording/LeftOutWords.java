@@ -1,7 +1,6 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.record.Measure;
-import dev.drydock.record.Measures;
 import dev.drydock.verdict.LeftOut;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -27,7 +26,7 @@ public final class LeftOutWords {
     /** Returns true if a text has this share of the same service's requests, or of the group's operations. */
     public static boolean isStatedIn(LeftOut out, String text) {
         Measure measure = out.summary().measure();
-        String what = measure.name().equals(Measures.LOST_OPERATIONS) ? "operations" : "requests";
+        String what = measure.noun() + "s";
         Matcher stated = Pattern.compile(
                         "(?:[Ii]n ([^ ]+), |^|[ (])" + Pattern.quote(percentage(out)) + " of the " + what)
                 .matcher(text);

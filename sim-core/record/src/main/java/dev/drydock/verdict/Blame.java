@@ -4,11 +4,14 @@ import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 
 /**
  * The largest of some causes in one of several variants.
@@ -21,6 +24,8 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
     private static final double NOTABLE_LOSS = 0.001;
 
     private static final double NOTABLE_REPETITION = 0.01;
+
+    private static final double ROUNDING = 1e-9;
 
     /** A cause is clearly rarer if it falls by this share, and by {@link #STANDARD_ERRORS}. */
     private static final double CLEAR_FALL = 0.5;
@@ -55,12 +60,35 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
     /** Returns the largest cause of repetitions, if they are notable. */
     public static Optional<Blame> ofRepetitions(List<VariantRecord> variants) {
         return largest(variants, cause -> cause.fate() == Fate.REPEATED)
-                .filter(blame -> blame.whole() > NOTABLE_REPETITION);
+                .filter(blame -> blame.cause.perTrial() / blame.part > NOTABLE_REPETITION * requests(blame.variant));
+    }
+
+    /** Returns the successes of a trial, at the service or of the kind of operation that has the most. */
+    private static double requests(VariantRecord variant) {
+        return (double) variant.latencies().values().stream()
+                        .mapToLong(Histogram::getTotalCount)
+                        .max()
+                        .orElse(0)
+                / variant.trialsDone();
     }
 
     /** Returns the amount of all the causes of which this is the largest. */
     public double whole() {
         return cause.amount() / part;
+    }
+
+    /** Returns the measure of the losses of which this is the largest cause; empty if no measure counts just those. */
+    public Optional<LeftOut> losses() {
+        return Variants.summary(variant, cause.measure())
+                .filter(summary -> cause.fate().isLoss())
+                .stream()
+                .flatMap(own -> Stream.concat(
+                        Stream.of(own), Variants.summary(variant, own.measure().sibling(Measures.LOST)).stream()))
+                .filter(summary -> summary.measure().is(Traits.Kind.LOSS)
+                        || summary.measure().plainName().equals(Measures.ERRORS))
+                .filter(summary -> Math.abs(summary.mean().value() - whole()) < ROUNDING)
+                .map(LeftOut::new)
+                .findFirst();
     }
 
     /** Returns what a variant has of the same cause. */
@@ -86,7 +114,8 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
 
     private static double sum(VariantRecord variant, CauseSummary like, Predicate<CauseSummary> which) {
         return variant.causes().stream()
-                .filter(which.and(each -> each.of().equals(like.of())))
+                .filter(which.and(each -> each.of().equals(like.of())
+                        && (like.fate().isLoss() || each.measure().equals(like.measure()))))
                 .map(CauseSummary::amount)
                 .reduce(0.0, Double::sum);
     }

@@ -147,7 +147,7 @@ class OwnCausesTest {
         Reports.writeMeasures(run, stored);
 
         assertThat(TextReport.render(run, TextStyle.PLAIN))
-                .containsPattern("<locked> gate +failed +4.00 % +40 +gate.locked\n.*full yard +failed +1.00 %");
+                .containsPattern("<locked> gate +failed +4 % +40 +gate.locked\n.*full yard +failed +1 %");
         assertThat(HtmlReport.render(run))
                 .contains("visitors at a &lt;locked&gt; gate", "the yard was full", "Slowest 1 %")
                 .doesNotContain("<locked>");
