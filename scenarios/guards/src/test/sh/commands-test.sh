@@ -238,6 +238,6 @@ prints '^compose.yaml:3:5 latest-tag'
 ends 0 drydock place compose.yaml --policy swarm,best-fit
 prints '^  swarm +2 +0 +2 ' '^  best-fit +2 +0 +1 '
 ends 0 drydock rollout compose.yaml --update web --orchestrator swarm --trials 2
-prints '^update +6[0-9]\.[0-9] s .* 50 % .* 0 of 2'
+prints '^swarm +6[0-9]\.[0-9] s .* 50 % .* 0 of 2'
 
 echo "commands: all is well"

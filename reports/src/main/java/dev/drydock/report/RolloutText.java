@@ -1,19 +1,27 @@
 package dev.drydock.report;
 
+import dev.drydock.record.Verdict;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Section;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.report.answer.UpdateAnswer;
 import dev.drydock.report.block.BlockText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.block.Tables;
 import dev.drydock.report.servers.MachinesSection;
 import dev.drydock.report.servers.WorkloadsSection;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.text.TextTable;
-import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
@@ -24,83 +32,110 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Text report on the course of an update under each orchestrator. */
-public final class RolloutText {
-    private static final List<String> COLUMNS =
-            List.of("", "update time", "95 % CI", "min. serving", "degraded for", "failed trials");
-    /** Columns omitted on narrow terminals: the interval, and the time with too few replicas. */
-    private static final List<Integer> SPARE = List.of(2, 4);
-
+/**
+ * Describes the course of updates.
+ *
+ * @param workloads those that are updated
+ * @param causes why replicas are missing meanwhile; whole sentences
+ */
+public record RolloutText(RunRecord record, List<String> workloads, List<String> causes) {
     private static final int MAX_EVENTS = 14;
-    /** Indent of an event's text, which aligns it after the time. */
-    private static final String INDENT = " ".repeat(14);
-
-    private RolloutText() {}
 
     /**
-     * Renders the update of one workload.
+     * Renders the update of one workload under each orchestrator.
      *
-     * @param workload that is updated
+     * @param orchestrator its name if there is only one
      */
-    public static String render(RunRecord record, String workload, TextStyle style) {
+    public String render(String orchestrator, TextStyle style) {
         List<VariantRecord> begun = Variants.begun(record).variants();
-        TextTable table = new TextTable();
-        table.add(COLUMNS.stream().map(each -> new Cell(each, style::faint)).toList());
+        Screen screen = new Screen(style);
+        screen.add(Need.EXTRA, List.of(new Block.Heading(record.title())));
+        screen.say(Need.ESSENTIAL, answer()).joined().last();
+        screen.add(
+                Need.MAIN,
+                List.of(table(begun.stream()
+                        .map(variant -> row(variant, name(variant, orchestrator), workloads.getFirst()))
+                        .toList())));
+        warn(screen, record.warnings());
+        VariantRecord worst = begun.stream()
+                .filter(variant -> new UpdateVerdict(variant, workloads).status() != Status.HELD)
+                .findFirst()
+                .orElse(begun.getFirst());
         for (VariantRecord variant : begun) {
-            table.add(row(variant, name(variant), workload));
-        }
-        table.fit(style.width(), SPARE);
-        StringBuilder text = new StringBuilder();
-        text.append(style.bold(record.title()))
-                .append('\n')
-                .append(answer(record, List.of(workload), style))
-                .append('\n')
-                .append(table.render())
-                .append(warnings(record.warnings(), style));
-        for (VariantRecord variant : begun) {
-            text.append('\n')
-                    .append(style.bold(name(variant)))
-                    .append('\n')
-                    .append(course(variant, List.of(workload), style.width()));
-            String machines = BlockText.of(MachinesSection.of(variant), style).stripTrailing();
-            text.append(machines.isEmpty() ? "" : '\n' + machines + '\n');
+            describeCourse(
+                    screen, variant.equals(worst) ? Need.USEFUL : Need.NEVER, variant, name(variant, orchestrator));
         }
         if (record.interrupted()) {
-            text.append("\nInterrupted ").append(Interrupted.when(record)).append(".\n");
-            Interrupted.gaps(record).forEach(gap -> text.append(gap).append('\n'));
+            screen.say(Need.ESSENTIAL, "Interrupted " + Interrupted.when(record) + ".");
+            Listing.ofSentences(screen, Need.MAIN, Interrupted.gaps(record)).joined();
         }
-        return text.toString();
+        Listing.ofSentences(
+                screen,
+                Need.MAIN,
+                record.notes().stream()
+                        .filter(note -> !record.warnings().contains(note))
+                        .toList());
+        return screen.render();
     }
 
-    /** Renders the sentences that say whether the updates of these workloads succeed. */
-    public static String answer(RunRecord record, List<String> workloads, TextStyle style) {
-        return TextStyle.wrap(style.shown(UpdateAnswer.of(record, workloads)), style.width(), "") + '\n';
+    /** Returns the sentences that say whether the updates succeed, and why replicas are missing. */
+    public String answer() {
+        return UpdateAnswer.of(record, workloads)
+                + causes.stream().map(each -> " " + each).collect(Collectors.joining());
     }
 
-    /** Renders warnings about an answer, after an empty line; empty if there are none. */
-    public static String warnings(List<String> warnings, TextStyle style) {
-        return warnings.stream()
-                .map(each ->
-                        style.of(Status.UNDECIDED, TextStyle.wrap(style.shown("Warning: " + each), style.width(), ""))
+    /** Adds warnings about an answer. */
+    public static Screen.Part warn(Screen screen, List<String> warnings) {
+        TextStyle style = screen.style();
+        return Listing.of(
+                screen,
+                Need.ESSENTIAL,
+                "",
+                warnings.stream()
+                        .map(each -> style.of(
+                                        Status.UNDECIDED,
+                                        Listing.lines("Warning: " + each, style).stripTrailing())
                                 + '\n')
-                .collect(Collectors.joining("", warnings.isEmpty() ? "" : "\n", ""));
+                        .toList());
     }
 
-    /** Renders the updates of several workloads, for a run with one variant, with warnings below their times. */
-    public static String renderAll(RunRecord record, List<String> workloads, List<String> warnings, TextStyle style) {
+    /** Adds the updates of several workloads, for a run with one variant, with warnings below their times. */
+    public void describe(Screen screen, List<String> warnings) {
         VariantRecord variant = record.variants().getFirst();
-        TextTable table = new TextTable();
-        table.add(COLUMNS.stream().map(each -> new Cell(each, style::faint)).toList());
-        for (String workload : workloads) {
-            table.add(row(variant, workload, workload));
+        screen.add(
+                Need.USEFUL,
+                List.of(table(
+                        workloads.stream().map(each -> row(variant, each, each)).toList())));
+        warn(screen, warnings);
+        describeCourse(screen, Need.EXTRA, variant, "");
+    }
+
+    private void describeCourse(Screen screen, Need need, VariantRecord variant, String orchestrator) {
+        if (variant.trials().isEmpty()) {
+            return;
         }
-        table.fit(style.width(), SPARE);
-        return table.render()
-                + warnings(warnings, style)
-                + '\n'
-                + course(variant, workloads, style.width())
-                + '\n'
-                + BlockText.of(MachinesSection.of(variant), style);
+        screen.add(need, course(variant, orchestrator));
+        screen.say(need == Need.NEVER ? need : Need.MAIN, unfinished(variant)).joined();
+        Section machines = MachinesSection.of(variant);
+        boolean explained = !variant.equals(record.variants().getFirst());
+        List<Block> blocks = machines.blocks().stream()
+                .filter(each -> !(explained && each instanceof Block.Note))
+                .toList();
+        screen.add(
+                Need.NEVER,
+                BlockText.of(new Section(machines.name(), machines.title(), machines.rank(), blocks), screen.style()));
+    }
+
+    private static Block table(List<List<Cell>> rows) {
+        return Tables.withoutEmptyColumns(
+                List.of(
+                        Column.text(""),
+                        Column.number("update time"),
+                        Column.number("95 % CI").ifItFits(),
+                        Column.number("min. serving"),
+                        Column.number("degraded for"),
+                        Column.number("failed trials")),
+                rows);
     }
 
     private static List<Cell> row(VariantRecord variant, String name, String workload) {
@@ -113,7 +148,9 @@ public final class RolloutText {
         Optional<MeasureSummary> ended =
                 rollout.filter(each -> each.censored().size() < each.samples().size());
         row.add(Cell.of(ended.map(each -> Means.value(variant, each)).orElse("unfinished")));
-        row.add(Cell.of(ended.map(Means::interval).orElse("")));
+        row.add(Cell.of(ended.filter(each -> each.min() < each.max())
+                .map(Means::interval)
+                .orElse("")));
         row.add(Cell.of(
                 WorkloadsSection.neverAllServed(variant, owner)
                         ? WorkloadsSection.NEVER_ALL
@@ -128,9 +165,9 @@ public final class RolloutText {
         return row;
     }
 
-    private static String name(VariantRecord variant) {
+    private static String name(VariantRecord variant, String only) {
         return variant.settings().isEmpty()
-                ? "update"
+                ? only
                 : String.join(", ", variant.settings().values());
     }
 
@@ -141,13 +178,10 @@ public final class RolloutText {
     }
 
     /** Events of the first trial from the request for the update until the last change to the updated workloads. */
-    private static String course(VariantRecord variant, List<String> updated, int width) {
-        if (variant.trials().isEmpty()) {
-            return "";
-        }
+    private List<Block> course(VariantRecord variant, String orchestrator) {
         List<TimelineEvent> all = variant.trials().getFirst().timeline();
         int last = all.size();
-        while (last > 0 && !updated.contains(all.get(last - 1).node())) {
+        while (last > 0 && !workloads.contains(all.get(last - 1).node())) {
             last--;
         }
         List<TimelineEvent> events = all.subList(0, last == 0 ? all.size() : last);
@@ -155,28 +189,31 @@ public final class RolloutText {
         while (first < events.size() && events.get(first).kind() != TimelineEvent.Kind.ASKED) {
             first++;
         }
-        TextTable table = new TextTable();
-        long from = first < events.size() ? events.get(first).timeNanos() : 0;
-        for (TimelineEvent event : events.stream().skip(first).limit(MAX_EVENTS).toList()) {
-            String words = (event.node().equals("-") ? "" : event.node() + ": ") + event.text();
-            table.add(List.of(Cell.of("  " + padded(Quantities.plainTime(event.timeNanos() - from))
-                    + TextStyle.wrap(words, width - INDENT.length(), INDENT))));
-        }
+        List<List<Cell>> rows = events.stream()
+                .skip(first)
+                .limit(MAX_EVENTS)
+                .map(event -> List.of(
+                        Cell.of(TimeText.seconds(event.timeNanos(), 3)),
+                        Cell.of((event.node().equals("-") ? "" : event.node() + ": ") + event.text())))
+                .toList();
+        Block table = new Block.Table(
+                List.of(
+                        Column.number("time"),
+                        Column.text("trial 1" + (orchestrator.isEmpty() ? "" : " under " + orchestrator))),
+                rows);
         int more = events.size() - first - MAX_EVENTS;
-        return table.render()
-                + (more > 0 ? "  and " + more + " more turning points\n" : "")
-                + unfinished(variant, width);
+        return more > 0 ? List.of(table, new Block.Note("and " + more + " more turning points")) : List.of(table);
     }
 
-    /** Lists what was not finished at the end of the first trial, with the reason; empty if everything was. */
-    private static String unfinished(VariantRecord variant, int width) {
-        return variant.trials().getFirst().verdicts().stream()
+    /** Says what was not finished at the end of the first trial, without what the answer says about it. */
+    private String unfinished(VariantRecord variant) {
+        String detail = variant.trials().getFirst().verdicts().stream()
                 .filter(verdict -> verdict.name().equals(Completeness.NAME) && verdict.status() != Status.HELD)
-                .map(verdict -> "  " + TextStyle.wrap(verdict.detail(), width - 2, "  ") + '\n')
+                .map(Verdict::detail)
                 .collect(Collectors.joining());
-    }
-
-    private static String padded(String time) {
-        return time + " ".repeat(Math.max(1, 12 - time.length()));
+        return new UpdateVerdict(variant, workloads)
+                .failure()
+                .map(said -> detail.replace("; " + said.explained(), "").replace("(" + UpdateAnswer.cause(said) + "; ", "("))
+                .orElse(detail);
     }
 }

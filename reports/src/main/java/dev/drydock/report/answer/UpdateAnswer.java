@@ -79,9 +79,13 @@ public final class UpdateAnswer {
                 .orElseGet(() -> times(verdict) + capacity(verdict));
     }
 
-    /** Returns the reason without the command that the timeline gives. */
     private static String reason(Ending ending) {
-        return ending.reason().isEmpty() ? "" : " (" + ending.reason().split("; try: ", 2)[0] + ")";
+        return ending.reason().isEmpty() ? "" : " (" + cause(ending) + ")";
+    }
+
+    /** Returns the reason without the command that the timeline gives. */
+    public static String cause(Ending ending) {
+        return ending.reason().split("; try: ", 2)[0];
     }
 
     private static boolean hasEnded(UpdateVerdict verdict) {

@@ -104,7 +104,7 @@ final class LabRun {
     }
 
     String course(String workload) {
-        return Containers.course(record, workload);
+        return Containers.course(run, record, workload);
     }
 
     String record() {

@@ -166,8 +166,7 @@ public final class LiveCommand implements Callable<Integer> {
                         loaded.scenario().seed(),
                         options.simulatedTrials == null ? PlacedLive.DEFAULT_TRIALS : options.simulatedTrials,
                         results.json(),
-                        spec.commandLine().getOut(),
-                        spec.commandLine().getErr())
+                        spec.commandLine())
                 .run(loaded, protocols);
     }
 }

@@ -13,6 +13,7 @@ import dev.drydock.manifest.lint.Linter;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.keys.MachineText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ public final class LintCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         if (rules) {
-            out.print(json ? JsonTree.text(LintJson.of(Linter.rules())) + "\n" : LintText.of(Linter.rules()));
+            out.print(json ? JsonTree.text(LintJson.of(Linter.rules())) + "\n" : LintText.of(Linter.rules(), style()));
             out.flush();
             return Exit.OK;
         }
@@ -101,13 +102,15 @@ public final class LintCommand implements Callable<Integer> {
         if (!linted.imported().isAccepted()) {
             return refuse(linted.imported().errors());
         }
-        out.print(
-                json
-                        ? JsonTree.text(LintJson.of(linted)) + "\n"
-                        : LintText.of(linted, Console.wraps() ? Console.width() : Integer.MAX_VALUE));
+        out.print(json ? JsonTree.text(LintJson.of(linted)) + "\n" : LintText.of(linted, style()));
         out.flush();
         junit.write(() -> LintTests.of(files, linted));
         return linted.isFine() ? Exit.OK : Exit.FAILED;
+    }
+
+    /** Programs get each problem on one line. */
+    private TextStyle style() {
+        return Console.wraps() ? Console.style(spec.commandLine()) : new TextStyle(false, true, Integer.MAX_VALUE);
     }
 
     private int refuse(List<Finding> errors) {

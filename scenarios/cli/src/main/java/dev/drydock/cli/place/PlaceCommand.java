@@ -12,6 +12,7 @@ import dev.drydock.manifest.place.PlaceInput;
 import dev.drydock.manifest.place.PlaceJson;
 import dev.drydock.manifest.place.Placements;
 import dev.drydock.protocol.InputException;
+import dev.drydock.report.block.Screen;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.keys.MachineText;
@@ -159,19 +160,19 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
         PrintWriter out = spec.commandLine().getOut();
         List<PlaceJson.Input> all = new ArrayList<>();
         boolean fits = true;
-        for (PlaceInput input :
-                PlaceInput.read(files.stream().map(Library::find).toList(), choices, protocols)) {
+        List<PlaceInput> inputs =
+                PlaceInput.read(files.stream().map(Library::find).toList(), choices, protocols);
+        Screen screen = new Screen(Console.style(spec.commandLine()));
+        for (PlaceInput input : inputs) {
             Placements placements = Placements.of(input, choices, protocols);
             fits &= placements.fits();
             if (json) {
                 all.add(placements.json());
             } else {
-                out.print(placements.text(Console.width(), Console.wraps()));
+                placements.describe(screen, Console.wraps(), inputs.size() > 1);
             }
         }
-        if (json) {
-            out.println(JsonTree.text(new PlaceJson(all)));
-        }
+        out.print(json ? JsonTree.text(new PlaceJson(all)) + "\n" : screen.render());
         out.flush();
         return fits ? Exit.OK : Exit.FAILED;
     }

@@ -6,7 +6,6 @@ import dev.drydock.live.orchestration.docker.DockerPlacement;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.json.JsonTree;
-import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
@@ -18,6 +17,8 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import picocli.CommandLine;
 
 /**
  * Runs placement scenarios on a real engine.
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
  * @param trials number of simulated trials
  * @param json whether to print the result as JSON
  */
-public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, PrintWriter err) {
+public record PlacedLive(long seed, int trials, boolean json, CommandLine command) {
     /** Printed when a signal stops the run. */
     public static final String STOPPING =
             "Stopping: removing everything started on the engine ... Press Ctrl-C again to exit immediately.";
@@ -53,7 +54,7 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
                     + " nodes.orchestrator=swarm");
         }
         Scenario scenario = loaded.variants().getFirst().scenario();
-        return run(scenario.title(), LivePlacement.of(scenario, protocols).ignoring(scenario))
+        return run(scenario.title(), LivePlacement.of(scenario, protocols).ignoring(scenario), PlacedText::ofAll)
                         .holds()
                 ? Exit.OK
                 : Exit.FAILED;
@@ -69,11 +70,8 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
         DeploymentSpec all = scenario.trial(protocols).deployment().orElseThrow();
         PlacedOutcome outcome = run(
                 loaded.scenario().title(),
-                LivePlacement.of(alone(all, workload)).ignoring(scenario));
-        if (!json) {
-            out.println("\n" + TextStyle.wrap(PlacedText.answer(outcome), Console.width(), ""));
-            out.flush();
-        }
+                LivePlacement.of(alone(all, workload)).ignoring(scenario),
+                PlacedText::answer);
         return outcome.holds() && outcome.isUpdated() ? Exit.OK : Exit.FAILED;
     }
 
@@ -86,16 +84,17 @@ public record PlacedLive(long seed, int trials, boolean json, PrintWriter out, P
         return new DeploymentSpec(all.machines(), all.orchestrator(), one, all.changes(), all.measure());
     }
 
-    private PlacedOutcome run(String title, LivePlacement placement) {
+    private PlacedOutcome run(String title, LivePlacement placement, Function<PlacedOutcome, String> answer) {
         String run = "p-" + Long.toString(System.nanoTime() & 0xffffffffL, 36)
                 + Long.toString(ProcessHandle.current().pid(), 36);
-        Consumer<String> progress = text -> {
-            err.println("drydock: " + text);
-            err.flush();
-        };
+        Consumer<String> progress = text -> Console.note(command, "drydock: " + text);
+        PrintWriter out = command.getOut();
         try (DockerPlacement engine = DockerPlacement.connect(run.toLowerCase(Locale.ROOT), progress)) {
             PlacedOutcome outcome = new PlacedRun(engine, placement, progress).run(seed, trials);
-            out.print(json ? JsonTree.text(PlacedJson.of(outcome)) + "\n" : PlacedText.render(title, outcome));
+            out.print(
+                    json
+                            ? JsonTree.text(PlacedJson.of(outcome)) + "\n"
+                            : PlacedText.render(title, outcome, answer.apply(outcome), Console.style(command)));
             out.flush();
             return outcome;
         }

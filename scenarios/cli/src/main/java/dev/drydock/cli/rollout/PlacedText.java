@@ -5,9 +5,19 @@ import dev.drydock.live.orchestration.TimelineComparison;
 import dev.drydock.live.orchestration.TimelineComparison.Step;
 import dev.drydock.live.orchestration.UpdateProgress;
 import dev.drydock.protocol.text.TimeText;
-import dev.drydock.report.text.TextTable;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.block.Tables;
+import dev.drydock.report.text.TextStyle;
+import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.placed.PlacedOutcome;
 import dev.drydock.scenario.placed.PlacedOutcome.Part;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,17 +26,37 @@ import java.util.OptionalLong;
 final class PlacedText {
     private PlacedText() {}
 
-    static String render(String title, PlacedOutcome outcome) {
-        StringBuilder text = new StringBuilder();
-        text.append(title).append("\n\n");
-        outcome.placement().notes().forEach(note -> text.append(note).append('\n'));
-        text.append(costs(outcome)).append('\n');
+    static String render(String title, PlacedOutcome outcome, String answer, TextStyle style) {
+        Screen screen = new Screen(style);
+        screen.add(Need.EXTRA, List.of(new Block.Heading(title)));
+        Listing.ofSentences(screen, Need.MAIN, outcome.placement().notes());
+        screen.say(Need.EXTRA, costs(outcome));
         for (Part part : outcome.parts()) {
-            text.append('\n').append(part.title()).append('\n');
-            text.append(table(part));
-            part.services().forEach(service -> text.append(verdict(service)));
+            boolean holds = part.services().stream().allMatch(TimelineComparison::holds);
+            screen.add(holds ? Need.USEFUL : Need.MAIN, List.of(new Block.Heading(part.title()), table(part)));
+            Listing.ofSentences(
+                            screen,
+                            holds ? Need.USEFUL : Need.MAIN,
+                            part.services().stream().map(PlacedText::verdict).toList())
+                    .joined();
         }
-        return text.toString();
+        screen.say(Need.ESSENTIAL, answer).last();
+        // A live run is not repeated to see the rest.
+        screen.hint("With --full or --json, a run prints every step.");
+        return screen.render();
+    }
+
+    /** Says whether the model predicted everything that happened on the engine. */
+    static String ofAll(PlacedOutcome outcome) {
+        List<String> off = outcome.parts().stream()
+                .flatMap(part -> part.services().stream())
+                .filter(service -> !service.holds())
+                .map(TimelineComparison::workload)
+                .distinct()
+                .toList();
+        return outcome.holds()
+                ? "The engine behaved as the model predicts."
+                : "Failed: the model is off" + (off.isEmpty() ? "." : " for " + Words.listed(off, "and") + ".");
     }
 
     /** Says how the update of {@code drydock rollout} ended on the engine, and whether the model predicted that. */
@@ -61,25 +91,32 @@ final class PlacedText {
                 lag);
     }
 
-    private static String table(Part part) {
-        TextTable table = new TextTable("", "model", "measured", "difference", "of it", "");
+    private static Block table(Part part) {
         boolean several = part.services().size() > 1;
+        List<List<Cell>> rows = new ArrayList<>();
         for (TimelineComparison service : part.services()) {
             String prefix = several ? service.workload() + ": " : "";
-            service.steps().forEach(step -> table.add(row(prefix + plain(step.what()), step)));
+            service.steps().forEach(step -> rows.add(row(prefix + plain(step.what()), step)));
         }
-        return table.render("  ");
+        return Tables.withoutEmptyColumns(
+                List.of(
+                        Column.text(""),
+                        Column.number("model"),
+                        Column.number("measured"),
+                        Column.number("difference"),
+                        Column.number("of it").ifItFits(),
+                        Column.text("")),
+                rows);
     }
 
-    private static String[] row(String what, Step step) {
-        return new String[] {
-            what,
-            seconds(step.predicted()),
-            seconds(step.measured()),
-            difference(step),
-            share(step),
-            step.holds() ? "" : "off"
-        };
+    private static List<Cell> row(String what, Step step) {
+        return List.of(
+                Cell.of(what),
+                Cell.of(seconds(step.predicted())),
+                Cell.of(seconds(step.measured())),
+                Cell.of(difference(step)),
+                Cell.of(share(step)),
+                step.holds() ? Cell.of("") : Cell.of("off").withMark());
     }
 
     private static String plain(String what) {
@@ -104,7 +141,7 @@ final class PlacedText {
     private static String verdict(TimelineComparison service) {
         return String.format(
                 Locale.ROOT,
-                "  %s: the model says %s, it was %s%s; %d of %d steps within 5 %% or 0.5 s. %s\n",
+                "%s: the model says %s, it was %s%s; %d of %d steps within 5 %% or 0.5 s. %s",
                 service.workload(),
                 ending(service.predicted(), service.total().predicted()),
                 ending(service.measured(), service.total().measured()),

@@ -11,16 +11,17 @@ import dev.drydock.manifest.rollout.ChangeForecast;
 import dev.drydock.manifest.rollout.ChangeJson;
 import dev.drydock.manifest.rollout.ChangedFiles;
 import dev.drydock.manifest.rollout.RolloutScenario;
+import dev.drydock.manifest.rollout.UpdateForecast;
 import dev.drydock.manifest.rollout.UpdatedFiles;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.PendingFile;
-import dev.drydock.report.JsonReport;
-import dev.drydock.report.RolloutText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.json.JsonTree;
-import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
@@ -113,7 +114,7 @@ public final class RolloutCommand implements Callable<Integer> {
             names = "--orchestrator",
             completionCandidates = Names.Orchestrators.class,
             paramLabel = "LIST",
-            description = "Orchestrators to compare. Default: swarm,kubernetes, and compose for Compose files;"
+            description = "Orchestrators to compare. Default: kubernetes and swarm, and compose for Compose files;"
                     + " with --live only swarm; when comparing files, those that accept them.")
     private String orchestrators;
 
@@ -194,12 +195,7 @@ public final class RolloutCommand implements Callable<Integer> {
         }
         if (live) {
             interruption.exiting(PlacedLive.STOPPING);
-            return new PlacedLive(
-                            seed,
-                            trials,
-                            json,
-                            spec.commandLine().getOut(),
-                            spec.commandLine().getErr())
+            return new PlacedLive(seed, trials, json, spec.commandLine())
                     .update(run.loaded(), workload, run.protocols());
         }
         Optional<RunRecord> finished = watch(interruption).of(text, List.of(workload));
@@ -209,15 +205,8 @@ public final class RolloutCommand implements Callable<Integer> {
         }
         RunRecord record = finished.get();
         PrintWriter out = spec.commandLine().getOut();
-        out.print(
-                json
-                        ? JsonTree.text(JsonReport.ofUpdates(record, List.of(workload))) + "\n"
-                        : RolloutText.render(record, workload, Console.style()));
-        if (!json) {
-            record.notes().stream()
-                    .filter(note -> !record.warnings().contains(note))
-                    .forEach(note -> out.println("\n" + TextStyle.wrap(note, Console.width(), "")));
-        }
+        UpdateForecast forecast = new UpdateForecast(run, record, workload);
+        out.print(json ? JsonTree.text(forecast.json()) + "\n" : forecast.text(Console.style(spec.commandLine())));
         out.flush();
         return UpdateVerdict.status(record, List.of(workload)) == Verdict.Status.HELD ? Exit.OK : Exit.FAILED;
     }
@@ -238,11 +227,15 @@ public final class RolloutCommand implements Callable<Integer> {
                                 .orElseThrow(() -> new InputException("no trial finished; shorten them with --for")))
                 .between(before, after, Optional.ofNullable(orchestrators));
         PrintWriter out = spec.commandLine().getOut();
-        out.print(json ? JsonTree.text(ChangeJson.of(all)) + "\n" : ChangeForecast.text(all, Console.style()));
-        if (!json && orchestrators == null && all.size() == 1 && all.getFirst().target() == Target.COMPOSE) {
-            out.println("docker stack deploy does not accept these files: drydock lint "
-                    + CommandLineText.quoted(after.getFirst().toString()) + " --target swarm explains why.");
+        Screen screen = new Screen(Console.style(spec.commandLine()));
+        all.forEach(each -> each.describe(screen, all.size() > 1));
+        if (orchestrators == null && all.size() == 1 && all.getFirst().target() == Target.COMPOSE) {
+            String lint = "docker stack deploy does not accept these files: drydock lint "
+                    + CommandLineText.quoted(after.getFirst().toString()) + " --target swarm explains why.";
+            screen.add(Need.MAIN, Console.wraps() ? Listing.lines(lint, screen.style()) : lint)
+                    .joined();
         }
+        out.print(json ? JsonTree.text(ChangeJson.of(all)) + "\n" : screen.render());
         out.flush();
         return all.stream().allMatch(ChangeForecast::succeeds) ? Exit.OK : Exit.FAILED;
     }

@@ -29,7 +29,7 @@ class BlockedUpdatesTest {
     void aVolumeOnOneMachineBlocksARollingUpdate() throws IOException {
         Path file = files.write("a.yaml", web("", VOLUME, "") + ONCE);
         assertThat(update(1, file))
-                .contains("update unfinished", "Multi-Attach error", "strategy: Recreate")
+                .contains("kubernetes unfinished", "Multi-Attach error", "strategy: Recreate")
                 .doesNotContain("Warning");
         assertThat(said(1, "lint", file))
                 .contains(
@@ -75,7 +75,7 @@ class BlockedUpdatesTest {
     @Test
     void aFullQuotaBlocksAnUpdate() throws IOException {
         Path file = files.write("a.yaml", web(THREE, "", "") + object("v1", "ResourceQuota", "hard: { pods: 3 }"));
-        assertThat(update(1, file)).contains("update unfinished", "exceeded quota: team");
+        assertThat(update(1, file)).contains("kubernetes unfinished", "exceeded quota: team");
         assertThat(said(1, "lint", file))
                 .contains("update-cannot-proceed", "used: pods=3, limited: pods=3")
                 .doesNotContain("pods-refused");

@@ -57,7 +57,7 @@ class RolloutCommandTest {
                 stopAndStart);
         assertThat(done.err()).isEmpty();
         assertThat(status).isZero();
-        assertThat(done.out()).containsPattern("update +(21\\.[8-9]|22\\.[0-9]|23\\.[0-9])[0-9]* s ");
+        assertThat(done.out()).containsPattern("swarm +(21\\.[8-9]|22\\.[0-9]|23\\.[0-9])[0-9]* s ");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.place;
 
+import dev.drydock.report.block.Tables;
 import dev.drydock.orchestrator.placement.BlastRadius.Loss;
 import dev.drydock.orchestrator.placement.RecoveryRule;
 import dev.drydock.record.Block;
@@ -43,7 +44,7 @@ final class BlastText {
         }
         int more = blasts.size() - most;
         return List.of(
-                new Block.Table(COLUMNS, rows),
+                Tables.withoutEmptyColumns(COLUMNS, rows),
                 new Block.Note("Predicted and simulated are the times until the lost replicas serve again."
                         + (more > 0 ? " There are " + more + " more with smaller losses (--json lists all)." : "")));
     }

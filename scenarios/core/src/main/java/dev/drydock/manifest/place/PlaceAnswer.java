@@ -26,11 +26,15 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
         return placed.result().layout().pending() == 0 && !placed.result().isOverbooked();
     }
 
-    /** Returns one or two sentences. */
+    /** Returns a few sentences. */
     String text() {
+        return outcome() + ignoring();
+    }
+
+    private String outcome() {
         List<Placed> failed = judged.stream().filter(each -> !fits(each)).toList();
         if (!failed.isEmpty()) {
-            return "Failed: " + misfit(failed) + "." + alternatives();
+            return "Failed: " + misfit(failed) + "." + refusal(failed.getFirst().result()) + alternatives();
         }
         Optional<Placed> fragile =
                 judged.stream().filter(each -> fatalLoss(each).isPresent()).findFirst();
@@ -40,6 +44,24 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
                     + loss(fatalLoss(placed).orElseThrow()) + ".";
         }
         return RunOutcome.capital(fit()) + "." + survival();
+    }
+
+    /** Says that a placement that the answer rests on may be forbidden. */
+    private String ignoring() {
+        List<Placed> blind = judged.stream()
+                .filter(each -> !each.result().ignored().isEmpty())
+                .toList();
+        if (blind.isEmpty()) {
+            return "";
+        }
+        List<String> policies =
+                blind.stream().map(each -> each.result().policy()).distinct().toList();
+        List<String> rules = blind.stream()
+                .flatMap(each -> each.result().ignored().stream())
+                .distinct()
+                .toList();
+        return " But " + WorkloadNames.of(policies) + CountText.form(policies.size(), " ignores ", " ignore ")
+                + Words.listed(rules, "and") + ", so more machines may be needed.";
     }
 
     private String fit() {
@@ -68,16 +90,23 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
         }
         List<Placed> alike = failed.stream()
                 .filter(each -> pending(each.result()).equals(pending(first))
-                        && each.result().needed().equals(first.needed()))
+                        && each.result().needed().equals(first.needed())
+                        && each.result().ignored().equals(first.ignored()))
                 .toList();
         int more = failed.size() - alike.size();
         return under(alike) + ", " + pending(first)
                 + (first.needed().isPresent()
-                        ? "; all would fit on " + CountText.of(first.needed().getAsInt(), "machine")
+                        ? (first.ignored().isEmpty() ? "; all would fit on " : "; they need at least ")
+                                + CountText.of(first.needed().getAsInt(), "machine")
                         : "; more machines of this kind would not help")
                 + (more > 0
                         ? ". Not all fit under " + CountText.of(more, "other policy", "other policies") + " either"
                         : "");
+    }
+
+    private static String refusal(PlaceResult result) {
+        String words = result.refusal();
+        return words.isEmpty() ? "" : " The scheduler says of " + words + (words.endsWith(".") ? "" : ".");
     }
 
     private static String pending(PlaceResult result) {
@@ -97,9 +126,11 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
         return count == 1 ? "the machine" : "the " + CountText.grouped(count) + " machines";
     }
 
-    /** Names the judged policies under which all fit. Others are not named, because they ignore constraints. */
+    /** Names the judged policies under which all fit, except those that ignore rules to get there. */
     private String alternatives() {
-        List<Placed> fitting = judged.stream().filter(PlaceAnswer::fits).toList();
+        List<Placed> fitting = judged.stream()
+                .filter(each -> fits(each) && each.result().ignored().isEmpty())
+                .toList();
         return fitting.isEmpty() ? "" : " All fit " + under(fitting) + ".";
     }
 

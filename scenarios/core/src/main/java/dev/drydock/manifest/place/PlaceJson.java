@@ -58,6 +58,10 @@ public record PlaceJson(List<Input> inputs) {
             double fragmentation,
             double imbalance,
             double costPerHour,
+
+            @Json(value = "Hard rules of the files that this policy does not follow.", omitEmpty = true)
+            List<String> ignores,
+
             List<Container> containers,
 
             @Json(value = "With --explain.", omitEmpty = true)
@@ -80,6 +84,7 @@ public record PlaceJson(List<Input> inputs) {
                     packing.fragmentation(),
                     packing.imbalance(),
                     packing.costPerHour(),
+                    result.ignored(),
                     result.layout().replicas().stream()
                             .map(replica -> new Container(
                                     replica.demand().group(),

@@ -48,7 +48,8 @@ final class PlaceLabels {
         return notes.stream().distinct().toList();
     }
 
-    private static boolean isChosen(WorkloadSpec other, WorkloadSpec by, PodTerm term) {
+    /** Returns true if a term of one workload selects the pods of another. */
+    static boolean isChosen(WorkloadSpec other, WorkloadSpec by, PodTerm term) {
         SortedMap<String, String> labels = new TreeMap<>(other.labels());
         String namespace = other.kube().orElse(KubeTerms.DEFAULT).namespace();
         labels.put(PodTerm.NAMESPACE, namespace);

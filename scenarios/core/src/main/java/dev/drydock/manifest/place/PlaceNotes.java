@@ -81,18 +81,12 @@ public final class PlaceNotes {
                 .toList();
     }
 
-    /** Tells how to find out why containers are pending; empty if none is. */
+    /** Tells how to find out why containers are pending under the first such policy; empty if none is. */
     static Optional<String> pending(List<PlaceResult> results, boolean explained) {
-        boolean some = results.stream().anyMatch(each -> each.layout().pending() > 0);
-        return some && !explained
-                ? Optional.of("To see why containers are pending, add --policy "
-                        + results.stream()
-                                .filter(each -> each.layout().pending() > 0)
-                                .findFirst()
-                                .orElseThrow()
-                                .policy()
-                        + " --explain.")
-                : Optional.empty();
+        return results.stream()
+                .filter(each -> !explained && each.layout().pending() > 0)
+                .findFirst()
+                .map(each -> "To see why containers are pending, add --policy " + each.policy() + " --explain.");
     }
 
     /** Lists labels that constraints of pending Swarm services require and no machine has. */

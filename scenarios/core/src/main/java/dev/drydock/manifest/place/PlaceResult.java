@@ -13,6 +13,7 @@ import dev.drydock.orchestrator.swarm.SwarmFactory;
 import dev.drydock.orchestrator.swarm.SwarmPlacement;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
+import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.sim.orchestration.Course;
@@ -27,6 +28,8 @@ import java.util.OptionalInt;
  * @param isByKubernetes true for the whole orchestrator, false for its scheduler as a policy and for all others
  * @param needed number of machines at which nothing is pending; empty if even ten times the given number is too few
  * @param decisions empty unless requested
+ * @param ignored the {@link HardRules} that it does not follow, so that the placement may be forbidden
+ * @param refusal why an orchestrator leaves a replica pending, in its own words; empty if that is not known
  */
 record PlaceResult(
         String policy,
@@ -36,8 +39,12 @@ record PlaceResult(
         Packing packing,
         int lowerBound,
         OptionalInt needed,
-        List<Decision> decisions) {
+        List<Decision> decisions,
+        List<String> ignored, String refusal) {
     private static final int TIMES = 10;
+
+    /** Decisions list every machine for every replica; beyond this product they are only made when asked for. */
+    private static final long MOST_LOOKS = 20_000;
 
     /**
      * Computes the placement.
@@ -52,6 +59,16 @@ record PlaceResult(
         ContainerLayout layout =
                 scheduler.place(machines, deployment.workloads(), explain ? listening(decisions) : Course.SILENT);
         Packing packing = Packing.of(layout);
+        List<Decision> reasons = explain ? decisions : new ArrayList<>();
+        boolean refuses = layout.pending() > 0 && input.chosen().policy().isEmpty();
+        if (refuses && !explain && (long) layout.replicas().size() * machines.size() <= MOST_LOOKS) {
+            scheduler.place(machines, deployment.workloads(), listening(reasons));
+        }
+        String refusal = reasons.stream()
+                .filter(each -> refuses && each.machine().isEmpty() && !each.text().isEmpty())
+                .reduce((earlier, later) -> later)
+                .map(each -> each.replica() + ": " + each.text())
+                .orElse("");
         boolean byKubernetes = input.chosen().name().equals("kubernetes");
         int least = byKubernetes ? PodLimit.leastNodes(machines, deployment.workloads()) : 1;
         return new PlaceResult(
@@ -65,7 +82,13 @@ record PlaceResult(
                         ? OptionalInt.empty()
                         : MachinesNeeded.of(
                                 scheduler, machines, deployment.workloads(), least, TIMES * machines.size()),
-                decisions);
+                decisions,
+                HardRules.ignoredBy(input.chosen(), deployment), refusal);
+    }
+
+    /** Returns the rules that it ignores, to follow that verb. */
+    String ignoredRules() {
+        return Words.listed(ignored, "and");
     }
 
     String machineName(int number) {

@@ -5,9 +5,11 @@ import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
 import dev.drydock.orchestrator.placement.Packing;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
+import dev.drydock.scenario.WorkloadNames;
 import dev.drydock.sim.orchestration.Decision;
 import dev.drydock.sim.orchestration.Decision.Look;
 import java.util.ArrayList;
@@ -26,26 +28,58 @@ final class PlaceText {
 
     private PlaceText() {}
 
-    /** One row for each policy. */
-    static Block matrix(List<PlaceResult> results) {
+    /**
+     * One row for each policy. Those that ignore hard rules follow in tables of their own, below the rules.
+     *
+     * @param judged those whose rows a short screen keeps
+     * @param isShort true if columns may be left out, and policies that ignore rules are only named
+     */
+    static List<Block> matrices(List<PlaceResult> results, List<PlaceResult> judged, boolean isShort) {
+        Map<String, List<PlaceResult>> byIgnored = new LinkedHashMap<>();
+        byIgnored.put("", new ArrayList<>());
+        results.forEach(each -> byIgnored
+                .computeIfAbsent(each.ignored().isEmpty() ? "" : each.ignoredRules(), any -> new ArrayList<>())
+                .add(each));
+        List<Block> blocks = new ArrayList<>();
+        byIgnored.forEach((rules, some) -> {
+            boolean listed = rules.isEmpty() || !isShort || some.stream().anyMatch(judged::contains);
+            // If all ignore the same rules, the answer says so.
+ if (!rules.isEmpty() && some.size() < results.size()) {
+                int count = some.size();
+                String who = count == 1
+                        ? some.getFirst().policy()
+                        : (listed ? "These " + count : count + " other") + " policies";
+                blocks.add(new Block.Sentence(
+                        who + CountText.form(count, " ignores ", " ignore ") + rules + ", so do not plan with "
+                                + CountText.form(count, "its", "their") + " numbers" + (listed ? ":" : ".")));
+            }
+            if (listed && !some.isEmpty()) {
+                blocks.add(matrix(some, judged, isShort));
+            }
+        });
+        return blocks;
+    }
+
+    private static Block matrix(List<PlaceResult> results, List<PlaceResult> judged, boolean isShort) {
         List<Column> columns = new ArrayList<>(List.of(Column.text("policy")));
         Stream.of("placed", "pending", "used", "needed", "bound", "cpu", "memory")
                 .forEach(heading -> columns.add(Column.number(heading)));
-        columns.add(Column.number("fragmented").ifItFits());
-        columns.add(Column.number("imbalance").ifItFits());
+        Stream.of("fragmented", "imbalance")
+                .forEach(heading -> columns.add(new Column(heading, Column.Kind.NUMBER, isShort)));
         if (results.stream().anyMatch(result -> result.packing().costPerHour() > 0)) {
             columns.add(Column.number("cost/h"));
         }
         return new Block.Table(
                 columns,
                 results.stream()
-                        .map(result -> row(result).subList(0, columns.size()))
+                        .map(result ->
+                                row(result, isShort && judged.contains(result)).subList(0, columns.size()))
                         .toList());
     }
 
-    private static List<Cell> row(PlaceResult result) {
+    private static List<Cell> row(PlaceResult result, boolean marked) {
         Packing packing = result.packing();
-        return cells(
+        List<Cell> row = new ArrayList<>(cells(
                 result.policy(),
                 String.valueOf(packing.placed()),
                 String.valueOf(packing.pending()),
@@ -56,7 +90,11 @@ final class PlaceText {
                 percent(packing.memoryUse()),
                 percent(packing.fragmentation()),
                 percent(packing.imbalance()),
-                String.format(Locale.ROOT, "%.2f", packing.costPerHour()));
+                String.format(Locale.ROOT, "%.2f", packing.costPerHour())));
+        if (marked) {
+            row.set(0, row.getFirst().withMark());
+        }
+        return row;
     }
 
     static List<Cell> cells(String... texts) {
@@ -67,14 +105,19 @@ final class PlaceText {
         return String.format(Locale.ROOT, "%.1f %%", 100 * share);
     }
 
-    /** One row for each machine, and what is pending. */
-    static Block layout(ContainerLayout layout) {
+    /** One row for each machine that is used, and what is pending. */
+    static List<Block> layout(ContainerLayout layout) {
         List<List<Cell>> rows = new ArrayList<>();
+        List<String> empty = new ArrayList<>();
         List<List<PlacedReplica>> byMachine = layout.byMachine();
         for (int machine = 0; machine < byMachine.size(); machine++) {
             MachineSpec spec = layout.machines().get(machine);
             Resources used = Resources.NONE;
             List<PlacedReplica> replicas = byMachine.get(machine);
+            if (replicas.isEmpty()) {
+                empty.add(spec.name());
+                continue;
+            }
             for (PlacedReplica replica : replicas) {
                 used = used.plus(replica.demand().requests());
             }
@@ -86,15 +129,18 @@ final class PlaceText {
         }
         List<PlacedReplica> pending = layout.on(ContainerLayout.NOWHERE);
         if (!pending.isEmpty()) {
-            rows.add(cells("pending", "", "", counted(pending)));
+            rows.add(List.of(Cell.of("pending").withMark(), Cell.of(""), Cell.of(""), Cell.of(counted(pending))));
         }
-        return new Block.Table(
+        Block table = new Block.Table(
                 List.of(
                         Column.text("machine"),
                         Column.number("cpu"),
                         Column.number("memory"),
                         Column.text("containers")),
                 rows);
+        return empty.isEmpty()
+                ? List.of(table)
+                : List.of(table, new Block.Note("Empty: " + WorkloadNames.of(empty) + "."));
     }
 
     private static String share(long part, long whole) {

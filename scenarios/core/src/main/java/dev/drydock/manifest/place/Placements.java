@@ -4,11 +4,16 @@ import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Omissions;
 import dev.drydock.record.Block;
 import dev.drydock.report.block.BlockText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Placements of the same containers under each orchestrator or policy. */
 public final class Placements {
@@ -61,6 +66,10 @@ public final class Placements {
         return new PlaceAnswer(List.of(usual), usual.isComparable());
     }
 
+    private List<PlaceResult> judged() {
+        return answer().judged().stream().map(Placed::result).toList();
+    }
+
     /** Names what the placements ignore in the files although it can change them, in a sentence each. */
     private List<String> warnings(List<PlaceResult> shown) {
         Omissions omissions =
@@ -82,51 +91,87 @@ public final class Placements {
         notes.addAll(PlaceRefusals.notes(results));
         notes.addAll(PlaceNotes.missingLabels(results));
         notes.addAll(PlaceNotes.overbooked(results));
-        PlaceNotes.pending(results, choices.explain()).ifPresent(notes::add);
+        PlaceNotes.pending(Stream.concat(judged().stream(), results.stream()).toList(), choices.explain())
+                .ifPresent(notes::add);
         return notes;
     }
 
     /**
-     * Returns {@link #blocks} as text.
+     * Adds the placements to a screen.
      *
-     * @param isTerminal false for a pipe or a file, whose tables keep all columns
+     * @param wraps false for a pipe or a file, whose tables keep all columns side by side
+     * @param named true if the answer must name its input, because there are several
      */
-    public String text(int width, boolean isTerminal) {
-        TextStyle style = new TextStyle(false, true, width);
-        return (isTerminal ? BlockText.of(blocks(), "  ", style) : BlockText.withWholeTables(blocks(), "  ", style))
-                + "\n";
+    public void describe(Screen screen, boolean wraps, boolean named) {
+        TextStyle style = screen.style();
+        if (!style.isShort()) {
+            List<Block> blocks = blocks(notes());
+            screen.add(
+                    Need.ESSENTIAL,
+                    wraps ? BlockText.of(blocks, "  ", style) : BlockText.withWholeTables(blocks, "  ", style));
+            return;
+        }
+        List<PlaceResult> shown = shown();
+        boolean asked = choices.explain() || choices.blast();
+        if (isComparable()) {
+            screen.add(asked ? Need.EXTRA : Need.MAIN, PlaceText.matrices(shown, judged(), false))
+                    .shortly(PlaceText.matrices(shown, judged(), true));
+        } else {
+            screen.add(asked ? Need.EXTRA : Need.MAIN, PlaceNotes.withoutNeeds(input, shown, List.of()));
+        }
+        for (Placed each : all) {
+            boolean counts = judged().contains(each.result());
+            screen.add(counts ? Need.USEFUL : Need.NEVER, layout(each));
+            screen.add(counts ? Need.MAIN : Need.NEVER, decisions(each)).shortly(pendingFirst(decisions(each)));
+            screen.add(counts ? Need.MAIN : Need.NEVER, losses(each));
+        }
+        Listing.ofSentences(screen, Need.MAIN, notes());
+        Listing.ofSentences(
+                screen,
+                Need.ESSENTIAL,
+                warnings(shown).stream().map(each -> "Warning: " + each).toList());
+        screen.say(Need.ESSENTIAL, (named ? input.name() + ": " : "") + answer().text())
+                .last();
     }
 
-    /** Returns a row for each policy, or where containers go if there is nothing to compare; then notes and details. */
-    public List<Block> blocks() {
-        return blocks(notes());
+    /** Moves the decisions that found no machine up, behind the heading. */
+    private static List<Block> pendingFirst(List<Block> decisions) {
+        return decisions.stream()
+                .sorted(Comparator.comparing(
+                        each -> each instanceof Block.Item item && item.level() == Block.Item.Level.PLAIN))
+                .toList();
     }
 
-    /** Returns the same with other notes, for a host that words or places them in its own way. */
+    /**
+     * Returns a row for each policy, or where containers go if there is nothing to compare; then notes and details.
+     *
+     * @param notes those of {@link #notes}, unless the host words or places them in its own way
+     */
     public List<Block> blocks(List<String> notes) {
         List<Block> blocks = new ArrayList<>();
-        boolean chosen = !choices.policies().isEmpty();
+        List<PlaceResult> shown = shown();
         if (isComparable()) {
-            // Unless policies were chosen, omits those that count every container as 0.
-            List<PlaceResult> shown = all.stream()
-                    .filter(each -> chosen || each.isComparable())
-                    .map(Placed::result)
-                    .toList();
             blocks.add(new Block.Heading(input.name()));
-            blocks.add(PlaceText.matrix(shown));
+            blocks.addAll(PlaceText.matrices(shown, judged(), false));
             blocks.addAll(warned(shown));
         } else {
-            List<PlaceResult> shown = chosen ? results() : List.of(input.usual(results()));
             blocks.addAll(PlaceNotes.withoutNeeds(input, shown, warned(shown)));
         }
         blocks.add(1, new Block.Sentence(answer().text()));
         notes.forEach(note -> blocks.add(new Block.Sentence(note)));
-        boolean one = all.stream().filter(Placed::isComparable).count() == 1;
-        for (Placed each : all) {
-            boolean layout = isComparable() && (chosen || choices.explain() || (one && each.isComparable()));
-            blocks.addAll(details(each, layout));
-        }
+        all.forEach(
+                each -> Stream.of(layout(each), decisions(each), losses(each)).forEach(blocks::addAll));
         return blocks;
+    }
+
+    /** Unless policies were chosen, omits those that count every container as 0. */
+    private List<PlaceResult> shown() {
+        if (!choices.policies().isEmpty()) {
+            return results();
+        }
+        return isComparable()
+                ? all.stream().filter(Placed::isComparable).map(Placed::result).toList()
+                : List.of(input.usual(results()));
     }
 
     private List<Block> warned(List<PlaceResult> shown) {
@@ -135,22 +180,34 @@ public final class Placements {
                 .toList();
     }
 
-    private List<Block> details(Placed placed, boolean layout) {
-        PlaceResult result = placed.result();
-        List<Block> blocks = new ArrayList<>();
-        if (layout) {
-            blocks.add(new Block.Heading("Placement by " + result.policy()));
-            blocks.add(PlaceText.layout(result.layout()));
-        }
-        if (choices.explain()) {
-            blocks.add(new Block.Heading("Decisions of " + result.policy()));
-            blocks.addAll(PlaceText.decisions(result));
-        }
-        if (choices.blast()) {
-            blocks.add(new Block.Heading("Losses per machine, rack, zone and region under " + result.policy()));
-            blocks.addAll(BlastText.table(placed.blasts(), DOMAINS));
-        }
-        return blocks;
+    private List<Block> layout(Placed placed) {
+        boolean only = placed.isComparable()
+                && all.stream().filter(Placed::isComparable).count() == 1;
+        return isComparable() && (!choices.policies().isEmpty() || choices.explain() || only)
+                ? headed(
+                        "Placement by ",
+                        placed,
+                        PlaceText.layout(placed.result().layout()))
+                : List.of();
+    }
+
+    private List<Block> decisions(Placed placed) {
+        return choices.explain() ? headed("Decisions of ", placed, PlaceText.decisions(placed.result())) : List.of();
+    }
+
+    private List<Block> losses(Placed placed) {
+        return choices.blast()
+                ? headed(
+                        "Losses per machine, rack, zone and region under ",
+                        placed,
+                        BlastText.table(placed.blasts(), DOMAINS))
+                : List.of();
+    }
+
+    private static List<Block> headed(String heading, Placed placed, List<Block> blocks) {
+        return Stream.concat(
+                        Stream.of(new Block.Heading(heading + placed.result().policy())), blocks.stream())
+                .toList();
     }
 
     /** Returns the placements for JSON. */

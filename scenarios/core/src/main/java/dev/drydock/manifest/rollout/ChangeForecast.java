@@ -6,9 +6,13 @@ import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.RolloutText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.WorkloadNames;
 import dev.drydock.verdict.UpdateVerdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +21,7 @@ import java.util.Optional;
  *
  * @param updated workloads whose replicas are replaced
  * @param run simulated run of their updates; empty if there are none
+ * @param causes why replicas are missing during the updates; whole sentences
  * @param warnings what the prediction ignores although it can change it; whole sentences
  */
 public record ChangeForecast(
@@ -24,12 +29,14 @@ public record ChangeForecast(
         List<Consequence> consequences,
         List<String> updated,
         Optional<RunRecord> run,
+        List<String> causes,
         List<String> warnings) {
     private static final String INDENT = "  ";
 
     public ChangeForecast {
         consequences = List.copyOf(consequences);
         updated = List.copyOf(updated);
+        causes = List.copyOf(causes);
         warnings = List.copyOf(warnings);
     }
 
@@ -47,53 +54,68 @@ public record ChangeForecast(
                 .toList();
     }
 
-    public static String text(List<ChangeForecast> all, TextStyle style) {
-        return String.join("\n", all.stream().map(each -> each.text(style)).toList());
+    /** Adds the changes, their updates and the answer; on a short screen, that names the command if asked to. */
+    public void describe(Screen screen, boolean named) {
+        TextStyle style = screen.style();
+        List<Consequence> changed = consequences.stream()
+                .filter(each -> each.effect() != DeployEffect.UNCHANGED)
+                .toList();
+        String heading = style.bold(target.command()) + "\n";
+        if (consequences.isEmpty()) {
+            screen.add(Need.MAIN, heading);
+        }
+        Listing.of(
+                screen,
+                Need.MAIN,
+                heading,
+                rows(consequences, style),
+                rows(changed.isEmpty() ? consequences : changed, style));
+        Optional<RolloutText> updates = run.map(record -> new RolloutText(record, updated, causes));
+        updates.ifPresent(text -> text.describe(screen, warnings));
+        String command = named ? target.command() + ": " : "";
+        String answer = updates.map(RolloutText::answer).orElseGet(this::summary);
+        Screen.Part said = screen.say(Need.ESSENTIAL, (style.isShort() ? command : "") + answer)
+                .last();
+        if (run.isEmpty()) {
+            said.joined();
+            RolloutText.warn(screen, warnings);
+        }
+        if (!refused().isEmpty()) {
+            screen.say(Need.ESSENTIAL, "Failed: the change of " + WorkloadNames.of(refused()) + " is refused.")
+                    .joined()
+                    .last();
+        }
     }
 
-    private String text(TextStyle style) {
-        StringBuilder text = new StringBuilder(style.bold(target.command())).append('\n');
+    private List<String> rows(List<Consequence> shown, TextStyle style) {
+        List<String> rows = new ArrayList<>();
         int names = width(consequences.stream().map(Consequence::workload).toList());
         int effects =
                 width(consequences.stream().map(each -> each.effect().text()).toList());
-        for (Consequence each : consequences) {
+        for (Consequence each : shown) {
             String start = INDENT
                     + padded(each.workload(), names)
                     + INDENT
                     + padded(each.effect().text(), effects)
                     + INDENT;
-            text.append((start + reasons(each, style.width() - start.length(), style.width())).stripTrailing())
-                    .append('\n');
+            rows.add((start + reasons(each, style.width() - start.length(), style.width())).stripTrailing() + '\n');
         }
-        if (run.isPresent()) {
-            text.append('\n')
-                    .append(RolloutText.renderAll(run.get(), updated, warnings, style)
-                            .stripTrailing());
-            text.append("\n\n").append(RolloutText.answer(run.get(), updated, style));
-        } else {
-            text.append(summary()).append(RolloutText.warnings(warnings, style));
-        }
-        if (!refused().isEmpty()) {
-            String sentence = "Failed: the change of " + WorkloadNames.of(refused()) + " is refused.";
-            text.append(TextStyle.wrap(style.shown(sentence), style.width(), ""))
-                    .append('\n');
-        }
-        return text.toString();
+        return rows;
     }
 
     private String summary() {
         if (consequences.isEmpty()) {
-            return "Nothing was compared: the files contain no workloads.\n";
+            return "Nothing was compared: the files contain no workloads.";
         }
         List<String> restarted = consequences.stream()
                 .filter(each -> each.effect().restarts())
                 .map(Consequence::workload)
                 .toList();
         if (!restarted.isEmpty()) {
-            return "Replicas of " + WorkloadNames.of(restarted) + " are restarted; there is no update to simulate.\n";
+            return "Replicas of " + WorkloadNames.of(restarted) + " are restarted; there is no update to simulate.";
         }
         boolean scales = consequences.stream().anyMatch(each -> each.effect() == DeployEffect.SCALED);
-        return scales ? "Nothing is restarted, but the number of replicas changes.\n" : "Nothing is restarted.\n";
+        return scales ? "Nothing is restarted, but the number of replicas changes." : "Nothing is restarted.";
     }
 
     /** Lists as many keys as fit, at least one; only one if there is also a note. */

@@ -16,6 +16,7 @@ import dev.drydock.manifest.change.ReplicaChanges;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
@@ -146,7 +147,7 @@ public record ChangedFiles(
                 .toList();
         if (updated.isEmpty()) {
             warnings.addAll(Omissions.about().in(now.omissions()));
-            return new ChangeForecast(target, consequences, updated, Optional.empty(), warnings);
+            return new ChangeForecast(target, consequences, updated, Optional.empty(), List.of(), warnings);
         }
         RolloutScenario scenario = scenarios.of(old.origin(), before, orchestrator(target));
         List<String> changes = new ArrayList<>();
@@ -161,9 +162,16 @@ public record ChangedFiles(
                                 changes.add("scale: " + RolloutScenario.quoted(to.name()) + ", to: " + to.replicas()));
             }
         }
-        RunRecord run = simulation.apply(scenario.text("A change of files", updated, changes), updated);
+        ScenarioText text = scenario.text("A change of files", updated, changes);
+        RunRecord run = simulation.apply(text, updated);
         warnings.addAll(run.warnings());
-        return new ChangeForecast(target, consequences, updated, Optional.of(run), warnings);
+        return new ChangeForecast(
+                target,
+                consequences,
+                updated,
+                Optional.of(run),
+                MissingReplicas.of(ScenarioRun.of(text), run, updated),
+                warnings);
     }
 
     /** A service without a running container is replaced at once, so it must already see the updates that it waits for. */

@@ -31,7 +31,7 @@ public record RolloutScenario(
 
     /** Orchestrators that accept such files, as a value of {@code orchestrators}. */
     public static String accepting(Origin origin) {
-        return origin == Origin.COMPOSE ? "swarm,kubernetes,compose" : "swarm,kubernetes";
+        return origin == Origin.COMPOSE ? "swarm,kubernetes,compose" : "kubernetes,swarm";
     }
 
     /**

@@ -11,10 +11,10 @@ import dev.drydock.manifest.place.PlaceChoices;
 import dev.drydock.manifest.place.PlaceInput;
 import dev.drydock.manifest.place.Placements;
 import dev.drydock.manifest.rollout.RolloutScenario;
+import dev.drydock.manifest.rollout.UpdateForecast;
 import dev.drydock.manifest.rollout.UpdatedFiles;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.RolloutText;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.JsonMap;
@@ -22,6 +22,7 @@ import dev.drydock.report.text.JsonText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -167,8 +168,8 @@ public final class Containers {
     }
 
     /** Returns what the command prints about the finished run of an update. */
-    public static String course(RunRecord record, String workload) {
-        return RolloutText.render(record, workload, TextStyle.PLAIN);
+    public static String course(ScenarioRun run, RunRecord record, String workload) {
+        return new UpdateForecast(run, record, workload).text(TextStyle.PLAIN);
     }
 
     /** Reads the files and the choices, and turns all errors into an answer. */

@@ -1,0 +1,74 @@
+package dev.drydock.cli.rollout;
+
+import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.cli.Done;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code drydock rollout} says why replicas are missing, and the cure that it names works. */
+class MissingReplicasTest {
+    private static final String PROBE = ", readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 }";
+    private static final String SURGE = "{ rollingUpdate: { maxUnavailable: 0 } }";
+    private static final String WHOLE = "no replica is missing meanwhile";
+
+    @TempDir
+    private Path folder;
+
+    private String rollout(String file, String... options) throws IOException {
+        Path path = Files.writeString(folder.resolve("api.yaml"), file);
+        Stream<Object> usual = Stream.of("rollout", path, "--update", "api", "--trials", 1, "--for", "5m");
+        Done done = Done.drydock(Stream.concat(usual, Stream.of(options)).toArray());
+        return (done.out() + done.err()).replaceAll("\\s+", " ");
+    }
+
+    private static String manifest(String strategy, String probe) {
+        return """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: api }
+                spec:
+                  replicas: 8
+                  strategy: %s
+                  selector: { matchLabels: { app: api } }
+                  template:
+                    metadata: { labels: { app: api } }
+                    spec: { containers: [ { name: api, image: api%s } ] }
+                """.formatted(strategy, probe);
+    }
+
+    @Test
+    void eachCauseInAManifestIsNamedOnlyWhileItIsThere() throws IOException {
+        assertThat(rollout(manifest("{}", PROBE)))
+                .startsWith("Update of api Under kubernetes, ")
+                .containsOnlyOnce("maxUnavailable (25%) lets 2 of 8 stop before a new one is ready. To keep more serving, set maxUnavailable: 0.")
+                .doesNotContain("readinessProbe");
+        assertThat(rollout(manifest(SURGE, ""), "--orchestrator", "kubernetes"))
+                .contains("missing because without a readinessProbe", "To keep more serving, add a readinessProbe.")
+                .doesNotContain("maxUnavailable");
+        assertThat(rollout(manifest("{ type: Recreate }", PROBE))).contains("missing because the strategy Recreate");
+        assertThat(rollout(manifest(SURGE, PROBE))).contains(WHOLE).doesNotContain("because");
+    }
+
+    @Test
+    void aStackIsAnsweredInItsOwnKeys() throws IOException {
+        String stack = "services: { api: { image: a, healthcheck: { test: [CMD, a], interval: 1s },"
+                + " deploy: { replicas: 6, update_config: { parallelism: 3, order: %s } } } }";
+        assertThat(rollout(stack.formatted("stop-first")))
+                .contains("Under swarm and kubernetes, replicas are missing because update_config.order is stop-first, which stops 3 at a time",
+                        "set order: start-first.", "docker compose has no rolling update")
+                .doesNotContain("healthcheck", "maxUnavailable");
+        assertThat(rollout(stack.formatted("start-first"), "--orchestrator", "swarm,kubernetes")).contains(WHOLE).doesNotContain("because");
+    }
+
+    @Test
+    void aFailedUpdateHasOneClockAndOneReason() throws IOException {
+        assertThat(rollout(manifest("{}", ""), "--orchestrator", "kubernetes", "--with", "exits: { after: 1s }"))
+                .contains(" kubernetes unfinished ", "120.000 s update api", "update api at 120 s")
+                .containsOnlyOnce("keeps crashing");
+    }
+}

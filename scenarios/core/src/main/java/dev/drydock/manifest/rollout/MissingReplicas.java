@@ -1,0 +1,221 @@
+package dev.drydock.manifest.rollout;
+
+import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.servers.WorkloadsSection;
+import dev.drydock.report.wording.Words;
+import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.sim.container.ContainerSpec;
+import dev.drydock.sim.orchestration.Change;
+import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.KubeTerms.IntOrPercent;
+import dev.drydock.sim.orchestration.KubeTerms.Rollout;
+import dev.drydock.sim.orchestration.SwarmTerms;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import dev.drydock.verdict.UpdateVerdict;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Says why fewer replicas serve during an update, with the keys to change as the files spell them.
+ *
+ * <p>The update's strategy explains as many missing replicas as it may stop at once. A missing probe is blamed only if
+ * more than those were missing in a trial.
+ *
+ * @param workload the new revision
+ * @param missing the largest share of the replicas that did not serve
+ */
+record MissingReplicas(String orchestrator, WorkloadSpec workload, double missing) {
+    /**
+     * The number of replicas that a strategy stops before their replacements are ready.
+     *
+     * @param cure empty if no key changes that
+     */
+    private record Stopped(int count, String reason, String cure) {
+        static final Stopped NONE = new Stopped(0, "", "");
+    }
+
+    /** Returns the causes for the workload that loses the most under each orchestrator; equal ones are said once. */
+    static List<String> of(ScenarioRun run, RunRecord record, List<String> workloads) {
+        Map<String, List<String>> orchestrators = new LinkedHashMap<>();
+        for (int i = 0; i < record.variants().size(); i++) {
+            VariantRecord variant = record.variants().get(i);
+            Scenario scenario = run.loaded().variants().get(i).scenario();
+            DeploymentSpec deployment =
+                    scenario.trial(run.protocols()).deployment().orElseThrow();
+            String name = orchestrator(scenario);
+            workloads.stream()
+                    .flatMap(each -> revision(deployment, each).stream())
+                    .map(each -> new MissingReplicas(name, each, missing(variant, each.name())))
+                    .filter(each -> each.missing() > 0)
+                    .max(Comparator.comparingDouble(MissingReplicas::missing))
+                    .flatMap(each -> each.text(workloads.size() > 1))
+                    .ifPresent(text -> orchestrators
+                            .computeIfAbsent(text, any -> new ArrayList<>())
+                            .add(name));
+        }
+        List<String> sentences = new ArrayList<>();
+        orchestrators.forEach((text, names) ->
+                sentences.add((names.size() == record.variants().size()
+                                ? "Replicas"
+                                : "Under " + Words.listed(names, "and") + ", replicas")
+                        + text));
+        return sentences;
+    }
+
+    /** Returns the name of the orchestrator of one variant. */
+    static String orchestrator(Scenario scenario) {
+        return scenario.nodes()
+                .orElseThrow()
+                .deployed()
+                .orElseThrow()
+                .orchestrators()
+                .getFirst()
+                .name();
+    }
+
+    /** Returns 0 for a workload that lacked replicas before its update too. */
+    private static double missing(VariantRecord variant, String workload) {
+        return variant.trialsDone() == 0 || WorkloadsSection.neverAllServed(variant, workload.replace('.', '-'))
+                ? 0
+                : 1
+                        - new UpdateVerdict(variant, List.of(workload))
+                                .summary(workload, Measures.SERVING_LEAST)
+                                .map(MeasureSummary::min)
+                                .orElse(1.0);
+    }
+
+    /** Returns the new revision; empty if the number of replicas changes too, which alone changes their share. */
+    private static Optional<WorkloadSpec> revision(DeploymentSpec deployment, String name) {
+        WorkloadSpec old = deployment.workloads().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        return deployment.changes().stream()
+                .flatMap(planned -> switch (planned.change()) {
+                    case Change.Update update ->
+                        Stream.of(old.revised(update.containers()))
+                                .filter(any -> update.workload().equals(name));
+                    case Change.Redeploy redeploy ->
+                        Stream.of(redeploy.to()).filter(to -> to.name().equals(name));
+                    default -> Stream.<WorkloadSpec>empty();
+                })
+                .findFirst()
+                .filter(now -> now.replicas() == old.replicas());
+    }
+
+    /** Returns the rest of a sentence about replicas, and one with the cure; empty if the cause is not known. */
+    private Optional<String> text(boolean named) {
+        String start = (named ? " of " + workload.name() : "") + " are missing because ";
+        if (orchestrator.equals("compose")) {
+            return Optional.of(start + "docker compose has no rolling update.");
+        } else if (!orchestrator.equals("swarm") && !orchestrator.equals("kubernetes")) {
+            return Optional.empty();
+        }
+        Stopped stopped = workload.kube().map(this::ofManifest).orElseGet(this::ofStack);
+        String probe = workload.kube().isPresent() ? "readinessProbe" : "healthcheck";
+        boolean unprobed = isReadyTooEarly();
+        List<String> reasons = new ArrayList<>();
+        List<String> cures = new ArrayList<>();
+        if (stopped.count() > 0) {
+            reasons.add(stopped.reason());
+            cures.add(stopped.cure());
+        }
+        // The number of a global workload's replicas is not in its specification.
+        boolean beyond = stopped.count() == 0
+                || (workload.kind() != WorkloadSpec.Kind.GLOBAL && Math.round(missing * replicas()) > stopped.count());
+        if (unprobed && beyond) {
+            reasons.add("without a " + probe + " a new one counts as ready as soon as it runs");
+        }
+        if (unprobed && (reasons.size() > 1 || !cures.contains(""))) {
+            cures.add("add a " + probe);
+        }
+        cures.remove("");
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(start + String.join(", and ", reasons) + "."
+                        + (cures.isEmpty() ? "" : " To keep more serving, " + Words.listed(cures, "and") + "."));
+    }
+
+    private boolean isReadyTooEarly() {
+        return workload.containers().stream()
+                        .anyMatch(each -> each.behaviour().ready().mean() > 0
+                                || each.behaviour().exits().isPresent())
+                && workload.containers().stream().noneMatch(this::isProbed);
+    }
+
+    /** Under Swarm, a liveness probe becomes the health check. */
+    private boolean isProbed(ContainerSpec container) {
+        return container
+                        .health()
+                        .or(container::readiness)
+                        .or(container::startup)
+                        .isPresent()
+                || (orchestrator.equals("swarm") && container.liveness().isPresent());
+    }
+
+    private int replicas() {
+        return workload.kube()
+                .flatMap(KubeTerms::autoscaler)
+                .filter(any -> orchestrator.equals("kubernetes"))
+                .map(scaler -> Math.min(scaler.max(), Math.max(scaler.min(), workload.replicas())))
+                .orElse(workload.replicas());
+    }
+
+    private Stopped ofManifest(KubeTerms terms) {
+        Rollout rollout = terms.rollout();
+        if (rollout.strategy() == KubeTerms.Strategy.RECREATE) {
+            return new Stopped(
+                    replicas(),
+                    "the strategy Recreate stops all old ones first",
+                    "use RollingUpdate with maxUnavailable: 0");
+        }
+        String surge = "set maxUnavailable: 0" + (rollout.maxSurge().value() == 0 ? " with maxSurge: 1" : "");
+        return switch (workload.kind()) {
+            case STATEFUL -> new Stopped(1, "a StatefulSet stops each pod before it starts its replacement", "");
+            case SINGLE -> Stopped.NONE;
+            case GLOBAL ->
+                rollout.equals(Rollout.DEFAULT) || rollout.maxUnavailable().value() > 0
+                        ? new Stopped(
+                                1,
+                                "a DaemonSet without maxSurge stops each pod before it starts its replacement",
+                                "set maxSurge: 1 with maxUnavailable: 0")
+                        : Stopped.NONE;
+            case REPLICATED -> {
+                IntOrPercent most = rollout.maxUnavailable();
+                // Kubernetes lets one pod go if both limits round to 0.
+                int count = Math.min(
+                        replicas(),
+                        Math.max(
+                                most.roundedDown(replicas()), rollout.maxSurge().roundedUp(replicas()) == 0 ? 1 : 0));
+                yield new Stopped(
+                        count,
+                        "maxUnavailable (" + most.value() + (most.percent() ? "%" : "") + ") lets " + count + " of "
+                                + replicas() + " stop before a new one is ready",
+                        surge);
+            }
+        };
+    }
+
+    private Stopped ofStack() {
+        SwarmTerms.Update update = workload.swarm().orElse(SwarmTerms.DEFAULT).update();
+        if (update.order() == SwarmTerms.Order.START_FIRST) {
+            return Stopped.NONE;
+        }
+        return new Stopped(
+                update.parallelism() == 0 ? Math.max(1, replicas()) : update.parallelism(),
+                "update_config.order is stop-first, which stops "
+                        + (update.parallelism() == 0 ? "all" : update.parallelism() + " at a time")
+                        + " before a new one starts",
+                "set order: start-first");
+    }
+}
