@@ -9,7 +9,7 @@
 . "$top/scenarios/guards/src/test/sh/prometheus.sh"
 
 ends 0 drydock --help
-commands=$(sed -n '/^Commands:/,/^$/s/^  \([a-z-]\+\) .*/\1/p' "$work/out")
+commands=$(sed -n '/^Simulate a scenario:/,/^Exit status:/s/^  \([a-z][a-z-]*\) .*/\1/p' "$work/out")
 [ "$(wc -w <<<"$commands")" -gt 20 ] || fail "it must list the commands"
 for each in $commands; do
   grep -qE "^ *(ends [0-9,]+ )?drydock $each( |$)" "$top"/scenarios/guards/src/test/sh/{commands-test,live-test,shipped}.sh ||

@@ -1,6 +1,5 @@
 package dev.drydock.report;
 
-import dev.drydock.record.Verdict;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
@@ -11,6 +10,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.report.answer.UpdateAnswer;
@@ -213,7 +213,8 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 .collect(Collectors.joining());
         return new UpdateVerdict(variant, workloads)
                 .failure()
-                .map(said -> detail.replace("; " + said.explained(), "").replace("(" + UpdateAnswer.cause(said) + "; ", "("))
+                .map(said ->
+                        detail.replace("; " + said.explained(), "").replace("(" + UpdateAnswer.cause(said) + "; ", "("))
                 .orElse(detail);
     }
 }

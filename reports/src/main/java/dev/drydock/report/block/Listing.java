@@ -60,6 +60,11 @@ public final class Listing {
         return TextStyle.wrap(style.shown(sentences), style.width(), "") + "\n";
     }
 
+    /** Returns the indented lines of a command, which can be pasted into a shell as they are. */
+    public static String command(String command, TextStyle style) {
+        return "  " + style.command(" ", command).strip() + "\n";
+    }
+
     private static String rest(int count, TextStyle style) {
         return count <= 0 ? "" : BlockText.of(List.of(Shortened.rest(count)), "", style);
     }

@@ -25,28 +25,21 @@ import java.util.List;
  * options of each, which takes longer than most commands do.
  */
 final class Commands {
-    static final List<String> NAMES = List.of(
-            "run",
-            "compare",
-            "live",
-            "compare-live",
-            "calibrate",
-            "rollout",
-            "play",
-            "view",
-            "replay",
-            "report",
-            "check",
-            "explore",
-            "bench",
-            "place",
-            "validate",
-            "import",
-            "lint",
-            "new",
-            "list",
-            "schema",
-            "completion");
+    /** Commands that serve one purpose. */
+    record Group(String purpose, List<String> names) {}
+
+    static final List<Group> GROUPS = List.of(
+            new Group("Simulate a scenario", List.of("run", "compare", "validate", "list")),
+            new Group("See what happened in a run", List.of("view", "report", "replay")),
+            new Group("Check Compose files or manifests", List.of("lint", "place", "rollout", "import")),
+            new Group("Measure real servers", List.of("live", "compare-live", "calibrate")),
+            new Group("Find consistency bugs", List.of("explore", "check")),
+            new Group("Take lessons, or grade homework", List.of("play")),
+            new Group("Write and time your own code", List.of("new", "bench")),
+            new Group("Set up an editor or a shell", List.of("schema", "completion")));
+
+    static final List<String> NAMES =
+            GROUPS.stream().flatMap(group -> group.names().stream()).toList();
 
     private Commands() {}
 

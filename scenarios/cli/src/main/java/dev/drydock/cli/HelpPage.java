@@ -30,7 +30,8 @@ final class HelpPage extends Help {
     static void install(CommandLine command, int columns) {
         command.setHelpFactory(HelpPage::new);
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(command.getHelpSectionMap());
-        sections.replaceAll((name, section) -> help -> shown(section.render(help)));
+        sections.replaceAll((name, section) -> help -> shown(
+                help.commandSpec().parent() == null ? Overview.section(name, section, help) : section.render(help)));
         command.setHelpSectionMap(sections);
         prepare(command, columns);
     }

@@ -7,6 +7,9 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.PlaceMeasures;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.sim.network.NamedTopology;
 import dev.drydock.sim.network.Topology;
 import java.io.PrintWriter;
@@ -15,10 +18,6 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Help;
-import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Help.Column;
-import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -86,7 +85,7 @@ final class ListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
+        Screen screen = new Screen(Console.style(spec.commandLine()));
         boolean all = what == What.ALL;
         if (name == null ? what == What.POLICY : what != What.POLICY && what != What.PLACEMENTS) {
             throw new InputException(
@@ -98,62 +97,58 @@ final class ListCommand implements Callable<Integer> {
                                     + what.name().toLowerCase(Locale.ROOT) + "`");
         }
         if (what == What.POLICY) {
-            PolicyText.print(out, name, scenario.protocols());
+            PolicyText.describe(screen, name, scenario.protocols());
         }
         if (all || what == What.SCENARIOS) {
             List<Library.Entry> entries = Library.entries();
             section(
-                    out,
+                    screen,
                     "Scenarios (drydock run NAME)",
                     entries.stream().map(each -> new Item(each.name(), each.title())));
-            out.println(entries.isEmpty() ? "  none: the folder scenarios/library is missing\n" : "");
+            screen.add(Need.ESSENTIAL, entries.isEmpty() ? "  none: the folder scenarios/library is missing" : "")
+                    .joined();
         }
         if (all || what == What.PROTOCOLS) {
             section(
-                    out,
+                    screen,
                     "Protocols (nodes.group.protocol)",
                     scenario.protocols().byName().values().stream().map(each -> new Item(each.name(), each.summary())));
-            out.println();
         }
         if (all || what == What.POLICIES) {
             section(
-                    out,
+                    screen,
                     "Balancing policies (services.NAME.balancer.policy)",
                     scenario.protocols().policiesAndBrokers().values().stream()
                             .map(each -> new Item(each.name(), each.summary(), each.source())));
-            out.println();
         }
         if (what == What.PLACEMENTS && name != null) {
-            PolicyText.printPlacement(out, name, scenario.protocols());
+            PolicyText.describePlacement(screen, name, scenario.protocols());
         } else if (all || what == What.PLACEMENTS) {
             section(
-                    out,
+                    screen,
                     "Placement policies (nodes.orchestrator.placement, drydock place --policy)",
                     scenario.protocols().placements().values().stream()
                             .map(each -> new Item(each.name(), each.summary(), each.source())));
-            out.println();
         }
         if (all || what == What.ORCHESTRATORS) {
             section(
-                    out,
+                    screen,
                     "Orchestrators (nodes.orchestrator)",
                     Stream.concat(
                             scenario.protocols().orchestrators().values().stream()
                                     .map(each -> new Item(each.name(), each.summary(), each.source())),
                             Stream.of(new Item(
                                     "placement", "Only a placement policy, such as { placement: best-fit }"))));
-            out.println();
         }
         if (all || what == What.TOPOLOGIES) {
             section(
-                    out,
+                    screen,
                     "Topologies (network.topology)",
                     NamedTopology.names().stream().map(each -> new Item(each, places(NamedTopology.of(each)))));
-            out.println();
         }
         if (what == What.MEASURES) {
             section(
-                    out,
+                    screen,
                     "Measures (expect: unavailability < 5s, p99(write) < 400ms)",
                     Stream.concat(
                             scenario.protocols().measures().all().stream()
@@ -164,8 +159,10 @@ final class ListCommand implements Callable<Integer> {
                                             + String.join(", ", PlaceMeasures.plainNames()) + "."))));
         }
         if (all) {
-            out.println("Measures: `drydock list measures`");
+            screen.say(Need.ESSENTIAL, "Measures: `drydock list measures`").last();
         }
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(screen.render());
         out.flush();
         return Exit.OK;
     }
@@ -179,15 +176,28 @@ final class ListCommand implements Callable<Integer> {
         }
     }
 
-    private void section(PrintWriter out, String heading, Stream<Item> items) {
-        out.println(spec.commandLine().getColorScheme().ansi().string("@|bold " + heading + "|@"));
+    private void section(Screen screen, String heading, Stream<Item> items) {
         List<Item> all = items.toList();
         int width = all.stream().mapToInt(item -> item.name().length()).max().orElse(0);
+        StringBuilder text = new StringBuilder(screen.style().bold(heading)).append('\n');
         for (Item item : all) {
-            line(out, item.name(), width, item.about());
+            text.append(line(item.name(), width, item.about()));
             if (sources && !item.source().isEmpty()) {
-                line(out, "", width, "  " + item.source());
+                text.append(line("", width, "  " + item.source()));
             }
+        }
+        Listing.ofNames(
+                screen,
+                Need.ESSENTIAL,
+                text.toString(),
+                heading,
+                all.stream()
+                        .map(item -> item.name().substring(item.name().lastIndexOf('/') + 1))
+                        .toList());
+        if (what != What.ALL) {
+            screen.say(Need.ESSENTIAL, all.size() + " " + what.name().toLowerCase(Locale.ROOT) + ".")
+                    .shortOnly()
+                    .last();
         }
     }
 
@@ -197,19 +207,8 @@ final class ListCommand implements Callable<Integer> {
                 : "the same latency between any two locations, whatever their names";
     }
 
-    private static void line(PrintWriter out, String name, int width, String text) {
-        int left = width + 4;
-        if (left + text.length() <= Console.width() || !Console.wraps()) {
-            out.println(String.format(Locale.ROOT, "  %-" + width + "s  %s", name, text)
-                    .stripTrailing());
-            return;
-        }
-        TextTable lines = TextTable.forColumns(
-                Help.defaultColorScheme(Ansi.OFF),
-                new Column(left, 2, Column.Overflow.TRUNCATE),
-                new Column(Console.width() - left, 0, Column.Overflow.WRAP));
-        lines.indentWrappedLines = 0;
-        lines.addRowValues(name, text);
-        out.print(lines);
+    private static String line(String name, int width, String text) {
+        String start = "  " + name + " ".repeat(width - name.length() + 2);
+        return (start + Console.wrapped(text, " ".repeat(start.length()))).stripTrailing() + "\n";
     }
 }

@@ -1,28 +1,33 @@
 package dev.drydock.cli;
 
+import dev.drydock.cli.terminal.Console;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.keys.OptionText;
 import dev.drydock.scenario.text.Unknown;
-import java.io.PrintWriter;
 import java.util.List;
 
 /** Details of one policy. */
 final class PolicyText {
     private PolicyText() {}
 
-    static void print(PrintWriter out, String name, Protocols protocols) {
+    static void describe(Screen screen, String name, Protocols protocols) {
         PolicyProvider<?> policy = protocols.policiesAndBrokers().get(name);
         if (policy == null) {
             throw new InputException("unknown policy '" + name + "'"
                     + Unknown.question(name, protocols.policiesAndBrokers().keySet(), "policies"));
         }
-        out.println(name + ": " + policy.summary());
-        out.println("Source: " + policy.source());
-        out.println("Weights of servers: " + weights(policy));
-        options(out, "policy:", name, OptionText.of(policy));
+        screen.add(Need.ESSENTIAL, Console.wrapped(name + ": " + policy.summary(), ""))
+                .last();
+        screen.add(Need.MAIN, Console.wrapped("Source: " + policy.source(), "")).joined();
+        screen.add(Need.MAIN, "Weights of servers: " + weights(policy)).joined();
+        options(screen, "policy:", name, OptionText.of(policy));
     }
 
     private static <O extends Record> String weights(PolicyProvider<O> policy) {
@@ -33,32 +38,40 @@ final class PolicyText {
         };
     }
 
-    static void printPlacement(PrintWriter out, String name, Protocols protocols) {
+    static void describePlacement(Screen screen, String name, Protocols protocols) {
         PlacementPolicyProvider<?> policy = protocols.placements().get(name);
         if (policy == null) {
             throw new InputException("unknown placement policy '" + name + "'"
                     + Unknown.question(name, protocols.placements().keySet(), "placements"));
         }
-        out.println(name + ": " + policy.summary());
-        out.println("Source: " + policy.source());
-        options(out, "placement:", name, OptionText.of(policy));
+        screen.add(Need.ESSENTIAL, Console.wrapped(name + ": " + policy.summary(), ""))
+                .last();
+        screen.add(Need.MAIN, Console.wrapped("Source: " + policy.source(), "")).joined();
+        options(screen, "placement:", name, OptionText.of(policy));
     }
 
-    private static void options(PrintWriter out, String key, String name, List<OptionText> options) {
+    private static void options(Screen screen, String key, String name, List<OptionText> options) {
         if (options.isEmpty()) {
-            out.println("No options.");
+            screen.add(Need.MAIN, "No options.").joined();
             return;
         }
-        out.println();
-        out.println(key);
-        out.println("  " + name + ":");
         int width = options.stream()
                 .mapToInt(option -> (option.name() + option.value()).length())
                 .max()
                 .orElse(0);
-        for (OptionText option : options) {
-            String setting = option.name() + ": " + option.value();
-            out.println("    " + setting + " ".repeat(width + 2 - setting.length()) + "   # " + option.about());
-        }
+        Listing.of(
+                screen,
+                Need.MAIN,
+                key + "\n  " + name + ":\n",
+                options.stream().map(option -> line(option, width)).toList());
+    }
+
+    /** A comment that is too long for the terminal goes above its option, so that the text stays YAML. */
+    private static String line(OptionText option, int width) {
+        String setting = option.name() + ": " + option.value();
+        String line = "    " + setting + " ".repeat(width + 2 - setting.length()) + "   # " + option.about();
+        return !Console.wraps() || line.length() <= Console.width()
+                ? line + "\n"
+                : "    # " + TextStyle.wrap(option.about(), Console.width() - 6, "    # ") + "\n    " + setting + "\n";
     }
 }

@@ -8,6 +8,9 @@ import dev.drydock.record.files.PendingFile;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.history.ResultHistory;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.trend.TrendPage;
 import dev.drydock.scenario.text.Visible;
 import java.io.IOException;
@@ -34,7 +37,7 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
     private static final int BEGINNING = 1 << 12;
 
     /** Prints the steps and returns the exit status. */
-    int print(PrintWriter out, PrintWriter err) {
+    int print(PrintWriter out, PrintWriter err, TextStyle style) {
         ResultHistory history = read();
         history.warning().map(Visible::of).ifPresent(sentence -> err.println("warning: " + sentence));
         if (history.curves().isEmpty()) {
@@ -49,8 +52,10 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         if (json) {
             out.print(BenchHistoryJson.of(history));
         } else {
-            out.print(new BenchHistoryText(curves, Console.style(), Console.wraps()).text());
-            writePage(curves, out, err);
+            Screen screen = new Screen(style);
+            new BenchHistoryText(curves, style, Console.wraps()).describe(screen);
+            writePage(curves, screen, err);
+            out.print(screen.render());
         }
         out.flush();
         err.flush();
@@ -80,7 +85,7 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
     }
 
     /** Writes the page with the curves. A failure is only a warning, because the steps are printed anyway. */
-    private void writePage(BenchHistoryCurves curves, PrintWriter out, PrintWriter err) {
+    private void writePage(BenchHistoryCurves curves, Screen screen, PrintWriter err) {
         Path page = page();
         if (isOfAnother(page)) {
             err.println("warning: no page was written, because " + Visible.of(page.toString())
@@ -90,7 +95,7 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         String html = TrendPage.render(curves.trends(String.valueOf(file.getFileName())));
         try {
             PendingFile.write(page, stream -> stream.write(html.getBytes(StandardCharsets.UTF_8)));
-            out.println("\nCurves: " + Visible.of(page.toString()));
+            screen.add(Need.ESSENTIAL, "Curves: " + Visible.of(page.toString())).last(2);
         } catch (RecordFileException e) {
             err.println("warning: no page was written: " + Visible.of(e.getMessage()));
         }

@@ -1,13 +1,18 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.cli.terminal.Console;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.regression.history.Curve;
 import dev.drydock.regression.history.Curve.Point;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * History for a terminal: a small curve for each benchmark, with its steps below. The newest steps are printed last.
@@ -20,21 +25,38 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
     private static final int MAX_CURVE_LENGTH = 48;
     private static final int SHORTEST_CURVE = 24;
 
-    /** Returns the whole text, which ends with a line break. */
-    String text() {
-        StringBuilder text = new StringBuilder(heading()).append("\n\n");
-        history.courses().stream().filter(course -> !course.hasSteps()).forEach(course -> text.append(lines(course)));
-        history.courses().reversed().stream()
+    /** Adds the history; a short screen begins with the benchmarks that have steps. */
+    void describe(Screen screen) {
+        List<String> stepped = history.courses().stream()
                 .filter(BenchHistoryCurves.Course::hasSteps)
-                .forEach(course -> text.append(lines(course)));
+                .map(this::lines)
+                .toList();
+        List<String> flat = history.courses().stream()
+                .filter(course -> !course.hasSteps())
+                .map(this::lines)
+                .toList();
+        screen.add(Need.ESSENTIAL, heading())
+                .shortly(Listing.lines(
+                        heading() + "; "
+                                + (stepped.isEmpty()
+                                        ? "no step found."
+                                        : CountText.of(stepped.size(), "has", "have") + " a step."),
+                        style))
+                .last();
+        Listing.of(
+                screen,
+                Need.MAIN,
+                "",
+                Stream.concat(flat.stream(), stepped.reversed().stream()).toList(),
+                Stream.concat(stepped.stream(), flat.stream()).toList());
         if (history.courses().stream().anyMatch(BenchHistoryText::hasTooFew)) {
-            text.append("\nA step in time needs ")
-                    .append(Steps.SHORTEST)
-                    .append(" results before it and ")
-                    .append(Steps.SHORTEST)
-                    .append(" from it on, more if they vary.\n");
+            screen.add(
+                    Need.MAIN,
+                    Console.wrapped(
+                            "A step in time needs " + Steps.SHORTEST + " results before it and " + Steps.SHORTEST
+                                    + " from it on, more if they vary.",
+                            ""));
         }
-        return text.toString();
     }
 
     private String heading() {

@@ -12,6 +12,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.run.TooLittleMemory;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
@@ -174,14 +175,15 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
         Decision decision = Decision.of(history, deadline);
         HistoryVerdict verdict = decision.verdict();
         CheckText text = new CheckText(decision, Console.width(), Console.wraps());
-        if (!json) {
+        boolean isShort = Console.style(spec.commandLine()).isShort();
+        if (!json && !isShort) {
             out.print(text.verdict());
             out.flush();
         }
         Optional<Explained> why = history.history().explain(verdict, deadline.toExplain());
         if (json) {
             out.print(JsonTree.text(CheckJson.of(decision, why)) + "\n");
-        } else if (why.isPresent()) {
+        } else if (why.isPresent() && !isShort) {
             boolean wrong = verdict instanceof HistoryVerdict.NotLinearizable;
             out.print(wrong ? text.explanation(why.get()) : text.otherReading(why.get()));
         }
@@ -192,7 +194,13 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             PendingFile.write(page, to -> to.write(content));
         }
         boolean suggested = verdict instanceof HistoryVerdict.NotLinearizable && !file.equals("-");
-        if (!json && (page != null || suggested)) {
+        if (!json && isShort) {
+            TextStyle style = Console.style(spec.commandLine());
+            String pointer = page != null
+                    ? "All operations: " + Visible.of(page.toString())
+                    : suggested ? style.command("All operations:", Visible.of(command()) + " --html why.html") : "";
+            out.print(text.shortly(why, pointer, style));
+        } else if (!json && (page != null || suggested)) {
             out.print("\nAll operations: "
                     + (page != null ? Visible.of(page.toString()) : Visible.of(command()) + " --html why.html") + "\n");
         }

@@ -1,10 +1,13 @@
 package dev.drydock.cli.create;
 
+import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.report.block.Listing;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -51,12 +54,17 @@ public final class NewCommand implements Callable<Integer> {
         Artifacts artifacts = Artifacts.here();
         new Project(kind, names, artifacts).write(folder);
         PrintWriter text = spec.commandLine().getOut();
-        text.println("Made a project in " + folder + ". To build and run it:");
-        artifacts.commands().forEach(command -> text.println("  " + command));
-        text.println("  cd " + CommandLineText.quoted(folder.toString()));
-        text.println("  mvn package");
-        text.println("  drydock " + kind.command() + " scenario.yaml --plugin target/" + names.inScenarios() + ".jar");
-        artifacts.remarks().forEach(text::println);
+        text.print(Console.wrapped("Made a project in " + folder + ". To build and run it:", ""));
+        Stream.concat(
+                        artifacts.commands().stream(),
+                        Stream.of(
+                                "cd " + CommandLineText.quoted(folder.toString()),
+                                "mvn package",
+                                "drydock " + kind.command() + " scenario.yaml --plugin target/" + names.inScenarios()
+                                        + ".jar"))
+                .forEach(command -> text.print(
+                        Console.wraps() ? Listing.command(command, Console.style()) : "  " + command + "\n"));
+        artifacts.remarks().forEach(remark -> text.print(Console.wrapped(remark, "")));
         text.flush();
         return Exit.OK;
     }

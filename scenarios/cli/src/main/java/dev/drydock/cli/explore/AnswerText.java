@@ -1,22 +1,31 @@
 package dev.drydock.cli.explore;
 
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Lays out an {@link Answer} for a terminal. With a violation, all of it is a script: the rest is comments. */
 record AnswerText(TextStyle style) {
     private static final int LABEL = 10;
     private static final int MAX_WIDTH = 80;
 
-    String of(Answer answer) {
-        String margin = answer.isViolation() ? "# " : "";
+    /** @param advice what to do next; only a short screen has it here */
+    String of(Answer answer, List<String> advice) {
+        String margin = answer.isViolation() && !style.isShort() ? "# " : "";
         int width = Math.min(MAX_WIDTH, style.width()) - margin.length();
-        List<String> lines = new ArrayList<>();
-        TextStyle.wrap(style.shown(answer.headline()), width, "")
-                .lines()
-                .forEach(line -> lines.add(style.of(answer.status(), line)));
-        lines.add("");
+        Screen screen = new Screen(style);
+        screen.add(
+                        Need.ESSENTIAL,
+                        TextStyle.wrap(style.shown(answer.headline()), width, "")
+                                .lines()
+                                .map(line -> margin + style.of(answer.status(), line) + "\n")
+                                .collect(Collectors.joining()))
+                .last();
+        List<String> rows = new ArrayList<>();
         String label = "";
         for (Answer.Row row : answer.rows()) {
             String sign = row.status() == null ? "" : style.sign(row.status()) + " ";
@@ -26,13 +35,32 @@ record AnswerText(TextStyle style) {
             label = row.label();
             String start = style.faint(shown + " ".repeat(LABEL - shown.length()))
                     + (sign.isEmpty() ? "" : style.of(row.status(), sign));
-            (start + text).lines().forEach(lines::add);
+            rows.add((start + text).lines().map(line -> margin + line + "\n").collect(Collectors.joining()));
         }
-        lines.replaceAll(line -> line.isEmpty() ? line : margin + line);
-        if (!answer.script().isEmpty()) {
-            lines.add("");
-            answer.script().forEach(line -> lines.add(style.shown(line)));
-        }
-        return String.join("\n", lines) + "\n";
+        Listing.of(screen, answer.script().isEmpty() ? Need.MAIN : Need.USEFUL, "", rows);
+        Listing.of(
+                screen,
+                Need.MAIN,
+                "",
+                answer.script().stream().map(this::scriptLine).toList());
+        screen.add(
+                        Need.ESSENTIAL,
+                        advice.stream()
+                                .filter(line -> !line.isEmpty())
+                                .map(this::advice)
+                                .collect(Collectors.joining()))
+                .shortOnly();
+        return screen.render();
+    }
+
+    private String scriptLine(String line) {
+        return style.isShort()
+                ? TextStyle.wrap(style.shown(line), style.width() - 2, "  ") + "\n"
+                : style.shown(line) + "\n";
+    }
+
+    /** Indented lines are commands, which must survive being pasted. */
+    private String advice(String line) {
+        return line.startsWith(" ") ? Listing.command(line.strip(), style) : Listing.lines(line, style);
     }
 }

@@ -9,6 +9,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.Visible;
@@ -181,14 +182,16 @@ public final class ExploreCommand implements Callable<Integer> {
 
     private int print(Subject<?, ?, ?> subject, Answer answer) {
         PrintWriter out = spec.commandLine().getOut();
-        out.print(json ? JsonTree.text(answer.json()) + "\n" : new AnswerText(Console.style()).of(answer));
+        TextStyle style = Console.style(spec.commandLine());
+        List<String> advice = json || quiet ? List.of() : advice(subject, answer);
+        out.print(json ? JsonTree.text(answer.json()) + "\n" : new AnswerText(style).of(answer, advice));
         out.flush();
         if (save != null && !answer.script().isEmpty()) {
             byte[] text = (String.join("\n", answer.script()) + "\n").getBytes(StandardCharsets.UTF_8);
             PendingFile.write(save, to -> to.write(text));
         }
-        if (!json && !quiet) {
-            advice(subject, answer).forEach(line -> Console.note(spec.commandLine(), Visible.of(line)));
+        if (!style.isShort()) {
+            advice.forEach(line -> Console.note(spec.commandLine(), Visible.of(line)));
         }
         return switch (answer.status()) {
             case HELD -> Exit.OK;

@@ -1,5 +1,6 @@
 package dev.drydock.cli.manifest;
 
+import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
@@ -65,7 +66,7 @@ public final class ImportCommand implements Callable<Integer> {
             out.print(JsonTree.text(ImportJson.of(imported)) + "\n");
         } else {
             if (imported.isAccepted() || !imported.workloads().isEmpty()) {
-                out.print(ImportText.of(imported, files));
+                out.print(ImportText.of(imported, files, Console.style(spec.commandLine())));
             }
             imported.errors()
                     .forEach(each ->

@@ -5,12 +5,19 @@ import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Imported;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
+import dev.drydock.report.block.BlockText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,7 +39,7 @@ final class ImportText {
 
     private ImportText() {}
 
-    static String of(Imported imported, List<Path> files) {
+    static String of(Imported imported, List<Path> files, TextStyle style) {
         StringBuilder text = new StringBuilder();
         String origin = imported.origin() == Imported.Origin.COMPOSE ? "Compose" : "Kubernetes";
         text.append(files.stream().map(Path::toString).collect(Collectors.joining(", ")))
@@ -43,25 +50,36 @@ final class ImportText {
         if (!imported.machines().isEmpty()) {
             text.append(", ").append(CountText.of(imported.machines().size(), "machine"));
         }
-        text.append('\n');
+        Screen screen = new Screen(style);
+        screen.add(Need.ESSENTIAL, Console.wrapped(text.toString(), "")).last();
         if (!imported.workloads().isEmpty()) {
-            text.append('\n').append(table(imported));
+            List<Block> table = List.of(table(imported, style), new Block.Note("cpu and memory: request / limit"));
+            if (Console.wraps()) {
+                screen.add(Need.MAIN, table);
+            } else {
+                screen.add(Need.MAIN, BlockText.withWholeTables(table, "", style));
+            }
         }
         List<Finding> warnings = of(imported, Finding.Kind.WARNING);
-        if (!warnings.isEmpty()) {
-            text.append('\n').append(CountText.of(warnings.size(), "warning")).append(":\n");
-            warnings.forEach(each -> text.append("  ").append(each.headline()).append('\n'));
-        }
-        text.append(ignored(of(imported, Finding.Kind.IGNORED)));
-        return text.toString();
+        Listing.of(
+                screen,
+                Need.ESSENTIAL,
+                CountText.of(warnings.size(), "warning") + ":\n",
+                warnings.stream().map(each -> entry(each.headline())).toList());
+        Listing.of(screen, Need.MAIN, "not used:\n", ignored(of(imported, Finding.Kind.IGNORED)));
+        return screen.render();
+    }
+
+    private static String entry(String words) {
+        return "  " + Console.wrapped(words, "    ");
     }
 
     private static List<Finding> of(Imported imported, Finding.Kind kind) {
         return imported.findings().stream().filter(each -> each.kind() == kind).toList();
     }
 
-    private static String table(Imported imported) {
-        List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
+    private static Block table(Imported imported, TextStyle style) {
+        List<List<String>> rows = new ArrayList<>();
         Map<String, Set<Integer>> reached = new HashMap<>();
         imported.routes()
                 .forEach(route -> route.workloads()
@@ -82,7 +100,12 @@ final class ImportText {
                 first = false;
             }
         }
-        int spare = columns(rows).lines().mapToInt(String::length).max().orElse(0) - Console.width();
+        int spare = BlockText.withWholeTables(List.of(table(rows)), "", TextStyle.PLAIN)
+                        .lines()
+                        .mapToInt(String::length)
+                        .max()
+                        .orElse(0)
+                - style.width();
         if (spare > 0) {
             int longest =
                     rows.stream().mapToInt(row -> row.get(IMAGE).length()).max().orElse(0);
@@ -92,23 +115,13 @@ final class ImportText {
                 return shorter;
             });
         }
-        return columns(rows) + "cpu and memory: request / limit\n";
+        return table(rows);
     }
 
-    private static String columns(List<List<String>> rows) {
-        int[] widths = new int[rows.getFirst().size()];
-        for (List<String> row : rows) {
-            Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length()));
-        }
-        StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < row.size(); i++) {
-                line.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 3));
-            }
-            text.append(line.toString().stripTrailing()).append('\n');
-        }
-        return text.toString();
+    private static Block table(List<List<String>> rows) {
+        return new Block.Table(
+                HEADINGS.stream().map(Column::text).toList(),
+                rows.stream().map(row -> row.stream().map(Cell::of).toList()).toList());
     }
 
     private static String shortened(String image, int longest) {
@@ -147,24 +160,16 @@ final class ImportText {
     }
 
     /** Lists each sentence once, with all line numbers it applies to. */
-    private static String ignored(List<Finding> findings) {
-        if (findings.isEmpty()) {
-            return "";
-        }
+    private static List<String> ignored(List<Finding> findings) {
         boolean several = findings.stream().map(Finding::file).distinct().count() > 1;
         Map<String, Set<String>> lines = new LinkedHashMap<>();
         for (Finding each : findings) {
             String line = (several ? each.file() + ":" : "") + each.line();
             lines.computeIfAbsent(each.text(), text -> new LinkedHashSet<>()).add(line);
         }
-        StringBuilder text = new StringBuilder("\nnot used:\n");
-        lines.forEach((sentence, at) -> text.append("  ")
-                .append(sentence)
-                .append(": ")
-                .append(CountText.noun(at.size(), "line"))
-                .append(' ')
-                .append(String.join(", ", at))
-                .append('\n'));
-        return text.toString();
+        List<String> entries = new ArrayList<>();
+        lines.forEach((sentence, at) ->
+                entries.add(entry(sentence + ": " + CountText.noun(at.size(), "line") + " " + String.join(", ", at))));
+        return entries;
     }
 }

@@ -2,11 +2,12 @@ package dev.drydock.cli.play;
 
 import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.Library;
-import dev.drydock.cli.terminal.Console;
 import dev.drydock.player.Situation;
 import dev.drydock.player.own.TrialMoment;
 import dev.drydock.player.story.Stories;
 import dev.drydock.protocol.InputException;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.Nearest;
@@ -145,24 +146,40 @@ public final class Opening {
     }
 
     /** Returns what there is to open, for people who name nothing. */
-    String overview() {
-        StringBuilder text = new StringBuilder("Name what to play. A protocol, with three nodes:\n");
-        protocols
-                .names()
-                .forEach(name -> text.append("  drydock play ").append(name).append('\n'));
-        text.append("\nA story, with a question before each answer:\n");
+    String overview(TextStyle style) {
+        var screen = new dev.drydock.report.block.Screen(style);
+        String commands = protocols.names().stream()
+                .map(name -> "  drydock play " + name + "\n")
+                .collect(Collectors.joining());
+        Listing.ofNames(
+                screen,
+                Need.ESSENTIAL,
+                "Name what to play. A protocol, with three nodes:\n" + commands,
+                "Protocols, with three nodes",
+                List.copyOf(protocols.names()));
         List<Stories.Entry> stories = Library.stories();
         int width =
                 stories.stream().mapToInt(story -> story.name().length()).max().orElse(0);
+        StringBuilder text = new StringBuilder("A story, with a question before each answer:\n");
         for (Stories.Entry story : stories) {
             text.append("  drydock play ")
                     .append(story.name())
                     .append(" ".repeat(width - story.name().length() + 2))
-                    .append(TextStyle.wrap(story.title(), Console.width() - width - 17, " ".repeat(width + 17)))
+                    .append(TextStyle.wrap(story.title(), style.width() - width - 17, " ".repeat(width + 17)))
                     .append('\n');
         }
-        return text.append("\nA moment of a simulated trial:\n")
-                .append("  drydock play leader-crash-five-regions --trial 3 --at 20s\n")
-                .toString();
+        Listing.ofNames(
+                screen,
+                Need.ESSENTIAL,
+                text.toString(),
+                "Lessons and other stories",
+                stories.stream().map(Stories.Entry::name).toList());
+        screen.add(
+                Need.MAIN,
+                "A moment of a simulated trial:\n  drydock play leader-crash-five-regions --trial 3 --at 20s");
+        screen.say(Need.ESSENTIAL, "Name what to play, such as: drydock play election")
+                .shortOnly()
+                .last();
+        return screen.render();
     }
 }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 /** Steps through a protocol in the terminal. */
 @Command(
         name = "play",
-        header = "Step through a protocol, and decide what happens.",
+        header = "Step through a protocol or a lesson, or check homework.",
         description = {
             "",
             "Starts a group of three nodes in which nothing happens by itself: you deliver messages, let timers run"
@@ -147,7 +147,7 @@ public final class PlayCommand implements Callable<Integer> {
         Opening opening = new Opening(protocols, in);
         checkOptions();
         if (script == null && (source == null || source.isBlank())) {
-            out.print(opening.overview());
+            out.print(opening.overview(Console.style(spec.commandLine())));
             out.flush();
             return Exit.OK;
         }
@@ -155,7 +155,7 @@ public final class PlayCommand implements Callable<Integer> {
         Optional<Situation.OfScript> found = found(opening);
         if (found.isEmpty()) {
             return check.isGiven() && Files.isDirectory(Path.of(source))
-                    ? checkRegressions(protocols, out)
+                    ? checkRegressions(protocols)
                     : playTrial(opening, protocols, screen);
         }
         GivenLesson given = lesson(
@@ -164,19 +164,19 @@ public final class PlayCommand implements Callable<Integer> {
             return answer == null ? playLesson(given, found.get().text(), chapter, screen) : playAnswer(given, screen);
         }
         if (given.lesson().isRegression() && Opening.isScript(source)) {
-            return checkRegressions(protocols, out);
+            return checkRegressions(protocols);
         }
         try {
-            return check.run(given, submissions, out);
+            return check.run(given, submissions, spec.commandLine());
         } catch (InputException wrong) {
             throw reworded(wrong, this::located);
         }
     }
 
-    private int checkRegressions(Protocols protocols, PrintWriter out) {
+    private int checkRegressions(Protocols protocols) {
         List<Path> paths = new ArrayList<>(submissions);
         paths.addFirst(Path.of(source));
-        return check.runRegressions(paths, protocols, plugins(), Opening::scenarios, out);
+        return check.runRegressions(paths, protocols, plugins(), Opening::scenarios, spec.commandLine());
     }
 
     private String plugins() {

@@ -18,7 +18,6 @@ import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.PendingFile;
-import dev.drydock.report.block.Listing;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.json.JsonTree;
@@ -232,8 +231,7 @@ public final class RolloutCommand implements Callable<Integer> {
         if (orchestrators == null && all.size() == 1 && all.getFirst().target() == Target.COMPOSE) {
             String lint = "docker stack deploy does not accept these files: drydock lint "
                     + CommandLineText.quoted(after.getFirst().toString()) + " --target swarm explains why.";
-            screen.add(Need.MAIN, Console.wraps() ? Listing.lines(lint, screen.style()) : lint)
-                    .joined();
+            screen.add(Need.MAIN, Console.wrapped(lint, "")).joined();
         }
         out.print(json ? JsonTree.text(ChangeJson.of(all)) + "\n" : screen.render());
         out.flush();

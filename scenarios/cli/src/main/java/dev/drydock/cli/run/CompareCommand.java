@@ -8,6 +8,8 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Margin;
 import dev.drydock.protocol.InputException;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.scenario.run.ComparisonChoices;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -141,8 +143,10 @@ public final class CompareCommand implements Callable<Integer> {
         if (options.results.json()) {
             out.println(runs.json());
         } else if (!options.results.quiet()) {
-            out.print(runs.text(Console.style()));
-            page.ifPresent(file -> out.println("\nPage: " + file));
+            Screen screen = new Screen(Console.style(spec.commandLine()));
+            runs.describe(screen);
+            page.ifPresent(file -> screen.add(Need.ESSENTIAL, "Page: " + file).last(2));
+            out.print(screen.render());
         }
         out.flush();
         options.results.junit().write(runs::tests);

@@ -4,8 +4,12 @@ import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.given.Warnings;
+import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
@@ -60,26 +64,61 @@ public final class ValidateCommand implements Callable<Integer> {
         Protocols protocols = scenario.protocols();
         PrintWriter out = spec.commandLine().getOut();
         int status = Exit.OK;
+        boolean isShort = !print && Console.style(spec.commandLine()).isShort();
+        List<String> valid = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         for (String file : files) {
             try {
                 GivenScenario given = GivenScenario.named(file);
                 ScenarioText text = given.text();
                 ScenarioLoader.Loaded loaded =
                         given.toRun(scenario.parsed(List.of()), protocols).loaded();
+                if (isShort) {
+                    String of = files.size() > 1 ? text.name() + ": " : "";
+                    loaded.remarks().forEach(remark -> warnings.add("warning: " + of + remark));
+                    valid.add(text.name() + ": valid" + described(loaded));
+                    continue;
+                }
                 Warnings.print(spec.commandLine().getErr(), files.size() > 1 ? text.name() : "", loaded);
                 if (print) {
                     out.print(new ScenarioLoader(protocols).print(loaded));
                 } else {
-                    out.println(text.name() + ": valid" + described(loaded));
+                    out.print(Console.wrapped(text.name() + ": valid" + described(loaded), "  "));
                 }
             } catch (Mistakes e) {
                 status = Exit.WRONG_INPUT;
                 spec.commandLine().getErr().print(e.text());
             }
         }
-        out.flush();
         spec.commandLine().getErr().flush();
+        if (isShort) {
+            out.print(shortly(valid, warnings));
+        }
+        out.flush();
         return status;
+    }
+
+    /** Errors were printed in full; valid files are listed only if they push no error off the screen. */
+    private String shortly(List<String> valid, List<String> warnings) {
+        Screen screen = new Screen(Console.style(spec.commandLine()));
+        int invalid = files.size() - valid.size();
+        Listing.ofSentences(screen, invalid == 0 ? Need.ESSENTIAL : Need.NEVER, warnings);
+        if (files.size() == 1) {
+            valid.forEach(line -> screen.say(Need.ESSENTIAL, line).last());
+        } else {
+            Listing.ofSentences(screen, invalid == 0 ? Need.USEFUL : Need.NEVER, valid);
+            String outcome = invalid > 0
+                    ? invalid + " of " + files.size() + " files " + CountText.form(invalid, "is", "are") + " invalid"
+                    : (files.size() == 2 ? "Both" : "All " + files.size()) + " files are valid";
+            screen.say(
+                            Need.ESSENTIAL,
+                            outcome
+                                    + (warnings.isEmpty()
+                                            ? "."
+                                            : "; " + CountText.of(warnings.size(), "warning") + "."))
+                    .last();
+        }
+        return screen.render();
     }
 
     private static String described(ScenarioLoader.Loaded loaded) {

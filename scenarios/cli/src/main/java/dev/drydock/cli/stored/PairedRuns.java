@@ -4,11 +4,17 @@ import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Block;
 import dev.drydock.record.Measure;
+import dev.drydock.record.Section;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.block.BlockPage;
 import dev.drydock.report.block.BlockText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.block.Shortened;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.ShownMeasures;
@@ -69,18 +75,33 @@ public final class PairedRuns {
         return PairTests.of(pair);
     }
 
-    /** Returns the answer and the tables for a terminal. */
-    public String text(TextStyle style) {
+    /** Adds the answer and the tables. A short screen has as much of the worst variant as fits, then of the others. */
+    public void describe(Screen screen) {
+        TextStyle style = screen.style();
         List<String> lines = new ArrayList<>(pair.answer().stream()
-                .map(sentence -> TextStyle.wrap(style.shown(sentence), style.width(), ""))
+                .map(sentence -> Listing.lines(sentence, style))
                 .toList());
-        lines.set(0, style.of(status(), lines.getFirst()));
-        StringBuilder text = new StringBuilder(String.join("\n", lines)).append('\n');
-        new PairSections(pair, keyMeasures::contains, MOST_PRINTED)
-                .all().stream()
-                        .filter(section -> !section.blocks().isEmpty())
-                        .forEach(section -> text.append('\n').append(BlockText.of(section.blocks(), "  ", style)));
-        return text.toString();
+        lines.set(0, style.of(status(), lines.getFirst().stripTrailing()) + "\n");
+        Listing.of(screen, Need.ESSENTIAL, "", lines).last();
+        screen.add(Need.USEFUL, BlockText.of(sections(MOST_PRINTED).getFirst().blocks(), "  ", style));
+        screen.add(Need.MAIN, BlockText.of(results(MOST_PRINTED), "  ", style))
+                .shortly(
+                        2,
+                        style.height() + MOST_PRINTED,
+                        count -> BlockText.of(
+                                count <= style.height()
+                                        ? Shortened.to(count, results(1))
+                                        : results(count - style.height()),
+                                "  ",
+                                style));
+    }
+
+    private List<Section> sections(int variants) {
+        return new PairSections(pair, keyMeasures::contains, variants).all();
+    }
+
+    private List<Block> results(int variants) {
+        return sections(variants).getLast().blocks();
     }
 
     /**

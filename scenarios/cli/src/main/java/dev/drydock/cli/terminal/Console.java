@@ -79,9 +79,15 @@ public final class Console {
         }
     }
 
-    /** Returns true if long lines should be wrapped: on a terminal, but not for programs. */
+    /** Returns true if long lines should be wrapped: on a terminal, but for programs only if COLUMNS asks for it. */
     public static boolean wraps() {
-        return isTerminal("out");
+        String asked = System.getenv("COLUMNS");
+        return isTerminal("out") || (asked != null && asked.equals(System.getProperty("drydock.columns")));
+    }
+
+    /** Returns words as a line, which is continued after an indent if {@linkplain #wraps lines are wrapped}. */
+    public static String wrapped(String words, String indent) {
+        return (wraps() ? TextStyle.wrap(words, width() - indent.length(), indent) : words) + "\n";
     }
 
     /** Prints a note to standard error. */

@@ -12,6 +12,7 @@ import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.ResultJson;
+import dev.drydock.report.text.TextStyle;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BenchHistoryTest {
+public class BenchHistoryTest {
     @TempDir
     private Path folder;
 
@@ -149,10 +150,12 @@ class BenchHistoryTest {
     }
 
     private int print(List<String> patterns, boolean json) {
-        return new BenchHistory(file, patterns, 0.03, json).print(new PrintWriter(out), new PrintWriter(err));
+        return new BenchHistory(file, patterns, 0.03, json)
+                .print(new PrintWriter(out), new PrintWriter(err), TextStyle.PLAIN);
     }
 
-    private static String line(String name, int build, double change, double bytes) {
+    /** Returns a line of a file of results. */
+    public static String line(String name, int build, double change, double bytes) {
         BuildVerdict verdict = change > 0.03 ? BuildVerdict.SLOWER : BuildVerdict.NO_DIFFERENCE;
         return ResultJson.write(new ComparedBenchmark(
                 new Benchmark(name, "avgt", new TreeMap<>()),

@@ -34,7 +34,9 @@ class HardRulesTest {
     }
 
     private static String place(Path file, String machines, String policies) {
-        return Done.drydock("place", file, "--machines", machines, "--policy", policies).out().replaceAll("\\s+", " ");
+        return Done.drydock("place", file, "--machines", machines, "--policy", policies)
+                .out()
+                .replaceAll("\\s+", " ");
     }
 
     @Test
@@ -42,7 +44,8 @@ class HardRulesTest {
         Path file = cache(4, APART.formatted("kubernetes.io/hostname"), "");
         assertThat(place(file, "3", "kubernetes,swarm,best-fit,spread"))
                 .contains("all would fit on 4 machines", "didn't match pod anti-affinity rules")
-                .containsSubsequence(" swarm 3 1 ", "These 2 policies ignore the required anti-affinity of cache", " best-fit 4 0 ")
+                .containsSubsequence(
+                        " swarm 3 1 ", "These 2 policies ignore the required anti-affinity of cache", " best-fit 4 0 ")
                 .doesNotContain("All fit under");
         assertThat(place(file, "3", "best-fit")).contains("But best-fit ignores the required anti-affinity of cache");
     }
@@ -70,7 +73,9 @@ class HardRulesTest {
                     image: a
                     deploy: { replicas: 5, placement: { max_replicas_per_node: 2 }, resources: { reservations: { cpus: '0.1' } } }
                 """);
-        assertThat(Done.drydock("place", file, "--policy", "swarm,kubernetes,first-fit", "--json").json().findValues("ignores"))
+        assertThat(Done.drydock("place", file, "--policy", "swarm,kubernetes,first-fit", "--json")
+                        .json()
+                        .findValues("ignores"))
                 .hasSize(2)
                 .allMatch(rules -> rules.get(0).asString().equals("max_replicas_per_node of api"));
     }

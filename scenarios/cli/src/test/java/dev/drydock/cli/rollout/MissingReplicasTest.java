@@ -1,12 +1,12 @@
 package dev.drydock.cli.rollout;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +45,8 @@ class MissingReplicasTest {
     void eachCauseInAManifestIsNamedOnlyWhileItIsThere() throws IOException {
         assertThat(rollout(manifest("{}", PROBE)))
                 .startsWith("Update of api Under kubernetes, ")
-                .containsOnlyOnce("maxUnavailable (25%) lets 2 of 8 stop before a new one is ready. To keep more serving, set maxUnavailable: 0.")
+                .containsOnlyOnce(
+                        "maxUnavailable (25%) lets 2 of 8 stop before a new one is ready. To keep more serving, set maxUnavailable: 0.")
                 .doesNotContain("readinessProbe");
         assertThat(rollout(manifest(SURGE, ""), "--orchestrator", "kubernetes"))
                 .contains("missing because without a readinessProbe", "To keep more serving, add a readinessProbe.")
@@ -59,16 +60,21 @@ class MissingReplicasTest {
         String stack = "services: { api: { image: a, healthcheck: { test: [CMD, a], interval: 1s },"
                 + " deploy: { replicas: 6, update_config: { parallelism: 3, order: %s } } } }";
         assertThat(rollout(stack.formatted("stop-first")))
-                .contains("Under swarm and kubernetes, replicas are missing because update_config.order is stop-first, which stops 3 at a time",
-                        "set order: start-first.", "docker compose has no rolling update")
+                .contains(
+                        "Under swarm and kubernetes, replicas are missing because update_config.order is stop-first, which stops 3 at a time",
+                        "set order: start-first.",
+                        "docker compose has no rolling update")
                 .doesNotContain("healthcheck", "maxUnavailable");
-        assertThat(rollout(stack.formatted("start-first"), "--orchestrator", "swarm,kubernetes")).contains(WHOLE).doesNotContain("because");
+        assertThat(rollout(stack.formatted("start-first"), "--orchestrator", "swarm,kubernetes"))
+                .contains(WHOLE)
+                .doesNotContain("because");
     }
 
     @Test
     void aFailedUpdateHasOneClockAndOneReason() throws IOException {
         assertThat(rollout(manifest("{}", ""), "--orchestrator", "kubernetes", "--with", "exits: { after: 1s }"))
                 .contains(" kubernetes unfinished ", "120.000 s update api", "update api at 120 s")
-                .containsOnlyOnce("keeps crashing");
+                .containsOnlyOnce("keeps crashing")
+                .doesNotContain("missing because");
     }
 }

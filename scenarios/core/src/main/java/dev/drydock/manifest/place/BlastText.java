@@ -1,12 +1,12 @@
 package dev.drydock.manifest.place;
 
-import dev.drydock.report.block.Tables;
 import dev.drydock.orchestrator.placement.BlastRadius.Loss;
 import dev.drydock.orchestrator.placement.RecoveryRule;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.record.Estimate;
+import dev.drydock.report.block.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

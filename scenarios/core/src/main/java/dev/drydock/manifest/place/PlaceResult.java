@@ -40,7 +40,8 @@ record PlaceResult(
         int lowerBound,
         OptionalInt needed,
         List<Decision> decisions,
-        List<String> ignored, String refusal) {
+        List<String> ignored,
+        String refusal) {
     private static final int TIMES = 10;
 
     /** Decisions list every machine for every replica; beyond this product they are only made when asked for. */
@@ -65,7 +66,8 @@ record PlaceResult(
             scheduler.place(machines, deployment.workloads(), listening(reasons));
         }
         String refusal = reasons.stream()
-                .filter(each -> refuses && each.machine().isEmpty() && !each.text().isEmpty())
+                .filter(each ->
+                        refuses && each.machine().isEmpty() && !each.text().isEmpty())
                 .reduce((earlier, later) -> later)
                 .map(each -> each.replica() + ": " + each.text())
                 .orElse("");
@@ -83,7 +85,8 @@ record PlaceResult(
                         : MachinesNeeded.of(
                                 scheduler, machines, deployment.workloads(), least, TIMES * machines.size()),
                 decisions,
-                HardRules.ignoredBy(input.chosen(), deployment), refusal);
+                HardRules.ignoredBy(input.chosen(), deployment),
+                refusal);
     }
 
     /** Returns the rules that it ignores, to follow that verb. */

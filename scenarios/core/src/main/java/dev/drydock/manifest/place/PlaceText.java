@@ -44,7 +44,7 @@ final class PlaceText {
         byIgnored.forEach((rules, some) -> {
             boolean listed = rules.isEmpty() || !isShort || some.stream().anyMatch(judged::contains);
             // If all ignore the same rules, the answer says so.
- if (!rules.isEmpty() && some.size() < results.size()) {
+            if (!rules.isEmpty() && some.size() < results.size()) {
                 int count = some.size();
                 String who = count == 1
                         ? some.getFirst().policy()

@@ -122,7 +122,7 @@ public final class Placements {
         for (Placed each : all) {
             boolean counts = judged().contains(each.result());
             screen.add(counts ? Need.USEFUL : Need.NEVER, layout(each));
-            screen.add(counts ? Need.MAIN : Need.NEVER, decisions(each)).shortly(pendingFirst(decisions(each)));
+            screen.add(counts ? Need.MAIN : Need.NEVER, decisions(each)).shortly(headlines(decisions(each)));
             screen.add(counts ? Need.MAIN : Need.NEVER, losses(each));
         }
         Listing.ofSentences(screen, Need.MAIN, notes());
@@ -134,9 +134,12 @@ public final class Placements {
                 .last();
     }
 
-    /** Moves the decisions that found no machine up, behind the heading. */
-    private static List<Block> pendingFirst(List<Block> decisions) {
+    /** Returns the decisions without their tables, and those that found no machine first. */
+    private static List<Block> headlines(List<Block> decisions) {
         return decisions.stream()
+                .map(each -> each instanceof Block.Item item
+                        ? new Block.Item(item.heading(), item.level(), List.of())
+                        : each)
                 .sorted(Comparator.comparing(
                         each -> each instanceof Block.Item item && item.level() == Block.Item.Level.PLAIN))
                 .toList();

@@ -83,13 +83,13 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                 .name();
     }
 
-    /** Returns 0 for a workload that lacked replicas before its update too. */
+    /** Returns 0 if the update fails, which is then the cause, or if the workload lacked replicas before it too. */
     private static double missing(VariantRecord variant, String workload) {
-        return variant.trialsDone() == 0 || WorkloadsSection.neverAllServed(variant, workload.replace('.', '-'))
+        UpdateVerdict verdict = new UpdateVerdict(variant, List.of(workload));
+        return verdict.failure().isPresent() || WorkloadsSection.neverAllServed(variant, workload.replace('.', '-'))
                 ? 0
                 : 1
-                        - new UpdateVerdict(variant, List.of(workload))
-                                .summary(workload, Measures.SERVING_LEAST)
+                        - verdict.summary(workload, Measures.SERVING_LEAST)
                                 .map(MeasureSummary::min)
                                 .orElse(1.0);
     }
@@ -148,8 +148,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
 
     private boolean isReadyTooEarly() {
         return workload.containers().stream()
-                        .anyMatch(each -> each.behaviour().ready().mean() > 0
-                                || each.behaviour().exits().isPresent())
+                        .anyMatch(each -> each.behaviour().ready().mean() > 0)
                 && workload.containers().stream().noneMatch(this::isProbed);
     }
 

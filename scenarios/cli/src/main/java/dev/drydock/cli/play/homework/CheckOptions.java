@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -67,16 +68,16 @@ public final class CheckOptions {
     }
 
     /** Checks the students' files, or without any the lesson itself, and returns the exit status. */
-    public int run(GivenLesson given, List<Path> files, PrintWriter out) {
+    public int run(GivenLesson given, List<Path> files, CommandLine command) {
         if (given.lesson().isRegression()) {
-            return run(() -> regressions(given, files), out);
+            return run(() -> regressions(given, files), command);
         }
         return run(
                 () -> files.isEmpty()
                         ? new LessonReport(
                                 given.name(), ChapterCheck.of(given.protocols(), given.lesson(), given.scenarios()))
                         : grade(given, files),
-                out);
+                command);
     }
 
     /**
@@ -91,7 +92,7 @@ public final class CheckOptions {
             Protocols protocols,
             String plugins,
             Function<String, Function<String, ScenarioText>> scenarios,
-            PrintWriter out) {
+            CommandLine command) {
         return run(
                 () -> {
                     Submissions found = new Submissions(paths, Optional.empty());
@@ -103,7 +104,7 @@ public final class CheckOptions {
                             .toList();
                     return new RegressionReport(scripts, found.leftOut(), plugins);
                 },
-                out);
+                command);
     }
 
     /** A script from standard input has no file. */
@@ -115,11 +116,12 @@ public final class CheckOptions {
         return new RegressionReport(List.of(new Checked(given.name(), verdict)), List.of(), given.plugins());
     }
 
-    private int run(Supplier<Report> work, PrintWriter out) {
+    private int run(Supplier<Report> work, CommandLine command) {
         junit.check();
         Optional<CsvFile> table = Optional.ofNullable(csv).map(CsvFile::new);
         Report report = work.get();
-        out.print(json ? JsonTree.text(report.json()) + "\n" : report.text(Console.style()));
+        PrintWriter out = command.getOut();
+        out.print(json ? JsonTree.text(report.json()) + "\n" : report.text(Console.style(command)));
         out.flush();
         junit.write(report::tests);
         table.ifPresent(file -> file.write(report.rows()));

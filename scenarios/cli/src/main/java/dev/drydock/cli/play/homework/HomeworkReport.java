@@ -10,8 +10,12 @@ import dev.drydock.player.homework.Grade;
 import dev.drydock.player.homework.Grade.Outcome;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -65,29 +69,30 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
 
     @Override
     public String text(TextStyle style) {
-        StringBuilder text = new StringBuilder(style.bold(headline())).append("\n\n");
+        Screen screen = new Screen(style);
+        screen.add(Need.ESSENTIAL, style.bold(headline())).last();
         int digits = Math.max("reached".length(), (scripts.size() + " of " + scripts.size()).length());
         String columns = "%7s  %" + digits + "s  ";
-        text.append(style.faint(String.format(columns, "chapter", "reached") + "goal"))
-                .append('\n');
-        for (int chapter : goals) {
-            String start = String.format(columns, chapter, reached(chapter) + " of " + scripts.size());
-            text.append(beside(start, task(chapter), style));
-        }
-        text.append('\n').append(table(style));
-        if (!leftOut.isEmpty()) {
-            text.append("\nLeft out:\n");
-            leftOut.forEach(each -> text.append(beside("  ", each.name() + ": " + each.reason(), style)));
-        }
+        Listing.of(
+                screen,
+                Need.MAIN,
+                style.faint(String.format(columns, "chapter", "reached") + "goal") + "\n",
+                goals.stream()
+                        .map(chapter -> beside(
+                                String.format(columns, chapter, reached(chapter) + " of " + scripts.size()),
+                                task(chapter),
+                                style))
+                        .toList());
+        table(screen);
+        Report.leftOut(screen, leftOut);
         scripts.stream()
                 .flatMap(each -> each.grades().stream()
                         .filter(grade -> !grade.isReached())
                         .flatMap(grade -> open(each.script(), grade).stream()))
                 .findFirst()
-                .ifPresent(command -> text.append("\nTo step through an answer, such as the first that failed:\n  ")
-                        .append(style.shown(command))
-                        .append('\n'));
-        return text.toString();
+                .ifPresent(command ->
+                        Report.command(screen, "To step through an answer, such as the first that failed:", command));
+        return screen.render();
     }
 
     private String headline() {
@@ -96,7 +101,9 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
                 + (leftOut.isEmpty() ? "" : "; " + CountText.of(leftOut.size(), "file") + " left out") + ".";
     }
 
-    private String table(TextStyle style) {
+    /** Adds the grades; a short screen begins with the scripts that reached the fewest goals. */
+    private void table(Screen screen) {
+        TextStyle style = screen.style();
         int width = Math.max(
                 "script".length(),
                 scripts.stream()
@@ -105,25 +112,35 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
                         .max()
                         .orElse(0));
         String columns = "%-" + width + "s  %7s  ";
-        StringBuilder text =
-                new StringBuilder(style.faint(String.format(columns, "script", "chapter") + "result")).append('\n');
-        for (Graded each : scripts) {
-            String name = style.shown(each.script().name());
-            if (name.length() > width) {
-                text.append(name).append('\n');
-                name = "";
+        Listing.of(
+                screen,
+                Need.MAIN,
+                style.faint(String.format(columns, "script", "chapter") + "result") + "\n",
+                scripts.stream()
+                        .map(each -> grades(each, columns, width, style))
+                        .toList(),
+                scripts.stream()
+                        .sorted(Comparator.comparingInt(Graded::reached))
+                        .map(each -> grades(each, columns, width, style))
+                        .toList());
+    }
+
+    private static String grades(Graded each, String columns, int width, TextStyle style) {
+        StringBuilder text = new StringBuilder();
+        String name = style.shown(each.script().name());
+        if (name.length() > width) {
+            text.append(name).append('\n');
+            name = "";
+        }
+        for (Grade grade : each.grades()) {
+            boolean whole = grade.outcome() == Outcome.UNREADABLE;
+            text.append(beside(String.format(columns, name, whole ? "all" : grade.chapter()), grade.sentence(), style));
+            if (whole) {
+                break;
             }
-            for (Grade grade : each.grades()) {
-                boolean whole = grade.outcome() == Outcome.UNREADABLE;
-                text.append(
-                        beside(String.format(columns, name, whole ? "all" : grade.chapter()), grade.sentence(), style));
-                if (whole) {
-                    break;
-                }
-                name = "";
-                for (String difference : grade.differences()) {
-                    text.append(beside(String.format(columns, "", ""), "edit ignored: " + difference, style));
-                }
+            name = "";
+            for (String difference : grade.differences()) {
+                text.append(beside(String.format(columns, "", ""), "edit ignored: " + difference, style));
             }
         }
         return text.toString();

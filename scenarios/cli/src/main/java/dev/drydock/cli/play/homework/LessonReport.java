@@ -7,8 +7,12 @@ import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.player.homework.ChapterCheck;
 import dev.drydock.player.story.Attempt;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Says whether every chapter of a lesson plays. */
@@ -20,15 +24,26 @@ record LessonReport(String lesson, List<ChapterCheck> chapters) implements Repor
 
     @Override
     public String text(TextStyle style) {
-        StringBuilder text = new StringBuilder(style.bold(headline())).append("\n\n");
-        text.append(style.faint("chapter  result")).append('\n');
-        for (ChapterCheck check : chapters) {
-            String number = String.format("%7d  ", check.chapter());
-            String blanks = " ".repeat(number.length());
-            text.append(check.title().isEmpty() ? "" : beside(number, check.title(), style));
-            text.append(beside(check.title().isEmpty() ? number : blanks, result(check), style));
-        }
-        return text.toString();
+        Screen screen = new Screen(style);
+        screen.add(Need.ESSENTIAL, style.bold(Listing.lines(headline(), style).stripTrailing()))
+                .last();
+        Listing.of(
+                screen,
+                Need.MAIN,
+                style.faint("chapter  result") + "\n",
+                chapters.stream().map(check -> row(check, style)).toList(),
+                chapters.stream()
+                        .sorted(Comparator.comparing(ChapterCheck::holds))
+                        .map(check -> row(check, style))
+                        .toList());
+        return screen.render();
+    }
+
+    private static String row(ChapterCheck check, TextStyle style) {
+        String number = String.format("%7d  ", check.chapter());
+        return check.title().isEmpty()
+                ? beside(number, result(check), style)
+                : beside(number, check.title(), style) + beside(" ".repeat(number.length()), result(check), style);
     }
 
     private String headline() {

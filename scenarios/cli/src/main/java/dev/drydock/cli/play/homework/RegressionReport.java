@@ -8,8 +8,12 @@ import dev.drydock.player.story.Regression;
 import dev.drydock.player.story.Regression.Outcome;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.report.block.Listing;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -39,23 +43,30 @@ record RegressionReport(List<Checked> scripts, List<Submissions.LeftOut> leftOut
 
     @Override
     public String text(TextStyle style) {
-        StringBuilder text = new StringBuilder();
+        Screen screen = new Screen(style);
         if (scripts.size() == 1) {
-            text.append(beside("", scripts.getFirst().verdict().text(), style));
+            screen.say(Need.ESSENTIAL, scripts.getFirst().verdict().text()).last();
         } else {
-            text.append(style.bold(headline())).append("\n\n");
-            scripts.forEach(each -> text.append(style.shown(each.file()))
-                    .append('\n')
-                    .append(beside("  ", each.verdict().text(), style)));
+            screen.add(Need.ESSENTIAL, style.bold(headline())).last();
+            Listing.of(
+                    screen,
+                    Need.MAIN,
+                    "",
+                    scripts.stream().map(each -> entry(each, style)).toList(),
+                    scripts.stream()
+                            .sorted(Comparator.comparing(each -> each.verdict().outcome() == Outcome.PASSED))
+                            .map(each -> entry(each, style))
+                            .toList());
         }
-        text.append(leftOut.isEmpty() ? "" : "\nLeft out:\n");
-        leftOut.forEach(each -> text.append(beside("  ", each.name() + ": " + each.reason(), style)));
+        Report.leftOut(screen, leftOut);
         with(Outcome.FAILED).stream()
                 .findFirst()
-                .ifPresent(first -> text.append("\nTo see it happen:\n  ")
-                        .append(command(first))
-                        .append('\n'));
-        return text.toString();
+                .ifPresent(first -> Report.command(screen, "To see it happen:", command(first)));
+        return screen.render();
+    }
+
+    private static String entry(Checked script, TextStyle style) {
+        return style.shown(script.file()) + "\n" + beside("  ", script.verdict().text(), style);
     }
 
     private String command(Checked script) {
