@@ -49,17 +49,17 @@ final class CauseAnswer {
                 .or(() -> Blame.ofLosses(variants));
         List<String> sentences = new ArrayList<>();
         losses.filter(blame -> told.isEmpty()).map(this::sentence).ifPresent(sentences::add);
-        boolean explained =
-                losses.filter(blame -> blame.whole() > Caveats.MANY_LOST).isPresent();
-        asked.filter(blame -> !blame.cause().fate().isLoss())
-                .or(() -> explained ? Optional.empty() : Blame.ofRepetitions(variants))
-                .map(this::sentence)
-                .or(() -> measures.stream()
-                        .filter(measure -> !explained)
-                        .flatMap(measure -> Delay.of(measure, variants).stream())
-                        .findFirst()
-                        .map(this::sentence))
-                .ifPresent(sentences::add);
+        Optional<Blame> other = asked.filter(blame -> !blame.cause().fate().isLoss());
+        if (other.isPresent()) {
+            sentences.add(sentence(other.get()));
+        } else if (losses.filter(blame -> blame.whole() > Caveats.MANY_LOST).isEmpty()) {
+            measures.stream()
+                    .flatMap(measure -> Delay.of(measure, variants).stream())
+                    .findFirst()
+                    .map(this::sentence)
+                    .or(() -> Blame.ofRepetitions(variants).map(this::sentence))
+                    .ifPresent(sentences::add);
+        }
         return sentences;
     }
 

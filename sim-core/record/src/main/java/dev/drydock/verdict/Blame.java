@@ -23,7 +23,7 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
     /** Losses explain an answer from this share on, even if it is about something else: they move a p99. */
     private static final double NOTABLE_LOSS = 0.001;
 
-    private static final double NOTABLE_REPETITION = 0.01;
+    private static final double NOTABLE_REPETITION = 0.1;
 
     private static final double ROUNDING = 1e-9;
 
