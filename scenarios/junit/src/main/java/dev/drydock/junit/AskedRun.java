@@ -2,6 +2,7 @@ package dev.drydock.junit;
 
 import dev.drydock.record.History;
 import dev.drydock.record.RunRecord;
+import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -68,6 +69,7 @@ final class AskedRun {
     void check(int variant, ExtensionContext context) {
         Outcome outcome = new Outcome(record(), variant);
         record().warnings().forEach(warning -> context.publishReportEntry("warning", warning));
+        LimitNotes.sentences(record().limits()).forEach(limit -> context.publishReportEntry("limit", limit));
         if (!outcome.isAsExpected()) {
             throw new AssertionFailedError(outcome.message() + report(context));
         }

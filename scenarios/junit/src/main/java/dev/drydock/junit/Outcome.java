@@ -6,6 +6,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
+import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ record Outcome(RunRecord run, int number) {
                 .append('\n');
         run.warnings()
                 .forEach(warning -> text.append("Warning: ").append(warning).append('\n'));
+        LimitNotes.sentences(run.limits()).forEach(limit -> text.append(limit).append('\n'));
         Optional<TrialRecord> broken =
                 variant().trials().stream().filter(RunVerdict::isBroken).findFirst();
         if (broken.isPresent()) {

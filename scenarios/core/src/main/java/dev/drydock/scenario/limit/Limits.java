@@ -2,6 +2,7 @@ package dev.drydock.scenario.limit;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -34,7 +35,7 @@ public final class Limits {
             return run;
         }
         RunRecord begun = Variants.begun(run);
-        List<Measure> stated = Answer.stated(begun);
+        List<Measure> stated = stated(begun);
         SortedMap<Limit, Found> found = new TreeMap<>();
         SortedMap<String, String> systems = new TreeMap<>();
         for (int i = 0; i < variants.size(); i++) {
@@ -54,6 +55,16 @@ public final class Limits {
         found.forEach((limit, where) -> limits.add(new ModelLimit(
                 limit.id(), words(where, begun), limit.text(), limit.topic().page())));
         return run.modelled(limits, systems);
+    }
+
+    /** A run of containers without load, such as that of {@code drydock rollout}, is about its updates. */
+    private static List<Measure> stated(RunRecord run) {
+        List<Measure> stated = Answer.stated(run);
+        return stated.isEmpty()
+                ? Variants.measures(run).stream()
+                        .filter(measure -> measure.plainName().equals(Measures.ROLLOUT))
+                        .toList()
+                : stated;
     }
 
     private static void addLimits(Situation situation, SortedMap<Limit, Found> found) {

@@ -4,6 +4,7 @@ import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.record.MachineReplicas;
 import dev.drydock.record.Measures;
+import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -38,7 +39,7 @@ final class ProcessorConditions {
             int here = replicas(at, service, machine);
             if (here > 0) {
                 WorkloadSpec workload = at.workloadOf(service).orElseThrow();
-                double most = Math.min(cores(service), allowed(workload, machine));
+                double most = Math.min(cores(service), allowed(workload.containers(), machine));
                 double all = at.mean(at.prefix(service) + Measures.ARRIVALS)
                         * Math.max(1, at.mean(at.prefix(service) + Measures.ATTEMPTS))
                         * service.legs()
@@ -89,23 +90,26 @@ final class ProcessorConditions {
 
     private static boolean isSlowed(Situation at) {
         double added = at.workloadOf(at.service()).stream()
-                .flatMap(workload -> machines(at).stream().map(machine -> addedNanos(at.service(), workload, machine)))
+                .flatMap(workload -> at.trial().deployment().orElseThrow().revisions(workload).stream())
+                .flatMap(revision -> machines(at).stream().map(machine -> addedNanos(at.service(), revision, machine)))
                 .reduce(0.0, Math::max);
         return at.movesLatency(added)
                 || (at.asksOfLosses()
-                        && at.own(Measures.TIMED_OUT) > 0
-                        && at.service().caller().orElse(null) instanceof CallerOptions caller
-                        && added
-                                > Situation.NOTICEABLE
-                                        * caller.timeoutNanos()
-                                                .or(caller::deadlineNanos)
-                                                .orElse(Long.MAX_VALUE));
+                        && at.waiting()
+                                .anyMatch(each -> at.mean(at.prefix(each) + Measures.TIMED_OUT) > 0
+                                        && added > Situation.NOTICEABLE * timeoutNanos(each)));
+    }
+
+    private static long timeoutNanos(ServiceSpec service) {
+        return service.caller().orElse(null) instanceof CallerOptions caller
+                ? caller.timeoutNanos().or(caller::deadlineNanos).orElse(Long.MAX_VALUE)
+                : Long.MAX_VALUE;
     }
 
     /** Returns how much longer a lone request takes in the model than under a real quota, which lets its last period run at full speed. */
-    private static double addedNanos(ServiceSpec service, WorkloadSpec workload, MachineSpec machine) {
+    private static double addedNanos(ServiceSpec service, List<ContainerSpec> pod, MachineSpec machine) {
         double work = workNanos(service, machine);
-        double allowed = allowed(workload, machine);
+        double allowed = allowed(pod, machine);
         double real = allowed >= 1 ? work : Math.max(work, work / allowed - PERIOD_NANOS * (1 - allowed));
         return work * Math.max(1, cores(service) / allowed) - real;
     }
@@ -118,9 +122,9 @@ final class ProcessorConditions {
         return service.servers().servers().getFirst().cores();
     }
 
-    private static double allowed(WorkloadSpec workload, MachineSpec machine) {
+    private static double allowed(List<ContainerSpec> pod, MachineSpec machine) {
         return Math.min(
-                cpus(workload.containers().getFirst().limits().cpuMillis()),
+                cpus(pod.getFirst().limits().cpuMillis()),
                 cpus(machine.capacity().cpuMillis()));
     }
 

@@ -50,31 +50,31 @@ record Situation(
         Situation whole = new Situation(variant.scenario(), variant.scenario().trial(protocols), results, asked, null);
         List<Situation> all = new ArrayList<>(List.of(whole));
         for (ServiceSpec service : whole.services()) {
+            Situation part = new Situation(whole.scenario, whole.trial, results, asked, service);
             all.add(new Situation(
                     whole.scenario,
                     whole.trial,
                     results,
-                    asked.stream()
-                            .filter(each -> whole.dependsOn(each.measure(), service))
-                            .toList(),
+                    asked.stream().filter(each -> part.affects(each.measure())).toList(),
                     service));
         }
         return all;
     }
 
     /** Measures of the group count for every service, because the group may be their registry. */
-    private boolean dependsOn(Measure measure, ServiceSpec cause) {
-        if (!measure.traits().ownable()) {
-            return true;
-        }
-        return services().stream()
-                .filter(each -> each.name().equals(measure.owner())
-                        || (measure.owner().isEmpty() && prefix(each).isEmpty())
-                        || each.servers()
-                                .containers()
-                                .filter(in -> owner(in.workload()).equals(measure.owner()))
-                                .isPresent())
-                .anyMatch(each -> waitsFor(each, cause, new ArrayList<>()));
+    private boolean affects(Measure measure) {
+        return !measure.traits().ownable()
+                || waiting()
+                        .anyMatch(each -> each.name().equals(measure.owner())
+                                || (measure.owner().isEmpty() && prefix(each).isEmpty())
+                                || workloadOf(each)
+                                        .filter(in -> owner(in.name()).equals(measure.owner()))
+                                        .isPresent());
+    }
+
+    /** Returns the service, and those that wait for its answers. */
+    Stream<ServiceSpec> waiting() {
+        return services().stream().filter(each -> waitsFor(each, service, new ArrayList<>()));
     }
 
     /** A publisher does not wait for the consumers of a queue. */

@@ -364,7 +364,6 @@ final class LimitCases {
                     duration: 1m
                     machines: { count: 2 }
                     nodes: { orchestrator: kubernetes, kubernetes: [ src/test/resources/limits/volume.yaml ], changes: [ { at: 5s, update: db } ] }
-                    answer: db.rollout
                     """,
                     "count: 2",
                     "count: 1",

@@ -80,6 +80,22 @@ class LimitsTest {
     }
 
     @Test
+    void aTimeoutOfACallerCounts() {
+        String impatient = CHAIN.replace("calls:", "caller: { timeout: 20ms }, calls:") + "answer: errors";
+
+        assertThat(names(impatient)).containsExactly("cpu-limit-as-speed");
+    }
+
+    @Test
+    void aLimitThatAnUpdateBringsCounts() {
+        String updated = CHAIN.replace(
+                "{ cpuLimit: 0.2 } }",
+                "{ cpuLimit: 1 } }, changes: [ { at: 0s, update: db, with: { cpuLimit: 0.2 } } ]");
+
+        assertThat(names(updated + "answer: sojourn.p50")).containsExactly("cpu-limit-as-speed");
+    }
+
+    @Test
     void anExpectationCountsLikeTheAnswer() {
         assertThat(names(CHAIN + "answer: errors")).isEmpty();
         assertThat(names(CHAIN + "answer: errors\nexpect: [ p99(sojourn) < 1s ]"))

@@ -69,7 +69,7 @@ public record DeploymentSpec(
     }
 
     /** Returns the containers of a workload in each of its revisions, the first one first. */
-    List<List<ContainerSpec>> revisions(WorkloadSpec workload) {
+    public List<List<ContainerSpec>> revisions(WorkloadSpec workload) {
         List<List<ContainerSpec>> revisions = new ArrayList<>();
         revisions.add(workload.containers());
         for (PlannedChange planned : changes) {
