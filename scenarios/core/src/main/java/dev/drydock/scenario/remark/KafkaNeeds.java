@@ -66,10 +66,16 @@ final class KafkaNeeds extends BrokerNeeds {
         if (members <= working) {
             return Optional.empty();
         }
+        boolean assignor = working < kafka.allPartitions();
+        String cure = assignor
+                ? "set assignor to " + kafka.evenAssignor().key()
+                        + (members > kafka.allPartitions() ? " and add partitions" : "")
+                : "set partitions to at least " + (members + kafka.topics() - 1) / kafka.topics();
         return Optional.of(new Remark(
                 service.serversKey(),
-                "has " + members + " consumers, of which only " + working + " can have a partition of Kafka",
-                "set partitions to at least " + members + ", unless the others are meant to stand by"));
+                "has " + members + " consumers, of which only " + working + " can have a partition of Kafka"
+                        + (assignor ? ", because the assignor range shares out each topic by itself" : ""),
+                cure + ", unless the others are meant to stand by"));
     }
 
     private static KafkaSpec kafka(ServiceSpec service) {

@@ -9,27 +9,29 @@ import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Mistakes;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * Finds settings that have no effect, and values that are easily misunderstood. With several variants, a setting is
  * only reported if it has no effect in any of those that have it, because a sweep may include the others on purpose. A key that
- * has its default is never reported.
+ * has its default is never reported. A value that is easily misunderstood in only some variants is reported with their names.
  */
 public final class Remarks {
     private final Protocols protocols;
     private final Form<Scenario> form;
     private final List<RemarkRule> rules;
-    /** Easily misunderstood values of any variant, by key. */
-    private final SortedMap<String, Set<Remark>> unclear = new TreeMap<>();
-    /** Settings without effect in every variant so far that sets them, by key; null before the first variant. */
-    private SortedMap<String, Remark> common;
+    private final SomeVariants unclear = new SomeVariants();
+    /** All remarks about settings without effect, whose reasons may differ between variants. */
+    private final SomeVariants idle = new SomeVariants();
+    /** The keys without effect in every variant so far that sets them; null before the first variant. */
+    private SortedSet<String> common;
 
     /** Keys of {@link #common} whose value is not their default in at least one variant. */
     private final Set<String> changed = new HashSet<>();
@@ -84,35 +86,34 @@ public final class Remarks {
     public void check(Document document, Scenario variant) {
         document.unclear()
                 .forEach((key, values) ->
-                        values.forEach(value -> unclear.computeIfAbsent(key, each -> new LinkedHashSet<>())
-                                .add(new Remark(key, value.meaning(), value.clearer()))));
+                        values.forEach(value -> unclear.add(new Remark(key, value.meaning(), value.clearer()), earlier.size())));
         VariantView view = new VariantView(variant, variant.trial(protocols), document);
         Stream.of(
                         ScaledProfiles.remarks(variant),
                         CancelledCopies.remarks(variant),
                         DiscoveryNeeds.replaced(view),
                         RefusedValues.remarks(variant.services()),
-                        GroupNeeds.leaderless(view),
                         QueueNeeds.idleConsumers(variant))
                 .flatMap(List::stream)
-                .forEach(remark -> unclear.computeIfAbsent(remark.key(), each -> new LinkedHashSet<>())
-                        .add(remark));
+                .forEach(remark -> unclear.add(remark, earlier.size()));
+        GroupNeeds.leaderless(view).forEach(remark -> unclear.add(remark, SomeVariants.NAMED));
         rules.forEach(rule -> rule.check(view));
         overloads.check(view.trial(), key -> view.isSet(key) && !isDefault(key, document, variant));
         if (common == null) {
-            common = new TreeMap<>();
+            common = new TreeSet<>();
             refusals.putAll(view.refusals());
             first = document;
         }
         refusals.keySet().retainAll(view.refusals().keySet());
-        common.keySet().removeIf(key -> view.isSet(key) && !view.remarks().containsKey(key));
-        view.remarks().forEach((key, remark) -> {
+        common.removeIf(key -> view.isSet(key) && !view.remarks().containsKey(key));
+        view.remarks().keySet().forEach(key -> {
             if (seen.add(key) && earlier.stream().noneMatch(other -> other.isSet(key))) {
-                common.put(key, remark);
+                common.add(key);
             }
         });
+        view.remarks().values().forEach(remark -> idle.add(remark, earlier.size()));
         earlier.add(view);
-        for (String key : common.keySet()) {
+        for (String key : common) {
             if (!changed.contains(key)
                     && view.isSet(key)
                     && (view.isDropped(key) || !isDefault(key, document, variant))) {
@@ -146,9 +147,9 @@ public final class Remarks {
         List<Remark> all = new ArrayList<>();
         if (common != null) {
             // A remark about a key covers everything below it.
-            common.forEach((key, remark) -> {
+            common.forEach(key -> {
                 if (changed.contains(key) && all.stream().noneMatch(above -> isBelow(key, above.key()))) {
-                    all.add(remark);
+                    all.add(idle.first(key, variants));
                 }
             });
         }
@@ -161,7 +162,7 @@ public final class Remarks {
                                 .filter(remark -> all.stream()
                                         .noneMatch(other -> remark.key().endsWith(other.key())))
                                 .forEach(all::add));
-        unclear.values().forEach(all::addAll);
+        all.addAll(unclear.remarks(variants));
         all.addAll(overloads.remarks());
         return List.copyOf(all);
     }

@@ -41,6 +41,45 @@ class RemarksTest {
         assertThat(remarks(spiked.formatted("50s"))).isEmpty();
     }
 
+    private static String topics(String sweep) {
+        return "queues: { feeds: { kafka: { partitions: 2, topics: 3 }, publish: { poisson: 9/s }, consumers: { count: 5 } } }\n"
+                + "sweep: { " + sweep + " }";
+    }
+
+    @Test
+    void aWarningThatIsTrueOfSomeVariantsNamesThem() {
+        String assignors = "queues.feeds.kafka.assignor: [range, sticky]";
+
+        assertThat(remarks(topics(assignors + ", queues.feeds.consumers.work: [1ms, 2ms]")))
+                .singleElement()
+                .hasToString("queues.feeds.consumers has 5 consumers, of which only 2 can have a partition of Kafka, because"
+                        + " the assignor range shares out each topic by itself (with assignor = range); set assignor to"
+                        + " roundrobin, unless the others are meant to stand by.");
+        assertThat(remarks(topics(assignors + ", queues.feeds.consumers.count: [2, 7]")))
+                .extracting(Remark::toString)
+                .satisfiesExactly(
+                        range -> assertThat(range)
+                                .contains("only 2", "(with count = 7, assignor = range)", "roundrobin and add partitions"),
+                        sticky -> assertThat(sticky)
+                                .contains("only 6", "(with count = 7, assignor = sticky)", "partitions to at least 3"));
+        assertThat(remarks(topics("queues.feeds.consumers.work: [1ms, 2ms]")))
+                .singleElement()
+                .asString()
+                .doesNotContain("(with");
+    }
+
+    @Test
+    void aKeyThatIsIdleForDifferentReasonsNamesTheVariantsOfTheOneThatItGives() {
+        assertThat(remarks("""
+                        queues:
+                          feeds: &feeds { kafka: { backOff: 1s }, publish: { poisson: 9/s } }
+                        sweep: { queues.feeds: { kept: *feeds, read: { <<: *feeds, consumers: {} } } }
+                        """))
+                .extracting(Remark::what)
+                .containsExactly(
+                        "has no effect: the queue has no consumers (with feeds = kept; the other variants have other reasons)");
+    }
+
     private static String service(String parts) {
         return "services: { api: { traffic: { arrivals: { poisson: 9/s } }, " + parts + " } }\n";
     }
