@@ -51,7 +51,7 @@ function courseOption(trial) {
       { text: 'Latency', top: tops[2] - 28, left: 12, textStyle: { fontSize: 13, color: colour('--ink') } },
     ],
     legend: !hasClients ? [] : [
-      { data: data.served === 'Requests' ? ['ok', 'failed'] : ['ok', 'failed', 'unknown'].concat(trial.series.some(point => point[8] > 0) ? ['refused CAS'] : []), top: tops[1] - 44, right, icon: 'roundRect', itemWidth: 14, itemHeight: 10, selectedMode: false, textStyle: { color: colour('--quiet') } },
+      { data: data.served !== 'Operations' ? ['ok', 'failed'] : ['ok', 'failed', 'unknown'].concat(trial.series.some(point => point[8] > 0) ? ['refused CAS'] : []), top: tops[1] - 44, right, icon: 'roundRect', itemWidth: 14, itemHeight: 10, selectedMode: false, textStyle: { color: colour('--quiet') } },
       { data: ['p50', 'p99', 'max'], itemWidth: 20, top: tops[2] - 30, right, selectedMode: false, textStyle: { color: colour('--quiet') } },
     ],
     tooltip: Object.assign(tooltip(), {

@@ -163,7 +163,7 @@ final class SearchAnswer {
                 .flatMap(measure -> LeftOut.of(measure, words.variant(broken)).stream())
                 .filter(out -> LeftOutWords.clause(out).equals(broken.reason()))
                 .findFirst()
-                .map(out -> "lost requests" + evidence);
+                .map(out -> "lost " + out.summary().measure().noun() + "s" + evidence);
     }
 
     /** Gives an example of what breaks the points of a series, if no bound does. */

@@ -14,6 +14,7 @@ import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Moment;
 import dev.drydock.report.wording.Places;
+import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -131,7 +132,7 @@ public record PageData(
     }
 
     private static String served(RunRecord run) {
-        return Variants.isOfServices(run) ? "Requests" : "Operations";
+        return RunOutcome.capital(Variants.noun(run)) + "s";
     }
 
     /**

@@ -77,6 +77,15 @@ public final class Variants {
                 .anyMatch(variant -> summary(variant, Measures.ARRIVALS).isPresent());
     }
 
+    /** Returns what the run's clients send: {@code request}, {@code message} or {@code operation}. */
+    public static String noun(RunRecord run) {
+        return run.variants().stream()
+                .flatMap(variant -> summary(variant, Measures.ARRIVALS).stream())
+                .map(summary -> summary.measure().noun())
+                .findFirst()
+                .orElse("operation");
+    }
+
     /** Number of planned trials over all variants. With a precision, each variant of a whole run took what it needed. */
     public static long trialsPlanned(RunRecord run) {
         boolean complete = !run.interrupted()

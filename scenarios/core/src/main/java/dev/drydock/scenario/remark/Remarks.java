@@ -85,8 +85,8 @@ public final class Remarks {
      */
     public void check(Document document, Scenario variant) {
         document.unclear()
-                .forEach((key, values) ->
-                        values.forEach(value -> unclear.add(new Remark(key, value.meaning(), value.clearer()), earlier.size())));
+                .forEach((key, values) -> values.forEach(
+                        value -> unclear.add(new Remark(key, value.meaning(), value.clearer()), earlier.size())));
         VariantView view = new VariantView(variant, variant.trial(protocols), document);
         Stream.of(
                         ScaledProfiles.remarks(variant),

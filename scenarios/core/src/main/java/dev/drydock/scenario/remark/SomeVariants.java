@@ -32,8 +32,11 @@ final class SomeVariants {
     /** Returns all remarks, in the order of their keys. */
     List<Remark> remarks(List<Variant> variants) {
         List<Remark> all = new ArrayList<>();
-        found.values().forEach(ofKey -> ofKey.forEach((remark, some) ->
-                all.add(some.size() == variants.size() || some.contains(NAMED) ? remark : limited(remark, names(some, variants)))));
+        found.values()
+                .forEach(ofKey -> ofKey.forEach((remark, some) -> all.add(
+                        some.size() == variants.size() || some.contains(NAMED)
+                                ? remark
+                                : limited(remark, names(some, variants)))));
         return all;
     }
 
@@ -52,8 +55,8 @@ final class SomeVariants {
 
     /** Names variants by the values of one swept key if that tells them from the others, and otherwise one by one. */
     private static String names(Set<Integer> some, List<Variant> variants) {
-        List<String> labels = VariantNames.labels(
-                variants.stream().map(Variant::settings).toList(), false);
+        List<String> labels =
+                VariantNames.labels(variants.stream().map(Variant::settings).toList(), false);
         List<String> names = some.stream().map(labels::get).toList();
         for (String key : variants.getFirst().settings().keySet()) {
             List<String> values = some.stream()
@@ -63,7 +66,8 @@ final class SomeVariants {
             boolean decides = IntStream.range(0, variants.size())
                     .allMatch(number -> some.contains(number) == values.contains(value(variants.get(number), key)));
             if (decides && values.size() <= MOST_NAMED && !values.contains("")) {
-                return key.substring(key.lastIndexOf('.') + 1) + " = " + Words.listed(values.stream().map(VariantNames::shown).toList(), "or");
+                return key.substring(key.lastIndexOf('.') + 1) + " = "
+                        + Words.listed(values.stream().map(VariantNames::shown).toList(), "or");
             }
         }
         return String.join("; with ", names.subList(0, Math.min(MOST_NAMED, names.size())))
