@@ -18,6 +18,7 @@ final class FaultEffects {
     private Condition condition = Condition.WELL;
     private long downSince;
     private long downNanos;
+    private long failedAtOnce;
 
     FaultEffects(SimServer server) {
         this.server = server;
@@ -99,7 +100,10 @@ final class FaultEffects {
         switch (reception) {
             case USUAL -> {}
             case REFUSED -> server.all.leave(job, unconnected(job, Ended.REJECTED));
-            case FAILED -> server.all.leave(job, Ended.FAILED);
+            case FAILED -> {
+                failedAtOnce += job.request >= Job.NOBODY ? 1 : 0;
+                server.all.leave(job, Ended.FAILED);
+            }
             case LOST -> server.lose(job);
             case HELD -> {
                 server.enter(job);
@@ -119,6 +123,10 @@ final class FaultEffects {
     /** Removes a job from those that are never answered. */
     void release(Job job) {
         held.remove(job);
+    }
+
+    long failedAtOnce() {
+        return failedAtOnce;
     }
 
     /** Returns the total time the server has been down, in nanoseconds. */

@@ -396,6 +396,11 @@ public abstract class SimServer extends Entity {
         return occupancy.left();
     }
 
+    /** Returns the number of requests that a fault answered at once with an error; {@link #requests} leaves them out. */
+    public final long failedAtOnce() {
+        return faultEffects == null ? 0 : faultEffects.failedAtOnce();
+    }
+
     /** Returns the total time the server has been down, in nanoseconds. */
     public final long downNanos() {
         return faultEffects == null ? 0 : faultEffects.downNanos();
