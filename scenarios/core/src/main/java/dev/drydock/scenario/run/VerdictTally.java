@@ -27,6 +27,7 @@ final class VerdictTally {
         private int undecided;
         private String firstBroken = "";
         private String firstUndecided = "";
+        private String whyUndecided = "";
         private Verdict lastHeld;
         private Evidence evidence;
         private final List<Ending> endings = new ArrayList<>();
@@ -48,7 +49,10 @@ final class VerdictTally {
                 }
                 case UNDECIDED -> {
                     undecided++;
-                    firstUndecided = firstUndecided.isEmpty() ? where : firstUndecided;
+                    if (undecided == 1) {
+                        firstUndecided = named(trial.number());
+                        whyUndecided = verdict.detail();
+                    }
                 }
             }
         }
@@ -67,7 +71,10 @@ final class VerdictTally {
                 return Verdict.broken(name, count(broken, all) + ", first in " + firstBroken);
             }
             if (undecided > 0) {
-                return Verdict.notChecked(name, count(undecided, all) + ", first in " + firstUndecided);
+                String extent = undecided < all
+                        ? "; in " + count(undecided, all) + ", first in " + firstUndecided
+                        : all == 1 ? "" : " (in all " + all + " trials)";
+                return Verdict.notChecked(name, whyUndecided + extent);
             }
             return all == 1
                     ? lastHeld
