@@ -12,6 +12,7 @@ import static j2html.TagCreator.section;
 
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Setup;
 import dev.drydock.report.wording.VariantWords;
 import j2html.tags.DomContent;
 import java.util.List;
@@ -29,6 +30,7 @@ final class AboutSection {
                                 fact(live ? "Duration" : "Simulated time", VariantWords.durations(run)),
                                 iff(start(run), start -> fact("Start", start)),
                                 fact("Warm-up", Quantities.plainTime(run.warmupNanos())),
+                                iff(Setup.of(run).network(), network -> fact("Network", network)),
                                 fact("Trials", trials(run)),
                                 fact("Seed", Long.toString(run.seed())))
                         .withClass("facts"),

@@ -19,6 +19,7 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.Setup;
 import dev.drydock.verdict.RunVerdict;
 import j2html.tags.DomContent;
 import java.util.Optional;
@@ -35,10 +36,12 @@ final class HeadSection {
      */
     static DomContent of(
             RunRecord run, boolean live, Optional<LiveComparison> beside, Optional<FailureSection> failure) {
+        String subject = Setup.of(run).subject();
         return header(
                         p(live ? "Drydock live run" : run.comparing() == null ? "Drydock run" : "Drydock comparison")
                                 .withClass("eyebrow"),
                         h1(run.title()),
+                        iff(!subject.isEmpty(), p(subject).withClass("subject")),
                         each(BusyNote.of(run, beside).stream().toList(), note -> p(note).withClass("banner undecided")),
                         failure.map(FailureSection::html).orElseGet(() -> answer(Answer.of(run, beside))),
                         failure.isPresent()

@@ -5,6 +5,7 @@ import static j2html.TagCreator.main;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Section;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.chart.PageData;
 import dev.drydock.report.comparison.ComparisonSection;
@@ -31,6 +32,7 @@ import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
 import dev.drydock.report.wording.VariantWords;
+import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
@@ -55,6 +57,9 @@ public final class HtmlReport {
             "course.js",
             "curves.js",
             "figures.js");
+
+    /** Names of the sections that few people read. */
+    private static final List<String> FOLDED = List.of("theory", "machines", "search-points");
 
     /** Ranks of sections; see {@link dev.drydock.record.SectionProvider#rank}. */
     private static final int LIVE_OR_RANKING = 100;
@@ -151,15 +156,23 @@ public final class HtmlReport {
             Optional<SweepSection> sweep) {
         List<Contest> contests = Contest.of(run);
         boolean ranks = live.isEmpty() && run.comparing() != null;
+        DomContent checks = CheckSection.of(run, failure);
         List<Ranked> all = new ArrayList<>(List.of(
-                new Ranked(MATRIX, MatrixSection.of(run)),
+                new Ranked(
+                        MATRIX,
+                        MatrixSection.of(run)
+                                .map(matrix -> new BlockHtml()
+                                        .of(new Section("matrix", matrix.title(), MATRIX, matrix.blocks())))
+                                .orElse(PageFrame.nothing())),
                 new Ranked(KEY_FIGURES, KeyNumbersSection.of(run)),
                 new Ranked(ranks ? COURSE_OF_RANKING : COURSE, CourseSection.of(run, data)),
                 new Ranked(400, LatencySection.of(run, data, contests)),
                 new Ranked(600, TrackSection.of(data)),
                 new Ranked(700, DistributionSection.of(data)),
-                new Ranked(800, CheckSection.of(run, failure)),
-                new Ranked(1000, MeasureSection.of(run)),
+                new Ranked(
+                        800,
+                        run.variants().stream().allMatch(RunVerdict::isAllWell) ? PageFrame.folded(checks) : checks),
+                new Ranked(1000, PageFrame.folded(MeasureSection.of(run))),
                 new Ranked(1100, ScenarioSection.of(run))));
         live.ifPresent(section -> all.add(new Ranked(LIVE_OR_RANKING, section)));
         boolean curved = sweep.isPresent() && SweptAxis.main(run).isPresent();
@@ -167,7 +180,7 @@ public final class HtmlReport {
         if (ranks) {
             ComparisonSection comparison = new ComparisonSection(run, contests);
             all.add(new Ranked(LIVE_OR_RANKING, comparison.ranking()));
-            all.add(new Ranked(120, comparison.pairs()));
+            all.add(new Ranked(120, PageFrame.folded(comparison.pairs())));
         }
         all.add(new Ranked(proof(run, live.isPresent() || ranks, curved) + 1, AboutSection.of(run, live.isPresent())));
         BlockHtml blocks = new BlockHtml();
@@ -176,7 +189,9 @@ public final class HtmlReport {
                         section.rank(),
                         section.name().equals(WhySection.NAME)
                                 ? new WhySection().html(run, blocks)
-                                : blocks.of(section))));
+                                : FOLDED.contains(section.name())
+                                        ? PageFrame.folded(blocks.of(section))
+                                        : blocks.of(section))));
         all.sort(Comparator.comparingInt(Ranked::rank));
         return all;
     }

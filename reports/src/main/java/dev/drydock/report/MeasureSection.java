@@ -1,6 +1,5 @@
 package dev.drydock.report;
 
-import static j2html.TagCreator.code;
 import static j2html.TagCreator.dd;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
@@ -8,16 +7,14 @@ import static j2html.TagCreator.dl;
 import static j2html.TagCreator.dt;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.h2;
-import static j2html.TagCreator.iff;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
-import static j2html.TagCreator.span;
 import static j2html.TagCreator.summary;
 import static j2html.TagCreator.table;
-import static j2html.TagCreator.td;
-import static j2html.TagCreator.th;
-import static j2html.TagCreator.tr;
 
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -26,22 +23,20 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Detailed;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.Quantities;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
-import j2html.tags.specialized.TrTag;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Section with every measure of every variant. */
 final class MeasureSection {
-    private static final int COLUMNS = 6;
-
     private MeasureSection() {}
 
     static DomContent of(RunRecord run) {
@@ -56,7 +51,7 @@ final class MeasureSection {
                                 + " expect:, it is also the one in run.json.")
                         .withClass("note"),
                 each(Means.notes(run, all(run)), note -> p(note).withClass("note")),
-                iff(swept, meanings(run)),
+                meanings(run),
                 PageFrame.note(Detailed.note(run)),
                 each(Detailed.of(run), i -> {
                     DomContent table = measures(run.variants().get(i), run);
@@ -64,7 +59,6 @@ final class MeasureSection {
                 }));
     }
 
-    /** Explains the measures once for all variants. */
     private static DomContent meanings(RunRecord run) {
         List<Measure> explained = Variants.measures(run).stream()
                 .filter(MeasureSection::isExplained)
@@ -94,43 +88,23 @@ final class MeasureSection {
     }
 
     private static DomContent measures(VariantRecord variant, RunRecord run) {
-        String interval = Quantities.percent(Variants.confidence(run)) + " confidence interval";
-        return PageFrame.table(
-                        List.of("Measure", "Mean", interval, "Median", "Lowest – highest", "Trials"),
-                        rows(variant, run.variants().size() == 1))
-                .withClass("scroll measures");
-    }
-
-    private static List<TrTag> rows(VariantRecord variant, boolean explained) {
-        List<TrTag> rows = new ArrayList<>();
+        List<Column> columns = new ArrayList<>(MeasureTables.columns(run, "measure"));
+        columns.add(Column.number("trials"));
+        List<List<Cell>> rows = new ArrayList<>();
         String group = "";
         for (MeasureSummary summary : listed(variant).toList()) {
             boolean ofGroup = summary.measure().name().equals(Measures.OVERLOADED) && Overload.isOfGroup(variant);
             String next = ofGroup ? "Steady state" : summary.measure().heading();
             if (!next.equals(group)) {
                 group = next;
-                rows.add(tr(th(group).attr("scope", "colgroup").attr("colspan", COLUMNS))
-                        .withClass("group"));
+                List<Cell> heading = new ArrayList<>(Collections.nCopies(columns.size(), Cell.of("")));
+                heading.set(0, Cell.of(group).withMark());
+                rows.add(heading);
             }
-            rows.add(row(variant, summary, explained));
+            List<Cell> row = new ArrayList<>(MeasureTables.row(variant, summary));
+            row.add(Cell.of(Means.trials(variant, summary)));
+            rows.add(row);
         }
-        return rows;
-    }
-
-    private static TrTag row(VariantRecord variant, MeasureSummary summary, boolean explained) {
-        Measure measure = summary.measure();
-        return tr(
-                th(
-                                span(measure.title()),
-                                code(measure.name()),
-                                iff(
-                                        explained && isExplained(measure),
-                                        span(measure.about()).withClass("detail")))
-                        .attr("scope", "row"),
-                td(Means.value(variant, summary)),
-                td(Means.interval(summary)),
-                td(Quantities.format(summary.median().value(), measure.unit())),
-                td(Quantities.range(summary.min(), summary.max(), measure.unit())),
-                td(Means.trials(variant, summary)));
+        return div(new BlockHtml().of(List.of(new Block.Table(columns, rows)))).withClass("measures");
     }
 }

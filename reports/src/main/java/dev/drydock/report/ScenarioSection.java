@@ -18,6 +18,7 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
+import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Quantities;
 import j2html.tags.DomContent;
 import java.util.LinkedHashMap;
@@ -32,13 +33,24 @@ final class ScenarioSection {
     private ScenarioSection() {}
 
     static DomContent of(RunRecord run) {
+        return each(again(run), PageFrame.folded(scenario(run)));
+    }
+
+    private static DomContent again(RunRecord run) {
         return section(
                 h2("Run it again"),
                 command(run),
                 p("The same scenario, seed and version give the same trace hash on every machine.")
                         .withClass("note"),
-                dl(each(facts(run), fact -> div(dt(fact.getKey()), dd(fact.getValue()))))
-                        .withClass("facts wide"),
+                details(
+                                summary("Seed, version, hashes and machine"),
+                                dl(each(facts(run), fact -> div(dt(fact.getKey()), dd(fact.getValue()))))
+                                        .withClass("facts wide"))
+                        .withClass("printed"));
+    }
+
+    private static DomContent scenario(RunRecord run) {
+        return section(
                 h2("Scenario"),
                 details(
                                 summary("As written: " + run.file()),

@@ -12,6 +12,7 @@ import dev.drydock.record.SearchRecord.Series;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.block.Cells;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SearchWords;
@@ -102,10 +103,8 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
         for (Point point : series.points()) {
             VariantRecord variant = words.variant(point);
             List<Cell> cells = new ArrayList<>(List.of(Cell.of(point.value().text())));
-            measures.forEach(measure -> cells.add(Variants.summary(variant, measure.name())
-                    .map(summary ->
-                            Cell.of(summary.mean().value(), measure.unit()).shownAs(Means.plusMinus(variant, summary)))
-                    .orElse(Cell.of("–"))));
+            measures.forEach(measure ->
+                    cells.add(Cells.mean(variant, measure.name(), true).withDetail("")));
             cells.add(Cell.of(variant.trialsDone(), Measure.Unit.COUNT));
             Cell side =
                     Cell.of(SearchWords.word(point.side()) + (point.reason().isEmpty() ? "" : ": " + point.reason()));

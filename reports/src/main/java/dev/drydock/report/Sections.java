@@ -7,6 +7,7 @@ import dev.drydock.record.ShortStory;
 import dev.drydock.report.servers.ClientPlacesSection;
 import dev.drydock.report.servers.LoadSection;
 import dev.drydock.report.servers.MachinesSection;
+import dev.drydock.report.servers.ServicesSection;
 import dev.drydock.report.servers.WorkloadsSection;
 import dev.drydock.report.theory.TheorySection;
 import dev.drydock.report.why.WhySection;
@@ -21,6 +22,7 @@ final class Sections {
             new WhySection(),
             new SearchSection(false),
             new SearchSection(true),
+            new ServicesSection(),
             new ClientPlacesSection(),
             new WorkloadsSection(),
             new MachinesSection(),

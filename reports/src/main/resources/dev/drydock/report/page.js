@@ -5,9 +5,24 @@ function copyCommand() {
   document.execCommand('copy');
 }
 
+/** Opens the folded sections around the element that an address such as #theory leads to. */
+function unfold(hash) {
+  for (let fold = element(hash.slice(1))?.closest('details'); fold; fold = fold.parentElement.closest('details')) {
+    fold.open = true;
+  }
+}
+
+/** Paper cannot be clicked, so it gets the folded sections. */
+function unfoldOnPaper() {
+  const closed = document.querySelectorAll('details:is(.fold, .printed):not([open])');
+  closed.forEach(fold => fold.toggleAttribute('open', true));
+  addEventListener('afterprint', () => closed.forEach(fold => fold.toggleAttribute('open', false)), { once: true });
+}
+
 /** Browsers refuse links to sections in documents without an address of their own, such as a frame that another page fills. */
 function followLink(event) {
   const section = element(event.currentTarget.hash.slice(1));
+  unfold(event.currentTarget.hash);
   if (['about:', 'blob:'].includes(location.protocol) && section) {
     event.preventDefault();
     section.tabIndex = -1;
@@ -18,6 +33,9 @@ function followLink(event) {
 
 element('copy').addEventListener('click', copyCommand);
 document.querySelectorAll('a[href^="#"]').forEach(link => link.addEventListener('click', followLink));
+addEventListener('beforeprint', unfoldOnPaper);
+addEventListener('hashchange', () => unfold(location.hash));
+unfold(location.hash);
 if (element('course')) {
   element('variant').addEventListener('change', fillTrials);
   element('trial').addEventListener('change', showTrial);

@@ -5,9 +5,12 @@ import static dev.drydock.report.SampleSweep.LOAD;
 import static dev.drydock.report.SampleSweep.POLICY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.record.Measures;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.text.TextTable;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -53,12 +56,11 @@ class SweepTablesTest {
 
     @Test
     void aLongNameOfARowIsWrapped() {
-        TextTable table = new TextTable();
-        table.add(
-                List.of(TextTable.Cell.of("random, count = 2, poisson = 160/s"), TextTable.Cell.of("5 ms")),
-                24,
-                TextStyle.PLAIN);
+        Block table = new Block.Table(
+                List.of(Column.text(""), Column.number("p99")),
+                List.of(List.of(Cell.of("random, count = 2, poisson = 160/s"), Cell.of("5 ms"))));
 
-        assertThat(table.render()).isEqualTo("random, count = 2,   5 ms\n  poisson = 160/s\n");
+        assertThat(BlockText.of(List.of(table), "", new TextStyle(false, true, 31)))
+                .endsWith("random, count = 2,   5 ms\n  poisson = 160/s\n");
     }
 }

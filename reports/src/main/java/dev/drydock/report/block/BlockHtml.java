@@ -8,6 +8,7 @@ import static j2html.TagCreator.h3;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.pre;
 import static j2html.TagCreator.section;
+import static j2html.TagCreator.span;
 import static j2html.TagCreator.strong;
 import static j2html.TagCreator.table;
 import static j2html.TagCreator.tag;
@@ -26,10 +27,12 @@ import dev.drydock.record.Section;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
+import dev.drydock.report.wording.RunOutcome;
 import j2html.tags.DomContent;
 import j2html.tags.UnescapedText;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Renders blocks for one page. */
@@ -62,34 +65,42 @@ public final class BlockHtml {
                 div(p(strong(item.heading())), of(item.blocks()))
                         .withClass("item " + item.level().name().toLowerCase(Locale.ROOT));
             case Block.More more -> of(more.blocks());
-            case Block.Table table -> of(table);
+            case Block.Table table -> of(table, -1, "", row -> PageFrame.nothing());
             case Block.Figure figure -> figure.curves().isEmpty() ? PageFrame.nothing() : of(figure);
         };
     }
 
-    private static DomContent of(Block.Table table) {
+    /**
+     * Returns a table with a further column that only a page can draw.
+     *
+     * @param after the column that it follows; -1 for none
+     * @param drawing its cell in each row
+     */
+    public static DomContent of(Block.Table table, int after, String title, IntFunction<DomContent> drawing) {
         List<Column> columns = table.columns();
         List<Integer> all = IntStream.range(0, columns.size()).boxed().toList();
         List<Boolean> drawn = all.stream()
                 .map(at -> table.rows().stream()
                         .anyMatch(row -> !row.get(at).bars().isEmpty()))
                 .toList();
-        return div(table(
-                        thead(tr(each(
-                                all,
-                                at -> th(heading(columns.get(at)))
-                                        .attr("scope", "col")
-                                        .condAttr(drawn.get(at), "colspan", "2")
-                                        .withCondClass(columns.get(at).kind() == Column.Kind.TEXT, "words")))),
-                        tbody(each(
-                                table.rows(),
-                                row -> tr(each(
-                                        all,
-                                        at -> each(
-                                                drawn.get(at)
-                                                        ? bars(row.get(at), columns.get(at))
-                                                        : PageFrame.nothing(),
-                                                at == 0 ? name(row.get(at)) : cell(row.get(at), columns.get(at)))))))))
+        DomContent headings = each(
+                all,
+                at -> each(
+                        th(heading(columns.get(at)))
+                                .attr("scope", "col")
+                                .condAttr(drawn.get(at), "colspan", "2")
+                                .withCondClass(columns.get(at).kind() == Column.Kind.TEXT, "words"),
+                        at == after ? th(title).attr("scope", "col") : PageFrame.nothing()));
+        DomContent rows = each(
+                IntStream.range(0, table.rows().size()).boxed().toList(),
+                row -> tr(each(all, at -> {
+                    Cell cell = table.rows().get(row).get(at);
+                    return each(
+                            drawn.get(at) ? bars(cell, columns.get(at)) : PageFrame.nothing(),
+                            at == 0 ? name(cell) : cell(cell, columns.get(at)),
+                            at == after ? drawing.apply(row) : PageFrame.nothing());
+                })));
+        return div(table(thead(tr(headings)), tbody(rows)))
                 .withClass(drawn.contains(true) ? "scroll loads" : "scroll")
                 .attr("tabindex", "0");
     }
@@ -102,21 +113,25 @@ public final class BlockHtml {
     }
 
     private static DomContent name(Cell cell) {
-        return th(content(cell)).attr("scope", "row");
+        return th(content(cell, true)).attr("scope", "row");
     }
 
     private static DomContent cell(Cell cell, Column column) {
-        return td(content(cell))
-                .withCondClass(
-                        column.kind() == Column.Kind.TEXT,
-                        cell.text().length() > LONGEST_LINE ? "words long" : "words");
+        boolean words = column.kind() == Column.Kind.TEXT;
+        String classes = ((words ? cell.text().length() > LONGEST_LINE ? "words long " : "words " : "")
+                        + Cells.status(cell).map(RunOutcome::styleClass).orElse(""))
+                .strip();
+        return td(content(cell, words)).withCondClass(!classes.isEmpty(), classes);
     }
 
-    private static DomContent content(Cell cell) {
+    /** The detail of words is beside them, that of a number below it. */
+    private static DomContent content(Cell cell, boolean words) {
         String text = Cells.text(cell);
         return each(
                 cell.marked() ? strong(text) : text(text),
-                cell.detail().isEmpty() ? PageFrame.nothing() : code(cell.detail()));
+                cell.detail().isEmpty()
+                        ? PageFrame.nothing()
+                        : words ? code(cell.detail()) : span(cell.detail()).withClass("interval"));
     }
 
     /** Draws the bars as SVG, without a script. The style sheet sets their width, and lets them end below the drawing. */

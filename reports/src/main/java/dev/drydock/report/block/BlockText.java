@@ -19,19 +19,19 @@ public final class BlockText {
         this.style = style;
     }
 
-    /**
-     * Returns a section, which ends with an empty line; nothing if a terminal shows none of its blocks. Its title is left
-     * out if it begins with a heading of its own.
-     */
+    /** Returns a section, which ends with an empty line; nothing if a terminal shows none of its blocks. */
     public static String of(Section section, TextStyle style) {
+        List<Block> blocks = titled(section);
+        return blocks.isEmpty() ? "" : of(blocks, "", style) + "\n";
+    }
+
+    /** Returns the blocks of a section that a terminal shows, after its title unless they begin with a heading. */
+    public static List<Block> titled(Section section) {
         List<Block> blocks = new ArrayList<>(shown(section.blocks()));
-        if (blocks.isEmpty()) {
-            return "";
-        }
-        if (!(blocks.getFirst() instanceof Block.Heading)) {
+        if (!blocks.isEmpty() && !(blocks.getFirst() instanceof Block.Heading)) {
             blocks.addFirst(new Block.Heading(section.title()));
         }
-        return of(blocks, "", style) + "\n";
+        return blocks;
     }
 
     /**

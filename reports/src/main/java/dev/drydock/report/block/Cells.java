@@ -1,15 +1,64 @@
 package dev.drydock.report.block;
 
+import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Measure;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.Variants;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** What all renderers show for a cell. */
+/** Makes the cells that many tables have, and says what all renderers show for a cell. */
 public final class Cells {
     private static final double SMALL = 0.001;
 
+    private static final String BEST = "★ ";
+
     private Cells() {}
+
+    /**
+     * Returns the mean of a measure, whose interval a page shows below it; a dash if the variant has none.
+     *
+     * @param withMargin true to add half the interval to the text
+     */
+    public static Cell mean(VariantRecord variant, String measure, boolean withMargin) {
+        return Variants.summary(variant, measure)
+                .map(found -> Cell.of(found.mean().value(), found.measure().unit())
+                        .shownAs(withMargin ? Means.plusMinus(variant, found) : Means.value(variant, found))
+                        .withDetail(found.mean().samples() < 2 ? "" : Means.interval(found)))
+                .orElse(Cell.of("–"));
+    }
+
+    /** Returns a cell with the star of the best. */
+    public static Cell best(Cell cell) {
+        return cell.shownAs(BEST + text(cell)).withMark();
+    }
+
+    /** Returns a cell with the sign of a status, which renderers colour; it is marked unless it held. */
+    public static Cell judged(Verdict.Status status, Cell cell) {
+        Cell signed = cell.shownAs(RunOutcome.sign(status) + " " + text(cell));
+        return status == Verdict.Status.HELD ? signed : signed.withMark();
+    }
+
+    /** Returns the status whose colour a cell has. */
+    static Optional<Verdict.Status> status(Cell cell) {
+        return cell.text().startsWith(BEST)
+                ? Optional.of(Verdict.Status.HELD)
+                : Stream.of(Verdict.Status.values())
+                        .filter(status -> cell.text().startsWith(RunOutcome.sign(status) + " "))
+                        .findFirst();
+    }
+
+    /** Returns the notes below a table. */
+    public static List<Block> notes(List<String> sentences) {
+        return sentences.stream().<Block>map(Block.Note::new).toList();
+    }
 
     /** Returns the text of a cell, or else its value with the unit. */
     public static String text(Cell cell) {

@@ -2,11 +2,12 @@ package dev.drydock.report.block;
 
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Quantities;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Cuts blocks down for a short screen. */
 public final class Shortened {
@@ -36,7 +37,7 @@ public final class Shortened {
         int items = 0;
         for (Block block : blocks) {
             if (block instanceof Block.Table table) {
-                kept.addAll(rows(table, count));
+                kept.addAll(rows(table, count, marked(table)));
             } else if (block instanceof Block.Item) {
                 if (++items <= count) {
                     kept.add(block);
@@ -52,15 +53,36 @@ public final class Shortened {
         return kept;
     }
 
-    private static List<Block> rows(Block.Table table, int count) {
+    /** Returns the rows with a marked cell. */
+    public static List<Integer> marked(Block.Table table) {
+        return IntStream.range(0, table.rows().size())
+                .filter(row -> table.rows().get(row).stream().anyMatch(Cell::marked))
+                .boxed()
+                .toList();
+    }
+
+    /** Returns a table with as many of its first columns as fit side by side. */
+    public static Block.Table columns(Block.Table table, TextStyle style) {
+        int count = new TableText(table, "", style).fitting();
+        return new Block.Table(
+                table.columns().subList(0, count),
+                table.rows().stream().map(row -> row.subList(0, count)).toList());
+    }
+
+    /**
+     * Returns a table with this many rows, in their order, and the line that counts the rest.
+     *
+     * @param urgent the rows that are kept first; after them those at the top are
+     */
+    public static List<Block> rows(Block.Table table, int count, List<Integer> urgent) {
         List<List<Cell>> rows = table.rows();
         // Counting one row takes as much room as showing it.
         if (rows.size() <= count + 1) {
             return List.of(table);
         }
-        List<List<Cell>> kept = IntStream.range(0, rows.size())
-                .boxed()
-                .sorted(Comparator.comparing(row -> rows.get(row).stream().noneMatch(Cell::marked)))
+        List<List<Cell>> kept = Stream.concat(
+                        urgent.stream(), IntStream.range(0, rows.size()).boxed())
+                .distinct()
                 .limit(count)
                 .sorted()
                 .map(rows::get)

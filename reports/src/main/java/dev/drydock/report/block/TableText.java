@@ -5,19 +5,24 @@ import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.text.TextTable;
+import dev.drydock.report.wording.VariantWords;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Fits a table into a terminal. As long as it is too wide, it leaves out spare columns, wraps a last column of words,
- * wraps the names of the rows, and at last continues the table below.
+ * Fits a table into a terminal. As long as it is too wide, it leaves out spare columns, wraps columns of words, headings
+ * and the names of the rows, and at last continues the table below.
  */
 final class TableText {
     private static final int GAP = 3;
     private static final int SHORTEST_NAME = 24;
     private static final int NARROWEST_WRAPPED = 20;
+    private static final int NARROWEST_WORDS = 16;
+    private static final int NARROWEST_HEADING = 9;
 
     private final Block.Table table;
     private final String indent;
@@ -30,14 +35,19 @@ final class TableText {
         this.indent = indent;
         this.style = style;
         this.room = style.width() - indent.length();
-        this.widths =
-                IntStream.range(0, table.columns().size()).map(this::width).toArray();
+        this.widths = IntStream.range(0, table.columns().size())
+                .map(column -> Math.max(cellWidth(column), length(heading(column))))
+                .toArray();
     }
 
-    private int width(int column) {
+    private String heading(int column) {
+        return table.columns().get(column).heading();
+    }
+
+    private int cellWidth(int column) {
         return table.rows().stream()
                 .mapToInt(row -> length(Cells.text(row.get(column))))
-                .reduce(length(table.columns().get(column).heading()), Math::max);
+                .reduce(0, Math::max);
     }
 
     private int length(String text) {
@@ -45,53 +55,82 @@ final class TableText {
         return shown.codePointCount(0, shown.length());
     }
 
-    /** Returns all columns side by side; only a last column of words is wrapped, if that makes the table fit. */
-    String whole() {
-        List<Integer> all = IntStream.range(0, widths.length).boxed().toList();
-        return fitsWrapped(all, 2 * NARROWEST_WRAPPED)
-                ? part(all).render(indent, style.width())
-                : part(all).render(indent);
+    private List<Integer> all() {
+        return IntStream.range(0, widths.length).boxed().toList();
     }
 
-    private boolean fitsWrapped(List<Integer> columns, int narrowest) {
-        int over = length(columns) - room;
-        return over > 0 && isText(columns.getLast()) && widths[columns.getLast()] - over >= narrowest;
+    /** Returns all columns side by side; only a last column of words is wrapped, if that makes the table fit. */
+    String whole() {
+        wrapLast(all(), 2 * NARROWEST_WRAPPED);
+        return part(all());
+    }
+
+    /** Returns the number of leading columns that fit side by side once their headings are wrapped; at least two. */
+    int fitting() {
+        wrapHeadings(all(), NARROWEST_HEADING + GAP);
+        widths[0] = Math.min(widths[0], Math.max(SHORTEST_NAME, room / 2));
+        return split(all(), widths.length).getFirst().size();
     }
 
     String fitted() {
         List<Integer> kept = withoutSpare();
-        String gone = IntStream.range(0, widths.length)
+        String gone = all().stream()
                 .filter(column -> !kept.contains(column))
-                .mapToObj(column -> table.columns().get(column).heading())
+                .map(this::heading)
                 .filter(heading -> !heading.isEmpty())
                 .collect(Collectors.joining(", "));
         String note = TextStyle.wrap(style.shown("A wider terminal also shows: " + gone + "."), room, indent);
-        return fitted(kept) + (gone.isEmpty() ? "" : indent + style.faint(note) + "\n");
+        return fitted(kept) + (gone.isEmpty() || style.isShort() ? "" : indent + style.faint(note) + "\n");
     }
 
     private String fitted(List<Integer> kept) {
-        if (fitsWrapped(kept, NARROWEST_WRAPPED)) {
-            return part(kept).render(indent, style.width());
+        List<Integer> others = kept.subList(1, kept.size());
+        wrapLast(kept, NARROWEST_WRAPPED);
+        if (length(kept) > room && others.size() > 1 && others.stream().allMatch(this::isText)) {
+            int each = Math.max(NARROWEST_WORDS, (room - widths[0]) / others.size() - GAP);
+            others.forEach(column -> widths[column] = Math.min(widths[column], each));
+        }
+        for (int least = 2 * NARROWEST_HEADING; least >= NARROWEST_HEADING && length(kept) > room; least--) {
+            wrapHeadings(kept, least);
         }
         int over = length(kept) - room;
         if (over > 0) {
             widths[0] = Math.min(widths[0], Math.max(widths[0] - over, Math.max(SHORTEST_NAME, room / 3)));
         }
-        StringBuilder text = new StringBuilder();
+        List<String> parts = new ArrayList<>();
         for (List<Integer> columns : split(kept)) {
-            boolean wraps = length(columns) > room && columns.size() > 1 && isText(columns.getLast());
-            text.append(
-                    wraps
-                            ? part(columns).render(indent, style.width())
-                            : part(columns).render(indent));
+            int last = columns.getLast();
+            if (length(columns) > room && columns.size() > 1 && isText(last)) {
+                widths[last] = Math.max(NARROWEST_WRAPPED, widths[last] - length(columns) + room);
+            }
+            parts.add(part(columns));
         }
-        return text.toString();
+        // Without an empty line, the headings of a long table would look like one of its rows.
+        return String.join(table.rows().size() > 2 ? "\n" : "", parts);
     }
 
-    /** Leaves out one spare column if that is enough, otherwise as many as needed, starting with the last. */
+    private void wrapLast(List<Integer> columns, int narrowest) {
+        int over = length(columns) - room;
+        int last = columns.getLast();
+        if (over > 0 && isText(last) && widths[last] - over >= narrowest) {
+            widths[last] -= over;
+        }
+    }
+
+    private void wrapHeadings(List<Integer> columns, int least) {
+        for (int column : columns) {
+            if (column > 0 && !isText(column)) {
+                int cells = cellWidth(column);
+                widths[column] = lines(heading(column), Math.max(least, cells)).stream()
+                        .mapToInt(this::length)
+                        .reduce(cells, Math::max);
+            }
+        }
+    }
+
+    /** Leaves out the narrowest spare column that is enough, otherwise as many as needed, starting with the last. */
     private List<Integer> withoutSpare() {
-        List<Integer> kept =
-                new ArrayList<>(IntStream.range(0, widths.length).boxed().toList());
+        List<Integer> kept = new ArrayList<>(all());
         List<Integer> spare = new ArrayList<>(kept.stream()
                 .filter(column -> column > 0 && table.columns().get(column).spare())
                 .toList());
@@ -99,7 +138,7 @@ final class TableText {
             int over = length(kept) - room;
             int gone = spare.reversed().stream()
                     .filter(column -> widths[column] + GAP >= over)
-                    .findFirst()
+                    .min(Comparator.comparingInt(column -> widths[column]))
                     .orElse(spare.getLast());
             spare.removeIf(column -> column == gone);
             kept.removeIf(column -> column == gone);
@@ -135,23 +174,58 @@ final class TableText {
         return table.columns().get(column).kind() == Column.Kind.TEXT;
     }
 
-    private TextTable part(List<Integer> columns) {
+    private String part(List<Integer> columns) {
         TextTable part = new TextTable(at -> !isText(columns.get(at)));
-        part.add(
-                columns.stream()
-                        .map(column ->
-                                style.faintCell(table.columns().get(column).heading()))
-                        .toList(),
-                widths[0],
-                style);
-        table.rows()
-                .forEach(row -> part.add(
-                        columns.stream().map(column -> cell(row.get(column))).toList(), widths[0], style));
-        return part;
+        add(part, columns, column -> style.faintCell(heading(column)), true);
+        table.rows().forEach(row -> add(part, columns, column -> cell(row.get(column)), false));
+        return part.render(indent);
+    }
+
+    /** Adds the lines of a row. Wrapped headings end on the same line; other cells begin on the same. */
+    private void add(TextTable part, List<Integer> columns, IntFunction<TextTable.Cell> cells, boolean ofHeadings) {
+        List<TextTable.Cell> row = columns.stream().map(cells::apply).toList();
+        List<List<String>> lines = IntStream.range(0, row.size())
+                .mapToObj(at ->
+                        at == 0 ? name(row.get(at).text()) : lines(row.get(at).text(), widths[columns.get(at)]))
+                .toList();
+        int height = lines.stream().mapToInt(List::size).reduce(1, Math::max);
+        for (int line = 0; line < height; line++) {
+            List<TextTable.Cell> beside = new ArrayList<>();
+            for (int at = 0; at < row.size(); at++) {
+                List<String> own = lines.get(at);
+                int which = ofHeadings ? line - height + own.size() : line;
+                beside.add(new TextTable.Cell(
+                        which >= 0 && which < own.size() ? own.get(which) : "",
+                        row.get(at).paint()));
+            }
+            part.add(beside);
+        }
+    }
+
+    private List<String> lines(String text, int width) {
+        return length(text) <= width
+                ? List.of(text)
+                : TextStyle.wrap(style.shown(text), width, "").lines().toList();
+    }
+
+    /** Continues a long name on further lines; only a word that fits on none is shortened. */
+    private List<String> name(String text) {
+        // An ellipsis takes three characters in ASCII.
+        int shortened = widths[0] - (style.unicode() ? 0 : 2);
+        return length(text) <= widths[0]
+                ? List.of(text)
+                : TextStyle.wrap(text, widths[0] - 2, "  ")
+                        .lines()
+                        .map(line ->
+                                length(line) > widths[0] ? style.shown(VariantWords.shortened(line, shortened)) : line)
+                        .toList();
     }
 
     private TextTable.Cell cell(Cell cell) {
-        String text = style.shown(Cells.text(cell));
-        return cell.marked() ? new TextTable.Cell(text, style::bold) : TextTable.Cell.of(text);
+        return new TextTable.Cell(
+                style.shown(Cells.text(cell)),
+                text -> Cells.status(cell)
+                        .map(status -> style.of(status, text))
+                        .orElse(cell.marked() ? style.bold(text) : text));
     }
 }

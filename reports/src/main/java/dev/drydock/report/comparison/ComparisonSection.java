@@ -9,7 +9,6 @@ import static j2html.TagCreator.iff;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
 import static j2html.TagCreator.span;
-import static j2html.TagCreator.strong;
 import static j2html.TagCreator.table;
 import static j2html.TagCreator.tbody;
 import static j2html.TagCreator.td;
@@ -21,18 +20,15 @@ import static j2html.TagCreator.tr;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
+import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.page.PageFrame;
-import dev.drydock.report.wording.Quantities;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Pair;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Relation;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.TdTag;
-import j2html.tags.specialized.TrTag;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,6 +40,7 @@ public final class ComparisonSection {
 
     private final RunRecord run;
     private final List<Contest> contests;
+    private final BlockHtml html = new BlockHtml();
 
     /**
      * @param contests the comparisons of the run
@@ -77,109 +74,33 @@ public final class ComparisonSection {
         if (contests.isEmpty()) {
             return PageFrame.nothing();
         }
-        Optional<Contest> first = contests.stream()
-                .filter(contest -> contest.comparison().isPresent())
-                .findFirst();
+        RankingBlocks rankings = new RankingBlocks(run, contests);
         return section(
                         h2("Ranking"),
-                        first.map(this::basis).orElse(PageFrame.nothing()),
-                        each(contests, this::contest),
+                        each(
+                                contests,
+                                contest -> div(
+                                        html.of(rankings.before(contest)),
+                                        contest.comparison().isPresent()
+                                                ? ranked(rankings, contest)
+                                                : PageFrame.nothing(),
+                                        html.of(rankings.after(contest)))),
                         Contests.toDecide(run, contests)
                                 .<DomContent>map(command -> p(text("To decide: "), PageFrame.command(command)))
-                                .orElse(PageFrame.nothing()))
+                                .orElse(PageFrame.nothing()),
+                        html.of(rankings.basis()))
                 .withClass("ranking");
     }
 
-    private DomContent basis(Contest contest) {
-        return p(Contests.heading(contest) + ". " + Contests.basis(run, contest) + " " + Contests.references(contest))
-                .withClass("note");
-    }
-
-    private DomContent contest(Contest contest) {
-        DomContent heading = iff(!contest.label().isEmpty(), h3(contest.label()));
-        if (contest.comparison().isEmpty()) {
-            return div(
-                    heading,
-                    p("Fewer than two variants have the measure "
-                            + contest.terms().measure() + "."),
-                    p(Contests.leftOut(run, contest)));
-        }
-        String leftOut = Contests.leftOut(run, contest);
-        return div(
-                heading,
-                iff(!RankingAnswer.isGiven(run, contest), p(strong(RankingAnswer.sentence(contest)))),
-                ranked(contest),
-                iff(!leftOut.isEmpty(), p(leftOut)));
-    }
-
-    private DomContent ranked(Contest contest) {
+    private static DomContent ranked(RankingBlocks rankings, Contest contest) {
         List<Row> rows = contest.rows();
-        boolean shares = rows.stream().anyMatch(row -> row.gapShare().isPresent());
-        boolean baseline = rows.stream().anyMatch(row -> row.againstBaseline().isPresent());
-        Optional<Row> winner = contest.winner();
         Bars bars = Bars.of(rows.stream().map(Row::mean).toList());
-        List<String> heading = new ArrayList<>(List.of(
-                "Variant",
-                Contests.measure(contest),
-                bars.logarithmic() ? "Mean (logarithmic)" : "Mean",
-                "Difference from the best",
-                "Significance"));
-        boolean losses = Contests.showsLosses(contest);
-        if (losses) {
-            heading.add(1, "Lost requests");
-        }
-        if (baseline) {
-            heading.add("Difference from " + VariantNames.shown(contest.terms().baseline()));
-        }
-        if (shares) {
-            heading.add("Gap closed");
-        }
-        return PageFrame.table(
-                heading,
-                rows.stream()
-                        .map(row -> row(
-                                contest,
-                                row,
-                                tr(
-                                        name(contest, row, winner.equals(Optional.of(row))),
-                                        iff(losses, td(Contests.lost(row)))),
-                                bars,
-                                baseline,
-                                shares))
-                        .toList());
-    }
-
-    private TrTag row(Contest contest, Row row, TrTag line, Bars bars, boolean baseline, boolean shares) {
-        Measure measure = contest.comparison().orElseThrow().measure();
-        line.with(
-                td(
-                        span(Contests.mark(run, contest, row) + Quantities.value(row.mean(), measure.unit())),
-                        span(Quantities.interval(row.mean(), measure.unit())).withClass("interval")),
-                td(bar(row.mean(), bars)).withClass("bar-cell"),
-                row.againstBest().map(pair -> difference(row, pair, measure)).orElse(td("–")),
-                row.againstBest()
-                        .map(pair -> chance(contest.ranking().relation(pair), pair))
-                        .orElse(td("–")));
-        if (baseline) {
-            line.with(row.againstBaseline()
-                    .map(pair -> difference(row, pair, measure))
-                    .orElse(td("–")));
-        }
-        if (shares) {
-            line.with(row.gapShare().map(ComparisonSection::share).orElse(td("–")));
-        }
-        return line.withCondClass(row.isReference(), "reference");
-    }
-
-    private static DomContent name(Contest contest, Row row, boolean star) {
-        String tag = Contests.tag(contest.ranking(), row);
-        String place = row.isReference() ? "–" : star ? "★" : Integer.toString(row.rank());
-        return th(
-                        span(place).withClass("place"),
-                        span(row.name()),
-                        iff(row.isReference(), span("reference").withClass("tag")),
-                        iff(!tag.isEmpty(), span(tag).withClass("tag")))
-                .attr("scope", "row");
+        return BlockHtml.of(
+                rankings.table(contest, true, true),
+                1,
+                bars.logarithmic() ? "Logarithmic scale" : "",
+                row -> td(bar(rows.get(row).mean(), bars))
+                        .withClass(rows.get(row).isReference() ? "bar-cell reference" : "bar-cell"));
     }
 
     private static DomContent bar(Estimate mean, Bars bars) {
@@ -194,40 +115,6 @@ public final class ComparisonSection {
 
     private static String css(double percent) {
         return String.format(Locale.ROOT, "%.2f%%", percent);
-    }
-
-    private static TdTag difference(Row row, Pair pair, Measure measure) {
-        return td(
-                span(Contests.difference(pair, measure)),
-                span(Contests.relative(row, pair)).withClass("interval"));
-    }
-
-    private static TdTag chance(Relation relation, Pair pair) {
-        return td(
-                        span(word(relation)).withCondClass(relation.isUndecided(), "undecided-word"),
-                        span(Contests.significance(pair)).withClass("interval"))
-                .withTitle(String.format(
-                        Locale.ROOT,
-                        "before Holm's correction, paired t test: p = %.3g; signed rank test: p = %.3g",
-                        pair.difference().tTest(),
-                        pair.difference().signedRank()));
-    }
-
-    private static String word(Relation relation) {
-        return switch (relation) {
-            case BETTER, WORSE -> "significant";
-            case EQUAL -> "equal " + Contests.WITHIN;
-            case TOO_FEW_TRIALS, TOO_SHORT_TRIALS -> "undecided";
-            case NOT_COMPARED -> "not compared";
-        };
-    }
-
-    private static TdTag share(Estimate share) {
-        String interval = share.samples() < 2
-                ? "–"
-                : String.format(Locale.ROOT, "%,.1f – %,.1f %%", 100 * share.low(), 100 * share.high())
-                        .replace('-', '−');
-        return td(span(Contests.shareText(share.value())), span(interval).withClass("interval"));
     }
 
     private DomContent ties(Contest contest) {
@@ -246,7 +133,7 @@ public final class ComparisonSection {
                                                 + contest.names().get(pair.right()))
                                         .attr("scope", "row"),
                                 td(Contests.difference(pair, measure)),
-                                td(word(ranking.relation(pair))),
+                                td(RankingBlocks.word(ranking.relation(pair))),
                                 td(Contests.remedy(ranking, pair))))
                         .toList());
     }

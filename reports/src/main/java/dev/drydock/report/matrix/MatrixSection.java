@@ -1,118 +1,102 @@
 package dev.drydock.report.matrix;
 
-import static j2html.TagCreator.div;
-import static j2html.TagCreator.each;
-import static j2html.TagCreator.h2;
-import static j2html.TagCreator.p;
-import static j2html.TagCreator.section;
-import static j2html.TagCreator.span;
-import static j2html.TagCreator.table;
-import static j2html.TagCreator.tbody;
-import static j2html.TagCreator.td;
-import static j2html.TagCreator.th;
-import static j2html.TagCreator.thead;
-import static j2html.TagCreator.tr;
-
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantRecord;
-import dev.drydock.report.page.PageFrame;
-import dev.drydock.report.sweep.SweepMeasures;
+import dev.drydock.record.Verdict;
+import dev.drydock.report.block.Cells;
+import dev.drydock.report.sweep.TableMeasures;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.verdict.Recovery;
-import dev.drydock.verdict.Variants;
-import j2html.tags.DomContent;
-import j2html.tags.specialized.TdTag;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 
-/** Section with tables of a run that sweeps two settings. */
+/** Tables of a run that sweeps two settings, for terminal and page. */
 public final class MatrixSection {
-    private MatrixSection() {}
+    private final RunRecord run;
+    private final Matrix matrix;
 
-    public static DomContent of(RunRecord run) {
-        Optional<Matrix> matrix = Matrix.of(run);
-        if (matrix.isEmpty()) {
-            return PageFrame.nothing();
+    private MatrixSection(RunRecord run, Matrix matrix) {
+        this.run = run;
+        this.matrix = matrix;
+    }
+
+    /** Returns the section of a run; empty if it is no matrix. */
+    public static Optional<MatrixSection> of(RunRecord run) {
+        return Matrix.of(run).map(matrix -> new MatrixSection(run, matrix));
+    }
+
+    public String title() {
+        return Recovery.appliesTo(run) ? "Does the group recover?" : "Side by side";
+    }
+
+    /** Returns a table for each check that failed and for each measure, or else the table of recoveries. */
+    public List<Block> blocks() {
+        if (Recovery.appliesTo(run)) {
+            return List.of(
+                    new Block.More(List.of(new Block.Note("The fault is permanent. The group recovers if, in the last"
+                            + " third of the time after it, clients reach at least half of their former rate and at"
+                            + " most two leaders are elected. The time is the longest outage, as median and range over"
+                            + " the trials."))),
+                    recoveries(true));
         }
-        return Recovery.appliesTo(run) ? liveness(run, matrix.get()) : measures(run, matrix.get());
+        List<Block> blocks = new ArrayList<>();
+        for (FailedCheck check : FailedCheck.of(run)) {
+            blocks.add(new Block.Heading(check.title()));
+            blocks.add(table(
+                    Column.Kind.NUMBER_OF,
+                    variant -> check.cell(run, variant)
+                            .map(cell -> Cells.judged(cell.status(), Cell.of(cell.text())))
+                            .orElse(Cell.of("–"))));
+        }
+        TableMeasures measures = TableMeasures.inMatrices(run);
+        for (Measure measure : measures.shown()) {
+            blocks.add(new Block.Heading(measure.title()));
+            blocks.add(table(
+                    Column.Kind.NUMBER_OF, variant -> Cells.mean(run.variants().get(variant), measure.name(), false)));
+        }
+        blocks.addAll(Cells.notes(Means.notesOfAll(run, measures.shown())));
+        blocks.addAll(measures.note());
+        return blocks;
     }
 
-    private static DomContent liveness(RunRecord run, Matrix matrix) {
-        return section(
-                h2("Does the group recover?"),
-                p("The fault is permanent. The group recovers if, in the last third of the time after it, clients"
-                                + " reach at least half of their former rate and at most two leaders are elected. The time is the"
-                                + " longest outage, as median and range over the trials.")
-                        .withClass("note"),
-                div(grid(
-                                matrix,
-                                variant ->
-                                        verdict(Liveness.of(run, run.variants().get(variant)))))
-                        .withClass("liveness"));
+    /**
+     * Returns which variants recover from a permanent fault.
+     *
+     * @param explained true to say how soon, or why not
+     */
+    public Block.Table recoveries(boolean explained) {
+        return table(Column.Kind.TEXT, variant -> {
+            Liveness.Cell cell = Liveness.of(run, run.variants().get(variant));
+            return Cells.judged(
+                    cell.recovers() ? Verdict.Status.HELD : Verdict.Status.BROKEN,
+                    Cell.of(explained ? cell.text() : cell.recovers() ? "yes" : "no"));
+        });
     }
 
-    private static TdTag verdict(Liveness.Cell cell) {
-        return td(span((cell.recovers() ? "✓ " : "✗ ") + cell.text()))
-                .withClass(cell.recovers() ? "matrix good" : "matrix bad");
+    /** Returns a table with a cell for each variant. */
+    public Block.Table table(Column.Kind kind, IntFunction<Cell> cell) {
+        List<Column> columns = new ArrayList<>(List.of(Column.text(matrix.rowKey() + " \\ " + matrix.columnKey())));
+        matrix.columns().forEach(name -> columns.add(new Column(name, kind, false)));
+        List<List<Cell>> rows = new ArrayList<>();
+        for (int row = 0; row < matrix.rows().size(); row++) {
+            List<Cell> cells = new ArrayList<>(List.of(Cell.of(matrix.rows().get(row))));
+            matrix.cells().get(row).forEach(variant -> cells.add(cell.apply(variant)));
+            rows.add(cells);
+        }
+        return new Block.Table(columns, rows);
     }
 
-    private static DomContent measures(RunRecord run, Matrix matrix) {
-        List<Measure> measures = SweepMeasures.inMatrices(run);
-        List<FailedCheck> failed = FailedCheck.of(run);
-        return measures.isEmpty() && failed.isEmpty()
-                ? PageFrame.nothing()
-                : section(
-                        h2("Side by side"),
-                        each(
-                                failed,
-                                check -> div(
-                                        p(check.title()).withClass("matrix-title"),
-                                        grid(matrix, variant -> result(check.cell(run, variant))))),
-                        p("Means over the trials with " + Quantities.percent(Variants.confidence(run)) + " intervals.")
-                                .withClass("note"),
-                        each(
-                                measures,
-                                measure -> div(
-                                        p(measure.title())
-                                                .withClass("matrix-title")
-                                                .withTitle(measure.about()),
-                                        grid(
-                                                matrix,
-                                                variant -> value(run.variants().get(variant), measure)))),
-                        each(Means.notesOfAll(run, measures), note -> p(note).withClass("note")));
-    }
-
-    private static TdTag result(Optional<FailedCheck.Cell> result) {
-        return result.map(cell -> td(RunOutcome.sign(cell.status()) + " " + cell.text())
-                        .withClass(RunOutcome.styleClass(cell.status())))
-                .orElseGet(() -> td("–"));
-    }
-
-    private static TdTag value(VariantRecord variant, Measure measure) {
-        return Variants.summary(variant, measure.name())
-                .map(summary -> td(
-                        span(Means.value(variant, summary)),
-                        span(Means.interval(summary)).withClass("interval")))
-                .orElseGet(() -> td("–"));
-    }
-
-    private static DomContent grid(Matrix matrix, IntFunction<TdTag> cell) {
-        return div(table(
-                        thead(tr(
-                                th(matrix.rowKey() + " \\ " + matrix.columnKey())
-                                        .attr("scope", "col"),
-                                each(matrix.columns(), name -> th(name).attr("scope", "col")))),
-                        tbody(each(
-                                IntStream.range(0, matrix.rows().size()).boxed().toList(),
-                                row -> tr(
-                                        th(matrix.rows().get(row)).attr("scope", "row"),
-                                        each(matrix.cells().get(row), variant -> cell.apply(variant)))))))
-                .withClass("scroll")
-                .attr("tabindex", "0");
+    /** Returns the row of a variant. */
+    public int rowOf(int variant) {
+        int row = 0;
+        while (!matrix.cells().get(row).contains(variant)) {
+            row++;
+        }
+        return row;
     }
 }

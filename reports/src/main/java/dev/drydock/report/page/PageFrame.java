@@ -149,6 +149,18 @@ public final class PageFrame {
                 .attr("tabindex", "0");
     }
 
+    /** Returns a section of which only the heading shows, until it is clicked, linked to or printed. */
+    public static DomContent folded(DomContent section) {
+        String html = section.render();
+        int from = html.indexOf("<h2>");
+        int until = html.indexOf("</h2>") + "</h2>".length();
+        return from < 0
+                ? section
+                : rawHtml(html.substring(0, from) + "<details class=\"fold\"><summary>" + html.substring(from, until)
+                        + "</summary>" + html.substring(until, html.lastIndexOf("</section>"))
+                        + "</details></section>");
+    }
+
     /** Place of the list of contents, which long pages get. */
     public static DomContent contents() {
         return rawHtml(Contents.PLACE);

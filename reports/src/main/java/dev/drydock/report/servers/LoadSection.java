@@ -28,6 +28,9 @@ public final class LoadSection implements SectionProvider {
 
     private static final int MAX_ROWS = 12;
 
+    /** A server is marked if it accepts more than this multiple of an even share. */
+    private static final double UNEVEN = 2;
+
     private record Line(String label, ServerLoads loads) {}
 
     @Override
@@ -147,13 +150,18 @@ public final class LoadSection implements SectionProvider {
 
     /** Returns the share of the requests that each server accepted; empty for one server, or too many to list. */
     private static Optional<Block> shares(RunRecord run, List<Line> lines) {
-        List<String> used = lines.stream()
-                .flatMap(line -> line.loads().servers().stream())
-                .filter(server -> server.requests() > 0)
+        List<ServerLoads.Mean> all =
+                lines.stream().flatMap(line -> line.loads().servers().stream()).toList();
+        boolean few = all.stream().map(ServerLoads.Mean::server).distinct().count() <= MAX_COLUMNS;
+        List<String> used = all.stream()
+                .filter(server -> few || server.requests() > 0)
                 .map(ServerLoads.Mean::server)
                 .distinct()
                 .toList();
-        if (used.size() < 2 || used.size() > MAX_COLUMNS || run.variants().size() > MAX_ROWS) {
+        if (all.stream().noneMatch(server -> server.requests() > 0)
+                || used.size() < 2
+                || used.size() > MAX_COLUMNS
+                || run.variants().size() > MAX_ROWS) {
             return Optional.empty();
         }
         List<Column> columns = new ArrayList<>(List.of(Column.text(rowName(run))));
@@ -171,11 +179,8 @@ public final class LoadSection implements SectionProvider {
                     .filter(each -> each.server().equals(server))
                     .mapToDouble(ServerLoads.Mean::requests)
                     .sum();
-            cells.add(
-                    all > 0
-                            ? Cell.of(part / all, Unit.SHARE)
-                                    .shownAs(String.format(Locale.ROOT, "%.1f", 100 * part / all))
-                            : Cell.of("–"));
+            Cell share = Cell.of(part / all, Unit.SHARE).shownAs(String.format(Locale.ROOT, "%.1f", 100 * part / all));
+            cells.add(all == 0 ? Cell.of("–") : part * means.size() > UNEVEN * all ? share.withMark() : share);
         }
         return cells;
     }

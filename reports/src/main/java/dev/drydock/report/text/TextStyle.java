@@ -31,6 +31,11 @@ public record TextStyle(boolean colour, boolean unicode, int width, int height) 
         return height > 0;
     }
 
+    /** Returns this style with room for rows that follow the result. */
+    public TextStyle less(int rows) {
+        return isShort() ? new TextStyle(colour, unicode, width, Math.max(1, height - rows)) : this;
+    }
+
     /** Returns the rows that lines fill; the terminal continues a line that is too long on the next. */
     public int rows(String lines) {
         return COLOUR.matcher(lines)
@@ -83,6 +88,9 @@ public record TextStyle(boolean colour, boolean unicode, int width, int height) 
                 .replace('★', '*')
                 .replace('≈', '~')
                 .replace('↑', '^')
+                .replace("✓", "ok")
+                .replace("✗", "FAILED")
+                .replace("←", "<-")
                 .replace("≥", ">=")
                 .replace("…", "...")
                 .replace('−', '-')

@@ -1,6 +1,5 @@
 package dev.drydock.report.text;
 
-import dev.drydock.report.wording.VariantWords;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -48,25 +47,6 @@ public final class TextTable {
 
     public void add(String... row) {
         rows.add(Arrays.stream(row).map(Cell::of).toList());
-    }
-
-    /** Adds a row whose name is continued on further lines if it is too long; only a word that fits on none is shortened. */
-    public void add(List<Cell> row, int nameWidth, TextStyle style) {
-        Cell name = row.getFirst();
-        if (length(name.text()) <= nameWidth) {
-            add(row);
-            return;
-        }
-        List<Cell> cells = new ArrayList<>(row);
-        for (String line : TextStyle.wrap(name.text(), nameWidth - 2, "  ").split("\n", -1)) {
-            // An ellipsis takes three characters in ASCII.
-            String fitting = length(line) > nameWidth
-                    ? VariantWords.shortened(line, nameWidth - (style.unicode() ? 0 : 2))
-                    : line;
-            cells.set(0, new Cell(style.shown(fitting), name.paint()));
-            add(cells);
-            Collections.fill(cells, Cell.of(""));
-        }
     }
 
     /**

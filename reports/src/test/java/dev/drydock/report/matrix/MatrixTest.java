@@ -7,6 +7,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.SampleRuns;
 import dev.drydock.report.TextReport;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,13 +79,12 @@ class MatrixTest {
         }
         RunRecord run = SampleRuns.oneTrial().withVariants(variants);
 
-        assertThat(new MatrixText(run, Matrix.of(run).orElseThrow(), TextStyle.PLAIN).render())
+        assertThat(BlockText.of(MatrixSection.of(run).orElseThrow().blocks(), "", TextStyle.PLAIN))
                 .isEqualTo("""
                     Linearizable
                     drift \\ reads    index                        lease
                     none            ✓ held                       ✓ held
                     large           ✓ held   ✗ failed in 3 of 20 trials
-
                     """);
     }
 

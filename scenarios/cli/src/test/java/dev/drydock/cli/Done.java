@@ -1,7 +1,10 @@
 package dev.drydock.cli;
 
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Properties;
@@ -33,6 +36,9 @@ public record Done(int status, String out, String err) {
         System.setProperty("drydock.terminal", "out,err");
         System.setProperty("drydock.columns", "" + columns);
         System.setProperty("drydock.rows", "" + rows);
+        // The progress bar is drawn there, and cleared.
+        PrintStream err = System.err;
+        System.setErr(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
         try {
             StringWriter screen = new StringWriter();
             int status = Drydock.commandLine(Commands.neededFor(words(arguments)))
@@ -41,6 +47,7 @@ public record Done(int status, String out, String err) {
                     .execute(words(arguments));
             return new Done(status, screen.toString().replaceAll("\u001b\\[[0-9;]*m", ""), "");
         } finally {
+            System.setErr(err);
             System.setProperties(before);
         }
     }

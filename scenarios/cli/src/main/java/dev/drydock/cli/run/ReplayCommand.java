@@ -102,12 +102,7 @@ public final class ReplayCommand implements Callable<Integer> {
         List<String> settings = seed == null ? List.of() : List.of("seed=" + seed);
         ScenarioRun read = given.toRun(scenario.parsed(settings), protocols);
         Loaded loaded = read.loaded();
-        TrialReplay replay = new TrialReplay(
-                variant,
-                trial,
-                filter,
-                Optional.ofNullable(history),
-                spec.commandLine().getOut());
+        TrialReplay replay = new TrialReplay(variant, trial, filter, Optional.ofNullable(history), spec.commandLine());
         boolean asItWas = given.run().isPresent() && seed == null && !scenario.changesScenario();
         if (asItWas) {
             GivenRun run = simulated(given.run().get());

@@ -5,6 +5,7 @@ import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.files.PendingRun;
@@ -117,12 +118,14 @@ public final class ReportCommand implements Callable<Integer> {
         }
         spec.commandLine().getErr().flush();
         RunResults results = new RunResults(spec, json, quiet);
-        results.print(
-                run,
-                live.flatMap(LiveResults::comparison),
-                to,
-                json ? RunHead.of(from).flatMap(RunHead::reused) : Optional.empty());
-        output.ifPresent(each -> each.report(results, to));
+        Optional<MonitorOutput> monitored = output;
+        results.withNotes(
+                () -> results.print(
+                        run,
+                        live.flatMap(LiveResults::comparison),
+                        to,
+                        json ? RunHead.of(from).flatMap(RunHead::reused) : Optional.<Reuse>empty()),
+                () -> monitored.ifPresent(each -> each.report(results, to)));
         return quiet ? Exit.OK : Exit.of(run);
     }
 

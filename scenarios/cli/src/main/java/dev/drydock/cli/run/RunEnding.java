@@ -90,21 +90,22 @@ record RunEnding(
         if (!record.interrupted() && missing.isEmpty()) {
             store.dropUnfinished();
         }
-        origin.print(record, folder, reused);
         if (!missing.isEmpty()) {
+            origin.print(record, folder, reused);
             throw Records.incomplete(folder, missing);
         }
-        options.results.junit().write(() -> origin.tests(record));
-        results.speed(record, runner, reused.map(Reuse::trials).orElse(0L));
-        if (record.interrupted()) {
-            results.note("The same command" + options.store.toResume() + " goes on from here.");
-        }
-        if (record.interrupted() && options.results.withReport()) {
-            results.withoutFigures(folder);
-        }
-        if (monitor.isPresent()) {
-            monitor.get().report(results, folder);
-        }
+        RunFolder kept = folder;
+        results.withNotes(() -> origin.print(record, kept, reused), () -> {
+            options.results.junit().write(() -> origin.tests(record));
+            results.speed(record, runner, reused.map(Reuse::trials).orElse(0L));
+            if (record.interrupted()) {
+                results.note("The same command" + options.store.toResume() + " goes on from here.");
+            }
+            if (record.interrupted() && options.results.withReport()) {
+                results.withoutFigures(kept);
+            }
+            monitor.ifPresent(output -> output.report(results, kept));
+        });
         return origin.exitStatus(record);
     }
 }

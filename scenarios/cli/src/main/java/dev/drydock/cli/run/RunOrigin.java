@@ -16,12 +16,15 @@ import dev.drydock.record.files.InputIndex;
 import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
+import dev.drydock.report.TextReport;
+import dev.drydock.report.block.Screen;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.RunInputs;
 import dev.drydock.scenario.run.ScenarioRun;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,24 +117,34 @@ final class RunOrigin {
 
     /** Prints the results, after saying whether they are those of the original. */
     void print(RunRecord record, RunFolder folder, Optional<Reuse> reused) {
+        results.withNotes(() -> results(record, folder, reused), () -> {
+            if (isOther() && (results.quiet() || results.json())) {
+                Console.note(
+                        results.spec().commandLine(), repetition.orElseThrow().sentence());
+            } else if (isOther() && !record.interrupted()) {
+                results.note("The original was kept. To see how the runs differ:\n  drydock compare "
+                        + CommandLineText.quoted(repetition.orElseThrow().original()) + " "
+                        + CommandLineText.quoted(folder.path().toString()));
+            }
+        });
+    }
+
+    private void results(RunRecord record, RunFolder folder, Optional<Reuse> reused) {
         if (repetition.isPresent() && results.json()) {
-            results.spec()
-                    .commandLine()
-                    .getOut()
-                    .println(JsonTree.text(
-                            new Repetition.Output(repetition.get(), JsonReport.results(record, folder.path()))));
-            results.spec().commandLine().getOut().flush();
-        } else {
-            repetition.ifPresent(each -> results.print(line(each) + "\n\n"));
-            results.print(record, Optional.empty(), folder, reused);
+            PrintWriter out = results.spec().commandLine().getOut();
+            out.println(
+                    JsonTree.text(new Repetition.Output(repetition.get(), JsonReport.results(record, folder.path()))));
+            out.flush();
+            return;
         }
-        if (isOther() && (results.quiet() || results.json())) {
-            Console.note(results.spec().commandLine(), repetition.orElseThrow().sentence());
-        } else if (isOther() && !record.interrupted()) {
-            results.note("The original was kept. To see how the runs differ:\n  drydock compare "
-                    + CommandLineText.quoted(repetition.orElseThrow().original()) + " "
-                    + CommandLineText.quoted(folder.path().toString()));
-        }
+        String same = repetition.map(RunOrigin::line).orElse("");
+        results.print(
+                record,
+                Optional.empty(),
+                folder,
+                reused,
+                screen -> screen.add(Screen.Need.ESSENTIAL, same).last(TextReport.OUTCOME + 1),
+                screen -> {});
     }
 
     private static String line(Repetition repetition) {

@@ -8,12 +8,15 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.TextReport;
+import dev.drydock.report.block.Screen;
 import dev.drydock.report.player.PlayerCommand;
+import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.run.Runner;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -23,10 +26,16 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param quiet whether to print only errors and warnings
  */
 public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
+    private static final double MILLION = 1e6;
 
     /** Prints the results of a live run with its comparison. */
     public void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder) {
-        print(record, beside, folder, Optional.empty());
+        print(record, beside, folder, screen -> {});
+    }
+
+    /** Like the other method, with further parts, which the full form has after the folder. */
+    public void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder, Consumer<Screen> more) {
+        print(record, beside, folder, Optional.empty(), screen -> {}, more);
     }
 
     /**
@@ -35,22 +44,56 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
      * @param folder of the record; null if it was not saved
      */
     void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder, Optional<Reuse> reused) {
+        print(record, beside, folder, reused, screen -> {}, screen -> {});
+    }
+
+    /** Like the other method, with parts before and after those of the run. */
+    void print(
+            RunRecord record,
+            Optional<LiveComparison> beside,
+            RunFolder folder,
+            Optional<Reuse> reused,
+            Consumer<Screen> before,
+            Consumer<Screen> after) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(JsonReport.of(record, beside, folder == null ? null : folder.path(), reused));
         } else if (!quiet) {
-            Optional<String> play = PlayerCommand.ofStory(record, folder == null ? null : folder.path());
-            out.print(TextReport.render(record, beside, play, Console.style()));
+            Screen screen = new Screen(Console.style(spec.commandLine()));
+            before.accept(screen);
+            TextReport.describe(
+                    record, beside, PlayerCommand.ofStory(record, folder == null ? null : folder.path()), screen);
             if (folder != null) {
-                where(out, folder);
+                boolean page = Files.exists(folder.file(RunFolder.REPORT));
+                screen.add(
+                                Screen.Need.ESSENTIAL,
+                                page ? "Report: " + folder.file(RunFolder.REPORT) : "Record: " + folder.path())
+                        .joined()
+                        .last(TextReport.OUTCOME + 1);
             }
+            after.accept(screen);
+            out.print(screen.render());
         }
         out.flush();
     }
 
-    private static void where(PrintWriter out, RunFolder folder) {
-        boolean page = Files.exists(folder.file(RunFolder.REPORT));
-        out.println(page ? "Report: " + folder.file(RunFolder.REPORT) : "Record: " + folder.path());
+    /** Returns true if the results must fit one screen. */
+    boolean isShort() {
+        return !json && !quiet && Console.style(spec.commandLine()).isShort();
+    }
+
+    /** Prints results and then notes on them; on a short screen the notes first, so that the answer stays last. */
+    void withNotes(Runnable results, Runnable notes) {
+        if (!isShort()) {
+            results.run();
+            notes.run();
+            return;
+        }
+        try {
+            notes.run();
+        } finally {
+            results.run();
+        }
     }
 
     /** Prints further text, unless the output is JSON or quiet. */
@@ -79,8 +122,11 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
                 + CommandLineText.quoted(folder.path().toString()));
     }
 
-    /** Prints the speed to standard error, because it differs between runs. */
+    /** Prints the speed to standard error, because it differs between runs; a short screen has no room for it. */
     void speed(RunRecord record, Runner runner, long reused) {
+        if (isShort()) {
+            return;
+        }
         double wall = Math.max(1, record.machine().wallMillis()) / 1e3;
         if (reused > 0) {
             note(String.format(
@@ -90,10 +136,12 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
         long simulatedNanos = runner.simulatedNanos();
         note(String.format(
                 Locale.ROOT,
-                "%.1f s for %.0f simulated seconds (%.0f per second), %.1f million events",
+                "%.1f s for %.0f simulated seconds (%.0f per second), %s events",
                 wall,
                 simulatedNanos / 1e9,
                 simulatedNanos / 1e9 / wall,
-                runner.events() / 1e6));
+                runner.events() < MILLION
+                        ? Quantities.count(runner.events())
+                        : String.format(Locale.ROOT, "%.1f million", runner.events() / MILLION)));
     }
 }

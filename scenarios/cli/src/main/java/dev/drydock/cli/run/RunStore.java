@@ -43,6 +43,7 @@ final class RunStore implements AutoCloseable {
     private final Set<Path> staleFolders = new TreeSet<>();
     private ShardFiles merged;
     private StoredRun last;
+    private String progress = "";
     private boolean hasSaid;
     private boolean hasRestarted;
     private boolean dropsTrials;
@@ -128,6 +129,11 @@ final class RunStore implements AutoCloseable {
         return run(run, Interruption.WRITING, (stored, planned, files) -> found(stored, planned, files, grows));
     }
 
+    /** Lets the progress bars of further trials show the last finding, which then needs no line of its own. */
+    void progressAfter(String finding) {
+        progress = finding;
+    }
+
     /**
      * Like the other method, for a caller that says itself what is stored.
      *
@@ -135,7 +141,8 @@ final class RunStore implements AutoCloseable {
      */
     Runner run(ScenarioRun run, String stopping, StoredRun.Listener listener) {
         boolean grows = run.loaded().scenario().measure().precision().isAsked();
-        try (ProgressLine line = ProgressLine.of(results.spec().commandLine().getErr(), results.quiet(), grows)) {
+        try (ProgressLine line = ProgressLine.of(results.spec().commandLine().getErr(), results.quiet(), grows)
+                .named(progress)) {
             StoredRun.Listener all = new Hearing(listener);
             last = last == null
                     ? new StoredRun(run, store, options.store.shard().orElse(Shard.WHOLE), engine, line, all)

@@ -87,7 +87,11 @@ record SearchRun(Goal goal, GivenScenario given) {
 
         @Override
         public void tried(String result) {
-            results.note(result);
+            if (results.isShort()) {
+                store.progressAfter(result);
+            } else {
+                results.note(result);
+            }
         }
     }
 }

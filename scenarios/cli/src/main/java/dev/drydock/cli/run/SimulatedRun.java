@@ -77,7 +77,11 @@ final class SimulatedRun {
         Optional<BoundarySearch> boundary = search.map(each -> new BoundarySearch(run, each.goal()));
         Loaded loaded = boundary.map(BoundarySearch::loaded).orElse(run.loaded());
         options.store.check(loaded.scenario());
-        if (!options.results.quiet()) {
+        // The text of the results has the warnings beside the answer.
+        if (!options.results.quiet()
+                && (options.results.json()
+                        || options.trial != null
+                        || options.store.shard().isPresent())) {
             Warnings.print(spec.commandLine().getErr(), loaded);
         }
         List<String> differences = differences(typed, given, protocols);
@@ -91,11 +95,7 @@ final class SimulatedRun {
         RunPlace place = RunPlace.of(identity, options.out, given.run().map(GivenRun::folder));
         if (options.trial != null) {
             TrialReplay replay = new TrialReplay(
-                    options.variant,
-                    options.trial,
-                    new TraceFilter(),
-                    Optional.empty(),
-                    spec.commandLine().getOut());
+                    options.variant, options.trial, new TraceFilter(), Optional.empty(), spec.commandLine());
             given.run().map(GivenRun::record).ifPresent(replay::checkIsIn);
             return replay.run(loaded.variants(), protocols, place.home(), place.record(), interruption);
         }

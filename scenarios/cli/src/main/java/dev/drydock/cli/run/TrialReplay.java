@@ -11,7 +11,9 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TraceWriter;
+import dev.drydock.report.block.Screen;
 import dev.drydock.report.history.OperationDiagram;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Places;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
@@ -19,13 +21,13 @@ import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.ReplayedTrial;
 import dev.drydock.scenario.run.TrialSeeds;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import picocli.CommandLine;
 
 /**
  * Runs one trial again, saves its trace, and prints its turning points or selected events.
@@ -34,7 +36,7 @@ import java.util.function.Consumer;
  * @param trial starting at 1
  * @param history file for the operations of all clients; empty if they are not wanted
  */
-record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> history, PrintWriter out) {
+record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> history, CommandLine command) {
 
     TrialReplay {
         if (trial < 1) {
@@ -81,7 +83,7 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> hi
         TrialOutcome outcome;
         Path trace;
         try (TraceWriter writer = folder.trace()) {
-            TracePrinter printer = new TracePrinter(out, filter);
+            TracePrinter printer = new TracePrinter(command.getOut(), filter);
             Consumer<TraceEvent> both = writer.andThen(printer);
             long seed = TrialSeeds.of(chosen.scenario().seed(), trial);
             outcome = ReplayedTrial.run(
@@ -94,14 +96,19 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> hi
             });
         }
         SortedMap<String, String> places = Places.of(new ScenarioLoader(protocols).print(chosen.scenario()));
-        if (!filter.isGiven()) {
-            Timeline.print(out, outcome.record(), places);
+        Screen screen = new Screen(Console.style(command).less(history.isPresent() ? 1 : 0));
+        if (filter.isGiven()) {
+            command.getOut().println();
+        } else {
+            Timeline.addTo(screen, outcome.record(), places);
         }
-        int status = conclude(outcome.record(), places, run.flatMap(this::recorded), trace);
+        int status = conclude(screen, outcome.record(), places, run.flatMap(this::recorded), trace);
+        command.getOut().print(screen.render());
+        command.getOut().flush();
         history.ifPresent(file -> {
             Records.write(outcome.history(), file);
-            out.println("History: " + file);
-            out.flush();
+            command.getOut().println("History: " + file);
+            command.getOut().flush();
         });
         return status;
     }
@@ -133,27 +140,41 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> hi
                 .findFirst();
     }
 
-    private int conclude(
-            TrialRecord record, SortedMap<String, String> places, Optional<TrialRecord> recorded, Path trace) {
-        out.println();
+    private static int conclude(
+            Screen screen,
+            TrialRecord record,
+            SortedMap<String, String> places,
+            Optional<TrialRecord> recorded,
+            Path trace) {
+        StringBuilder verdicts = new StringBuilder();
         boolean broken = false;
         for (Verdict verdict : record.verdicts()) {
             broken |= verdict.status() == Verdict.Status.BROKEN;
             if (verdict.status() != Verdict.Status.HELD) {
-                out.println(verdict.name() + ": " + Places.named(places, verdict.detail()));
+                verdicts.append(line(verdict.name() + ": " + Places.named(places, verdict.detail())));
             }
         }
+        screen.add(Screen.Need.ESSENTIAL, verdicts.toString()).last();
         if (record.conflict() != null) {
-            out.println();
-            out.print(OperationDiagram.of(record.conflict(), Console.style()).text());
-            out.println();
+            screen.add(
+                    Screen.Need.MAIN,
+                    OperationDiagram.of(record.conflict(), screen.style()).text());
         }
-        out.println("Trial " + record.number() + ", " + record.events() + " events, trace hash " + record.traceHash()
-                + compared(record, recorded));
-        out.println("Trace: " + trace);
-        out.flush();
+        Screen.Part ending = screen.add(
+                        Screen.Need.ESSENTIAL,
+                        line("Trial " + record.number() + ", " + record.events() + " events, trace hash "
+                                        + record.traceHash() + compared(record, recorded))
+                                + "Trace: " + trace)
+                .last();
+        if (!verdicts.isEmpty() && record.conflict() == null) {
+            ending.joined();
+        }
         boolean differs = recorded.isPresent() && !recorded.get().traceHash().equals(record.traceHash());
         return broken || differs ? Exit.FAILED : Exit.OK;
+    }
+
+    private static String line(String words) {
+        return (Console.wraps() ? TextStyle.wrap(words, Console.width(), "") : words) + "\n";
     }
 
     private static String compared(TrialRecord record, Optional<TrialRecord> recorded) {

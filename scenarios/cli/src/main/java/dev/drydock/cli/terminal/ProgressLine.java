@@ -22,6 +22,7 @@ public final class ProgressLine implements RunProgress, AutoCloseable {
     private final boolean grows;
     private final Countdown simulating = new Countdown();
     private final Countdown merging = new Countdown();
+    private String name = "";
     private ProgressBar bar;
     private long lastLine = System.nanoTime();
 
@@ -41,6 +42,12 @@ public final class ProgressLine implements RunProgress, AutoCloseable {
         return new ProgressLine(err, quiet, grows);
     }
 
+    /** Lets the bar begin with these words, unless they are empty. */
+    public ProgressLine named(String words) {
+        name = words;
+        return this;
+    }
+
     /** The bar appears once the trials are planned, below what is said about them. */
     @Override
     public synchronized void toSimulate(int left) {
@@ -53,7 +60,7 @@ public final class ProgressLine implements RunProgress, AutoCloseable {
     private ProgressBar bar(int trials) {
         PrintStream stream = System.err;
         return new ProgressBarBuilder()
-                .setTaskName(grows ? "Running, more may follow" : "Running")
+                .setTaskName(!name.isEmpty() ? name : grows ? "Running, more may follow" : "Running")
                 .setInitialMax(trials)
                 .setUpdateIntervalMillis(100)
                 .setUnit(" trials", 1)

@@ -36,7 +36,11 @@ public final class ServerMeter {
 
         static Count of(SimServer server) {
             return new Count(
-                    server.busyArea(), server.presentArea(), server.requests() + server.failedAtOnce(), server.downNanos(), server.upNanos());
+                    server.busyArea(),
+                    server.presentArea(),
+                    server.requests() + server.failedAtOnce(),
+                    server.downNanos(),
+                    server.upNanos());
         }
 
         Count since(Count before) {
