@@ -56,6 +56,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 List.of(table(begun.stream()
                         .map(variant -> row(variant, name(variant, orchestrator), workloads.getFirst()))
                         .toList())));
+        LimitText.add(screen, record);
         warn(screen, record.warnings());
         VariantRecord worst = begun.stream()
                 .filter(variant -> new UpdateVerdict(variant, workloads).status() != Status.HELD)
@@ -106,6 +107,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 Need.USEFUL,
                 List.of(table(
                         workloads.stream().map(each -> row(variant, each, each)).toList())));
+        LimitText.add(screen, record);
         warn(screen, warnings);
         describeCourse(screen, Need.EXTRA, variant, "");
     }

@@ -69,7 +69,7 @@ final class AskedRun {
     void check(int variant, ExtensionContext context) {
         Outcome outcome = new Outcome(record(), variant);
         record().warnings().forEach(warning -> context.publishReportEntry("warning", warning));
-        LimitNotes.sentences(record().limits()).forEach(limit -> context.publishReportEntry("limit", limit));
+        record().limits().forEach(limit -> context.publishReportEntry("limit", LimitNotes.sentence(limit)));
         if (!outcome.isAsExpected()) {
             throw new AssertionFailedError(outcome.message() + report(context));
         }

@@ -52,7 +52,7 @@ record Outcome(RunRecord run, int number) {
                 .append('\n');
         run.warnings()
                 .forEach(warning -> text.append("Warning: ").append(warning).append('\n'));
-        LimitNotes.sentences(run.limits()).forEach(limit -> text.append(limit).append('\n'));
+        run.limits().forEach(limit -> text.append(LimitNotes.sentence(limit)).append('\n'));
         Optional<TrialRecord> broken =
                 variant().trials().stream().filter(RunVerdict::isBroken).findFirst();
         if (broken.isPresent()) {

@@ -6,6 +6,7 @@ import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.limit.LimitCases.Case;
@@ -68,7 +69,10 @@ class LimitsTest {
     @Test
     void everyLimitHasACaseAndFitsTwoLines() {
         assertThat(cases()).extracting(Case::limit).contains(Limit.values());
-        assertThat(Limit.values()).allSatisfy(limit -> assertThat(limit.text()).hasSizeLessThan(136));
+        assertThat(Limit.values())
+                .allSatisfy(limit -> assertThat(TextStyle.wrap(
+                                LimitNotes.withoutWhere(new ModelLimit("", "", limit.text(), "")), 80, ""))
+                        .hasLineCount(2));
     }
 
     @Test
