@@ -60,6 +60,9 @@ public final class ListStats {
     private long removals;
     private boolean over;
 
+    /** Null unless the registry counts look-ups. */
+    private LookupStats lookups;
+
     private record Period(int server, Mistake mistake, long from, long until) {}
 
     /** One server, and the mistake that lists have made about it since its state last changed. */
@@ -102,6 +105,12 @@ public final class ListStats {
         Arrays.stream(Mistake.values()).forEach(mistake -> tallies.put(mistake, new Tally()));
         Arrays.setAll(servers, Server::new);
         Arrays.stream(servers).forEach(server -> judge(server, 0));
+    }
+
+    /** Returns the statistics of look-ups, which are measured from the first call on. */
+    public LookupStats lookups() {
+        lookups = lookups == null ? new LookupStats(window) : lookups;
+        return lookups;
     }
 
     /** Records the state of a server. */
@@ -227,6 +236,9 @@ public final class ListStats {
             times(mistake, prefix, measures);
         }
         measures.put(prefix + Mistake.LIVING_REMOVED.measure, removals / (double) lists.length);
+        if (lookups != null) {
+            lookups.measure(prefix, measures);
+        }
     }
 
     /** Adds the times that are only lower bounds, because a list was still wrong at the end. */
@@ -266,6 +278,9 @@ public final class ListStats {
     public void record(String service, Recording recording) {
         for (Mistake mistake : Mistake.values()) {
             recording.add(tally(mistake).wrong.track(mistake.measure, mistake.title, service, lists.length));
+        }
+        if (lookups != null) {
+            lookups.record(service, recording);
         }
     }
 
@@ -329,6 +344,7 @@ public final class ListStats {
                                 "Number of requests that found no server while a living one was removed, and did not"
                                         + " succeed.")
                         .phrased("number of requests lost to the removal of living servers")
-                        .tolerating(0.25));
+                        .tolerating(0.25),
+                LookupStats.declared());
     }
 }

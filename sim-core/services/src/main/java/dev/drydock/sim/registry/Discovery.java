@@ -2,6 +2,8 @@ package dev.drydock.sim.registry;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.course.LookupStats;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Service discovery: servers register here, and balancers get the list of servers. */
@@ -16,6 +18,11 @@ public interface Discovery {
          * @param servers the listed servers as ascending numbers
          */
         void listed(int[] servers);
+
+        /** Returns where a registry reports the balancer's look-ups; empty if they are not measured. */
+        default Optional<LookupStats> lookups() {
+            return Optional.empty();
+        }
     }
 
     /** Sends health checks to the servers of a service. They wait in a server's queue, as requests do. */

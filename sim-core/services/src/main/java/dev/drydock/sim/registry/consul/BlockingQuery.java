@@ -75,6 +75,11 @@ final class BlockingQuery {
     }
 
     private void failed() {
+        if (spec.stale()) {
+            call.report(list, "the node that was asked had no copy yet (faults)", "faults", ensemble.now());
+        } else {
+            call.report(list, "only the leader answers while stale is off", "stale", ensemble.now());
+        }
         end();
         retry.arm(spec.retryNanos());
     }

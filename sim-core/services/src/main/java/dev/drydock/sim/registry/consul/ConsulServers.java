@@ -3,7 +3,9 @@ package dev.drydock.sim.registry.consul;
 import dev.drydock.engine.Timer;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
+import dev.drydock.sim.registry.ensemble.LookupFailure;
 import dev.drydock.sim.registry.ensemble.Member;
+import dev.drydock.sim.registry.ensemble.ServerList;
 import java.util.function.Consumer;
 
 /** The requests of agents to Consul's servers, which pass them on to the leader unless a stale answer will do. */
@@ -79,6 +81,7 @@ final class ConsulServers {
         private final Runnable failed;
         private Connection connection;
         private boolean over;
+        private boolean needsLeader;
 
         private Call(int site, Consumer<Connection> served, Runnable failed) {
             this.site = site;
@@ -93,6 +96,7 @@ final class ConsulServers {
                 chosen = ensemble.after(chosen);
             }
             Member entry = chosen;
+            needsLeader = maxStaleNanos == NOT_STALE;
             connection = new Connection(ensemble, site, entry, this::fail);
             connection.toNode(() -> {
                 long heard = contact[entry.index()];
@@ -106,6 +110,7 @@ final class ConsulServers {
 
         private void forward(Member from, long holdUntil) {
             Member leader = from.leader();
+            needsLeader = true;
             if (over) {
                 return;
             } else if (from.leads()) {
@@ -143,6 +148,15 @@ final class ConsulServers {
         private boolean isOrphan(Member member) {
             return member.leads()
                     && ensemble.members().stream().anyMatch(other -> other.leads() && other.term() > member.term());
+        }
+
+        /**
+         * Reports that it has failed, as a look-up for this list.
+         *
+         * @param rule why a look-up that needed the leader did so
+         */
+        void report(ServerList list, String rule, String key, long since) {
+            list.failed(new LookupFailure("Consul", needsLeader ? rule : "", key), connection, since);
         }
 
         private void fail() {

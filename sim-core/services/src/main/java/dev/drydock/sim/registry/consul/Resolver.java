@@ -53,16 +53,20 @@ final class Resolver {
 
         private void lookUp() {
             next.arm(spec.refreshNanos());
+            if (call != null && ensemble.now() >= expires && ensemble.now() - askedAt >= TIMEOUT_NANOS) {
+                failed();
+            }
             if (ensemble.now() < expires) {
+                list.asked(ensemble.now());
                 // Without an answer of its own, the cache has the one from before the trial, as the balancer has.
                 if (cached != null) {
                     list.replace(cached);
                 }
-            } else if (call == null || ensemble.now() - askedAt >= TIMEOUT_NANOS) {
-                end();
+            } else if (call == null) {
+                list.asked(ensemble.now());
                 askedAt = ensemble.now();
                 long maxStale = spec.dns().stale() ? spec.dns().maxStaleNanos() : ConsulServers.NOT_STALE;
-                call = servers.call(client, maxStale, this::answer, this::end);
+                call = servers.call(client, maxStale, this::answer, this::failed);
             }
         }
 
@@ -74,6 +78,15 @@ final class Resolver {
                 expires = ensemble.now() + spec.dns().ttlNanos();
                 list.replace(listing);
             });
+        }
+
+        private void failed() {
+            if (spec.dns().stale()) {
+                call.report(list, "the node that was asked had no copy newer than max_stale", "max_stale", askedAt);
+            } else {
+                call.report(list, "only the leader answers while allow_stale is off", "allow_stale", askedAt);
+            }
+            end();
         }
 
         private void end() {

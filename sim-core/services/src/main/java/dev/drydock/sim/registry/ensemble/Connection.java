@@ -1,5 +1,8 @@
 package dev.drydock.sim.registry.ensemble;
 
+import dev.drydock.record.Cause;
+import java.util.Optional;
+
 /** A TCP connection from a client to a node of the registry. */
 public final class Connection {
     private final Ensemble ensemble;
@@ -81,6 +84,10 @@ public final class Connection {
     public void watch(int service, long revision, Runnable fired) {
         watch = new Watch(service, revision, fired);
         notifyWatch();
+    }
+
+    Optional<Cause> cause(LookupFailure failure) {
+        return failure.cause(ensemble, member, !acceptedByNode);
     }
 
     void notifyWatch() {

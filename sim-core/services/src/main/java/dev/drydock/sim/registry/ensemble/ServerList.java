@@ -1,19 +1,23 @@
 package dev.drydock.sim.registry.ensemble;
 
+import dev.drydock.record.course.LookupStats;
 import dev.drydock.sim.registry.Discovery;
 import dev.drydock.sim.registry.RegisteredService;
+import java.util.Optional;
 
 /** The list of one balancer. */
 public final class ServerList {
     private final int service;
     private final RegisteredService of;
     private final Discovery.Subscriber subscriber;
+    private final Optional<LookupStats> lookups;
     private long revision;
 
     ServerList(int service, RegisteredService of, Discovery.Subscriber subscriber) {
         this.service = service;
         this.of = of;
         this.subscriber = subscriber;
+        this.lookups = subscriber.lookups();
     }
 
     /** Returns the number of its service. */
@@ -43,6 +47,20 @@ public final class ServerList {
         if (listing.revision() != revision) {
             show(listing);
         }
+    }
+
+    /** Records a periodic look-up. */
+    public void asked(long now) {
+        lookups.ifPresent(stats -> stats.asked(now));
+    }
+
+    /**
+     * Records that a look-up has failed now.
+     *
+     * @param since when a periodic look-up began; now for a watch
+     */
+    public void failed(LookupFailure failure, Connection over, long since) {
+        lookups.ifPresent(stats -> over.cause(failure).ifPresent(cause -> stats.failed(cause, since)));
     }
 
     void show(Listing listing) {

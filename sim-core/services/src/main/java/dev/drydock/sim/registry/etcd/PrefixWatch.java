@@ -4,6 +4,7 @@ import dev.drydock.engine.Timer;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
 import dev.drydock.sim.registry.ensemble.Listing;
+import dev.drydock.sim.registry.ensemble.LookupFailure;
 import dev.drydock.sim.registry.ensemble.Member;
 import dev.drydock.sim.registry.ensemble.ServerList;
 import java.util.List;
@@ -23,6 +24,8 @@ final class PrefixWatch {
     private final Timer retry;
     private final Timer ping;
     private Member target;
+    private boolean closed;
+    private boolean streamed;
     /** Null before the first watch. */
     private Connection connection;
 
@@ -33,8 +36,22 @@ final class PrefixWatch {
         this.balancer = balancer;
         this.spec = EtcdSpec.of(list.of());
         this.ping = ensemble.timer(this::ping);
-        this.retry = ensemble.timer(this::open);
+        this.retry = ensemble.timer(this::reopen);
         this.target = ensemble.anyMember();
+    }
+
+    private void reopen() {
+        if (!closed) {
+            failed();
+        }
+        open();
+    }
+
+    private void failed() {
+        // A watch that is turned away by the running members also tries those that are down.
+        boolean needsLeader = spec.requireLeader() && (target.node().isRunning() || !streamed);
+        String rule = needsLeader ? "require-leader ends watches at a member without a leader" : "";
+        list.failed(new LookupFailure("etcd", rule, "require-leader"), connection, ensemble.now());
     }
 
     /** Watches the next member. */
@@ -42,9 +59,13 @@ final class PrefixWatch {
         if (connection != null) {
             connection.abandon();
         }
+        closed = false;
+        streamed = false;
         target = ensemble.after(target);
         EtcdNode node = nodes.get(target.index());
         Connection over = new Connection(ensemble, ensemble.site(balancer), target, () -> {
+            closed = true;
+            failed();
             ping.cancel();
             retry.arm(RETRY_NANOS);
         });
@@ -52,6 +73,7 @@ final class PrefixWatch {
         long from = list.revision();
         over.toNode(() -> {
             if (!spec.requireLeader() || node.acceptsWatch(balancer, over)) {
+                streamed = true;
                 stream(over, from);
             }
         });

@@ -3,6 +3,7 @@ package dev.drydock.sim.registry.zookeeper;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
 import dev.drydock.sim.registry.ensemble.Listing;
+import dev.drydock.sim.registry.ensemble.LookupFailure;
 import dev.drydock.sim.registry.ensemble.ServerList;
 import java.util.List;
 
@@ -12,6 +13,9 @@ import java.util.List;
  * again too, so it does not matter whether its session has survived.
  */
 final class ChildrenWatch extends ZooKeeperClient {
+    private static final LookupFailure FAILURE =
+            new LookupFailure("ZooKeeper", "a node serves clients only while it has a leader (faults)", "faults");
+
     private final ServerList list;
 
     ChildrenWatch(Ensemble ensemble, List<ZooKeeperNode> nodes, ServerList list, int client) {
@@ -28,6 +32,11 @@ final class ChildrenWatch extends ZooKeeperClient {
     void handshake(ZooKeeperNode node, Connection over) {
         accept(over);
         getChildren(over);
+    }
+
+    @Override
+    void failed(Connection over) {
+        list.failed(FAILURE, over, ensemble.now());
     }
 
     private void getChildren(Connection over) {

@@ -52,6 +52,9 @@ abstract class ZooKeeperClient {
     /** Runs at the node when a ping arrives. */
     void pinged(ZooKeeperNode node) {}
 
+    /** Runs at the client when a connection was refused, closed or silent for too long. */
+    void failed(Connection over) {}
+
     /** Continues a session that began before the trial. */
     final void resumeSession() {
         open();
@@ -122,6 +125,9 @@ abstract class ZooKeeperClient {
     }
 
     private void lost() {
+        if (connection != null) {
+            failed(connection);
+        }
         disconnect();
         if (!frozen) {
             attempts++;

@@ -2,12 +2,14 @@ package dev.drydock.sim.service.measure;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.record.course.ListStats;
+import dev.drydock.record.course.LookupStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.Discovery;
 import dev.drydock.sim.registry.Staleness;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Stands between one service and its registry, and measures how well the lists match the servers. */
@@ -44,10 +46,18 @@ public final class MeteredDiscovery implements Discovery {
 
     @Override
     public void subscribe(String service, int balancer, Subscriber subscriber) {
-        directory.subscribe(service, balancer, servers -> {
+        directory.subscribe(service, balancer, new Subscriber() {
+            @Override
+            public Optional<LookupStats> lookups() {
+                return Optional.of(lists.lookups());
+            }
+
+            @Override
+            public void listed(int[] servers) {
             staleness.listed(balancer, servers, simulation.now());
             lists.listed(balancer, servers, simulation.now());
             subscriber.listed(servers);
+}
         });
     }
 

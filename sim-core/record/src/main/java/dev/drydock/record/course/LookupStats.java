@@ -1,0 +1,66 @@
+package dev.drydock.record.course;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.CauseCount;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Population;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Counts the look-ups of one service's balancers that failed at the registry, by cause. */
+public final class LookupStats {
+    private static final String FAILED = "discovery.failedLookups";
+
+    private final Window window;
+    private final CauseCounter counter = new CauseCounter(Fate.FAILED);
+    private final List<Cause> causes = new ArrayList<>();
+    private String measure = FAILED;
+    private long asked;
+    private long failed;
+
+    LookupStats(Window window) {
+        this.window = window;
+    }
+
+    /** Records a periodic look-up. A watch is not recorded: it is one look-up, however long it lasts. */
+    public void asked(long now) {
+        asked += isMeasured(now) ? 1 : 0;
+    }
+
+    /** Records that a periodic look-up that began at this time has failed, or that a watch did so then. */
+    public void failed(Cause cause, long nanos) {
+        if (isMeasured(nanos)) {
+            if (!causes.contains(cause)) {
+                causes.add(cause);
+            }
+            counter.count(causes.indexOf(cause), nanos);
+            failed++;
+        }
+    }
+
+    private boolean isMeasured(long nanos) {
+        return nanos >= window.warmupNanos() && nanos < window.endNanos();
+    }
+
+    void measure(String prefix, Map<String, Double> measures) {
+        measure = prefix + FAILED;
+        measures.put(measure, (double) failed);
+    }
+
+    /** Adds the causes, after {@link #measure}. Their {@link CauseCount#among} is 0 for watches. */
+    void record(String service, Recording recording) {
+        counter.record(new Population(service, "look-up"), measure, asked, causes::get, recording);
+    }
+
+    static Measure declared() {
+        return Measure.count(
+                        FAILED,
+                        "Failed look-ups",
+                        "Number of DNS queries, blocking queries and watches of balancers that Consul, etcd or ZooKeeper"
+                                + " did not serve. A balancer then keeps its list.")
+                .phrased("number of failed look-ups")
+                .ranked(194);
+    }
+}
