@@ -175,6 +175,8 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
     @Override
     protected void send(ProxyRequest request, ProxyAttempt attempt) {
         int server = attempt.server();
+        request.tried = server;
+        request.broken = null;
         measures.picked(server);
         reported.idle().remove(server);
         arrives(server);
@@ -237,6 +239,12 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
             ForwardedHeaders.answer(answer.headers(), headers);
             request.exchange.answer(answer.status(), headers, answer.body(), answer.length(request.exchange.method()));
         } else {
+            if (request.tried != Policy.NOBODY) {
+                headers.with(WorkHeaders.TRIED, part.servers().get(request.tried).name());
+            }
+            if (request.broken != null) {
+                headers.with(WorkHeaders.BROKEN, request.broken.name());
+            }
             request.exchange.answer(status(ended), headers.with("Content-Type", "application/json"), reason(ended));
         }
     }

@@ -5,6 +5,7 @@ import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpException;
 import dev.drydock.live.http.HttpPeer;
 import dev.drydock.live.http.WorkHeaders;
+import dev.drydock.live.outcome.Symptom;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Load;
 
@@ -105,6 +106,8 @@ final class ProxyAttempt extends Attempt implements Upstream.Listener {
     public void failed(boolean refused) {
         proxy.left(server());
         if (awaited) {
+            request.tried = server();
+            request.broken = Symptom.Broken.of(refused);
             proxy.ended(request, this, refused ? Ended.REJECTED : Ended.FAILED, null);
         }
     }

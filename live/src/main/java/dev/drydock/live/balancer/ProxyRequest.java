@@ -4,6 +4,8 @@ import dev.drydock.engine.balance.PendingRequest;
 import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.Headers;
+import dev.drydock.live.outcome.Symptom;
+import dev.drydock.protocol.balance.Policy;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +14,12 @@ final class ProxyRequest extends PendingRequest {
     final Exchange exchange;
     final AttemptWork attemptWork;
     long waited;
+
+    /** The server of the attempt that was sent or broke last; {@link Policy#NOBODY} if there is none. */
+    int tried = Policy.NOBODY;
+
+    /** How the connection of that attempt failed; null if it did not. */
+    Symptom.Broken broken;
 
     /** The servers that were chosen for it; recorded only with a registry. */
     List<Unserved.Pick> picks = List.of();

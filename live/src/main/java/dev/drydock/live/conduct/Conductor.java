@@ -271,7 +271,7 @@ public final class Conductor {
         }
 
         private LiveOperator start(Group group, RunWorld world) {
-            LiveNodes liveNodes = new LiveNodes(group, generators.storeClients(), processes, counting::read);
+            LiveNodes liveNodes = new LiveNodes(group, generators.storeClients(), processes, logbook, counting::read);
             group.faults().start(world, liveNodes, logbook);
             LiveOperator operator = new LiveOperator(
                     world, group.agenda(), liveNodes, observer(liveNodes.membership()), clients(group), control);

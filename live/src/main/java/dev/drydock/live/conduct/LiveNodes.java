@@ -1,6 +1,7 @@
 package dev.drydock.live.conduct;
 
 import dev.drydock.live.conduct.RunPlan.Group;
+import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.Fault;
@@ -19,6 +20,7 @@ final class LiveNodes implements NodeMeans {
     private final List<String> clients;
     private final Processes processes;
     private final ProcessCommands commands;
+    private final RunLog log;
     private final Runnable readCounters;
     private final Membership membership;
 
@@ -28,11 +30,12 @@ final class LiveNodes implements NodeMeans {
      * @param clients names of the processes that use the same network, which network faults therefore affect too
      * @param readCounters reads the counters of all processes; runs before nodes are killed or paused and cannot report them
      */
-    LiveNodes(Group group, List<String> clients, Processes processes, Runnable readCounters) {
+    LiveNodes(Group group, List<String> clients, Processes processes, RunLog log, Runnable readCounters) {
         this.group = group;
         this.clients = clients;
         this.processes = processes;
         this.commands = processes.commands();
+        this.log = log;
         this.readCounters = readCounters;
         this.membership = new Membership(group.members(), group.leastMembers());
     }
@@ -164,6 +167,8 @@ final class LiveNodes implements NodeMeans {
                         Map.of(
                                 "to",
                                 each.getValue().stream().map(NodeId::number).toList())));
+        long now = System.nanoTime();
+        unreachable.forEach((node, others) -> log.log(now, What.UNREACHABLE, node.toString(), String.join(" ", names(List.copyOf(others)))));
     }
 
     @Override

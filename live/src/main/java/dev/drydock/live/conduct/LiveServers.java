@@ -3,6 +3,7 @@ package dev.drydock.live.conduct;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.live.outcome.ControllerAction.What;
+import dev.drydock.live.outcome.ServerState;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.ServerPart;
@@ -71,12 +72,24 @@ final class LiveServers implements ServerMeans {
                     balancers,
                     balancer -> processes.commands().set(balancer, "/control/servers", Map.of("listed", listed)));
         }
+        logStates(changed, false);
         processes.inParallel(
                 changed.entrySet(),
                 each -> change(
                         servers.get(each.getKey()),
                         previous.getOrDefault(each.getKey(), Condition.WELL),
                         each.getValue()));
+        logStates(changed, true);
+    }
+
+    /** A fault counts from before it is applied until after it is undone, so that it covers all requests that it hits. */
+    private void logStates(SortedMap<Integer, Condition> changed, boolean well) {
+        changed.forEach((server, condition) -> {
+            ServerState state = ServerState.of(condition);
+            if (well == (state == ServerState.WELL)) {
+                log.log(What.CONDITION, servers.get(server).name(), state.name());
+            }
+        });
     }
 
     /** Returns the numbers of the servers that balancers may choose. */

@@ -27,6 +27,12 @@ public final class WorkHeaders {
     public static final String ENDED = "x-drydock-ended";
     /** In a balancer's answer: the server that answered. */
     public static final String SERVER = "x-drydock-server";
+    /** In a balancer's own answer to a request that has failed: the server of the last attempt, if there was one. */
+    public static final String TRIED = "x-drydock-tried";
+
+    /** Beside that: {@code REFUSED} or {@code RESET} if the connection to this server failed. */
+    public static final String BROKEN = "x-drydock-broken";
+
     /** In a balancer's answer: the number of attempts. */
     public static final String ATTEMPTS = "x-drydock-attempts";
     /** In a load report: time that the server needs for its current requests, in nanoseconds. */

@@ -2,6 +2,7 @@ package dev.drydock.live.load;
 
 import dev.drydock.engine.client.StoreClient;
 import dev.drydock.live.load.KeyValueWire.KeyValueRequest;
+import dev.drydock.live.outcome.FailedAttempts.How;
 import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.protocol.Reply;
 import dev.drydock.record.Outcome;
@@ -25,6 +26,9 @@ final class ClientProcess extends StoreClient {
     private StartedOperation current;
 
     private Attempt asked;
+
+    /** What is known about the last attempt if it times out. */
+    private How silence;
 
     ClientProcess(StoreClients clients, int number, int loop) {
         super(clients.loop, number, clients.part.patience().timeoutNanos(), clients.search, clients.random);
@@ -75,9 +79,25 @@ final class ClientProcess extends StoreClient {
             giveUp();
             return;
         }
-        current.attempts++;
+        current.attempt(now());
+        silence = How.TIMED_OUT;
+        int sent = current.attempts;
         Attempt attempt = asked;
-        clients.send(number(), node, attempt, reply -> handle(node, attempt, reply));
+        clients.send(number(), node, attempt, reply -> handle(node, attempt, reply), how -> {
+            if (current != null && attempt.equals(asked) && current.attempts == sent) {
+                silence = how;
+            }
+        });
+    }
+
+    @Override
+    protected void setBack(Setback setback) {
+        How how = switch (setback) {
+            case TIMED_OUT -> silence;
+            case REDIRECTED -> How.REDIRECTED;
+            case REFUSED -> How.REFUSED;
+        };
+        current.failed(how, target(), now());
     }
 
     /** Handles a node's reply, which may belong to an earlier operation. */

@@ -3,6 +3,8 @@ package dev.drydock.live.load;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.drydock.live.outcome.FailedAttempts;
+import dev.drydock.live.outcome.Symptom;
 import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Outcome;
@@ -62,6 +64,7 @@ sealed interface ResultLine {
      * @param ended when it ended for its client
      * @param attempts at least 1
      * @param proof true for the final reads after the run
+     * @param failures null if no attempt failed
      */
     record Ran(
             int process,
@@ -75,7 +78,8 @@ sealed interface ResultLine {
             long ended,
             Outcome outcome,
             int attempts,
-            boolean proof)
+            boolean proof,
+            List<FailedAttempts> failures)
             implements ResultLine {
 
         /** Converts an operation; one in progress counts as given up now. */
@@ -94,7 +98,8 @@ sealed interface ResultLine {
                     ended,
                     operation.outcome,
                     Math.max(1, operation.attempts),
-                    proof);
+                    proof,
+                    operation.failures == null ? null : List.copyOf(operation.failures));
         }
     }
 
@@ -108,9 +113,10 @@ sealed interface ResultLine {
      * @param attempts number of attempts sent to servers, according to the answer
      * @param server the server that answered, according to the answer; null if missing
      * @param balancer number of the balancer that received it
+     * @param symptom null if it succeeded
      */
     record Arrived(
-            long arrived, long sent, long ended, Ended how, long waited, int attempts, String server, int balancer)
+            long arrived, long sent, long ended, Ended how, long waited, int attempts, String server, int balancer, Symptom symptom)
             implements ResultLine {}
 
     /**

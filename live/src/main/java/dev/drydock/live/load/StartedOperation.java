@@ -1,10 +1,13 @@
 package dev.drydock.live.load;
 
+import dev.drydock.live.outcome.FailedAttempts;
 import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.WrittenValue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** An operation that has begun. Kept small, because a run may have a million of them. */
@@ -27,6 +30,9 @@ final class StartedOperation {
 
     int attempts;
     Outcome outcome = Outcome.INFO;
+
+    /** Null while no attempt has failed. */
+    List<FailedAttempts> failures;
 
     /** Creates the operation that a process begins now. */
     StartedOperation(int process, int number, Kind kind, int key, Times times) {
@@ -54,6 +60,23 @@ final class StartedOperation {
             case WRITE -> new Action.Write(name, value(valueBytes));
             case CAS -> new Action.Cas(name, seen, value(valueBytes));
         };
+    }
+
+    /** Records the end of an attempt without an answer. Redirects and refusals in a row are kept as one. */
+    void failed(FailedAttempts.How how, int node, long now) {
+        failures = failures == null ? new ArrayList<>(1) : failures;
+        boolean again = !how.isTimeout() && !failures.isEmpty() && failures.getLast().how() == how;
+        int retries = again ? failures.removeLast().retries() : 0;
+        failures.add(new FailedAttempts(how, node, Math.max(invoked, now), retries));
+    }
+
+    /** Records that an attempt is sent. */
+    void attempt(long now) {
+        attempts++;
+        if (failures != null) {
+            FailedAttempts last = failures.removeLast();
+            failures.add(new FailedAttempts(last.how(), last.node(), Math.max(invoked, now), last.retries() + 1));
+        }
     }
 
     /** Returns the value that it writes. */

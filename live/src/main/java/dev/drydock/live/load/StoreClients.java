@@ -1,6 +1,7 @@
 package dev.drydock.live.load;
 
 import dev.drydock.engine.client.LeaderSearch;
+import dev.drydock.live.outcome.FailedAttempts.How;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.StoreScript.Kind;
@@ -77,18 +78,23 @@ final class StoreClients {
         process.ask();
     }
 
-    /** Sends a request to a node and passes on its reply, unless either is lost. */
-    void send(int process, int node, Attempt attempt, Consumer<Reply> onReply) {
+    /**
+     * Sends a request to a node and passes on its reply, unless either is lost.
+     *
+     * @param onSilence is told why no reply will come, where that is known
+     */
+    void send(int process, int node, Attempt attempt, Consumer<Reply> onReply, Consumer<How> onSilence) {
         int number = node + 1;
-        Consumer<Reply> back = reply -> after(network.back(process, number), () -> onReply.accept(reply));
+        Consumer<Reply> back = reply -> after(network.back(process, number), onSilence, () -> onReply.accept(reply));
         after(
                 network.there(process, number),
+                onSilence,
                 () -> system.ifPresentOrElse(
                         real -> real.send(number, attempt, reply -> loop.soon(() -> back.accept(reply))),
-                        () -> sendToOwn(part.nodes().get(number), attempt, back)));
+                        () -> sendToOwn(part.nodes().get(number), attempt, back, onSilence)));
     }
 
-    private void sendToOwn(Address to, Attempt attempt, Consumer<Reply> onReply) {
+    private void sendToOwn(Address to, Attempt attempt, Consumer<Reply> onReply, Consumer<How> onSilence) {
         loop.connections.send(to, new KeyValueWire.Request(attempt.request(), loop.machineTime(attempt.giveUpAt())) {
             @Override
             void received(Reply reply) {
@@ -98,15 +104,20 @@ final class StoreClients {
             @Override
             public void failed(boolean refused) {
                 // No reply: the attempt times out.
+                if (loop.now() < attempt.giveUpAt()) {
+ onSilence.accept(How.BROKEN);
+}
             }
         });
     }
 
-    private void after(long delay, Runnable then) {
+    private void after(long delay, Consumer<How> onSilence, Runnable then) {
         if (delay == 0) {
             then.run();
         } else if (delay != ClientNetwork.LOST) {
             loop.at(loop.now() + delay, then);
+        } else {
+            onSilence.accept(How.LOST);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.drydock.live.load;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Headers;
 import dev.drydock.live.load.ResultLine.Arrived;
+import dev.drydock.live.outcome.Symptom;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.TrafficPart;
@@ -90,7 +91,7 @@ public final class TrafficLoad extends Generator {
                                         answer.waited(),
                                         answer.attempts(),
                                         answer.server(),
-                                        balancer));
+                                        balancer, answer.how() == Ended.OK ? null : WorkWire.symptom(status, told)));
                     }
 
                     @Override
@@ -98,7 +99,8 @@ public final class TrafficLoad extends Generator {
                         long at = Math.max(now, loop.now());
                         boolean late = at >= latest;
                         Ended how = late ? Ended.TIMED_OUT : Ended.FAILED;
-                        end(due, new Arrived(due.intended(), now, late ? -1 : at, how, 0, 0, null, balancer));
+                        Symptom symptom = new Symptom(0, null, late ? null : Symptom.Broken.of(refused));
+                        end(due, new Arrived(due.intended(), now, late ? -1 : at, how, 0, 0, null, balancer, symptom));
                     }
                 });
     }

@@ -3,7 +3,9 @@ package dev.drydock.live.load;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.WorkHeaders;
+import dev.drydock.live.outcome.Symptom;
 import dev.drydock.protocol.balance.Ended;
+import java.util.Arrays;
 
 /** Converts requests to a balanced service, and its answers. */
 final class WorkWire {
@@ -32,12 +34,24 @@ final class WorkWire {
     }
 
     static WorkAnswer read(int status, Headers headers) {
-        String server = headers.value(WorkHeaders.SERVER);
         return new WorkAnswer(
                 how(status, headers.value(WorkHeaders.ENDED)),
                 number(headers.value(WorkHeaders.WAITED), 0),
                 (int) Math.min(Integer.MAX_VALUE, number(headers.value(WorkHeaders.ATTEMPTS), 1)),
-                server == null || server.isEmpty() || server.length() > LONGEST_NAME ? null : server);
+                name(headers.value(WorkHeaders.SERVER)));
+    }
+
+    /** Reads what the answer to a request that has failed says about its last attempt. */
+    static Symptom symptom(int status, Headers headers) {
+        String broken = headers.value(WorkHeaders.BROKEN);
+        return new Symptom(
+                status,
+                name(headers.value(headers.has(WorkHeaders.SERVER) ? WorkHeaders.SERVER : WorkHeaders.TRIED)),
+                Arrays.stream(Symptom.Broken.values()).filter(each -> each.name().equals(broken)).findFirst().orElse(null));
+    }
+
+    private static String name(String server) {
+        return server == null || server.isEmpty() || server.length() > LONGEST_NAME ? null : server;
     }
 
     private static Ended how(int status, String text) {

@@ -24,6 +24,10 @@ public record ControllerAction(long nanos, What what, String subject, String tex
         FAULT,
         /** The fault with this text ended. */
         OVER,
+        /** From now on the node cannot reach the nodes in the text, which spaces separate. */
+        UNREACHABLE,
+        /** From now on faults leave the server in the {@link ServerState} with the name in the text. */
+        CONDITION,
         /** The operator sent a request. */
         ASKED,
         /** The operator's request was carried out. */

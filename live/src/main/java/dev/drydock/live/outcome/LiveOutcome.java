@@ -82,7 +82,8 @@ public final class LiveOutcome {
         List<SeriesPoint> series = series();
         Recording recording = new Recording();
         replay.operations.ifPresent(operations -> operations.record(data.operationsOffered(), 0, recording));
-        services.forEach(service -> service.record(recording));
+        replay.causes.ifPresent(causes -> causes.record(replay.operations.orElseThrow(), recording));
+        services.forEach(service -> service.record(data, recording));
         data.lists().ifPresent(lists -> lists.tracks().forEach(recording::add));
         List<Verdict> verdicts = verdicts(endings);
         recording.accounted().ifPresent(verdict -> verdicts.add(verdicts.size() - 1, verdict));

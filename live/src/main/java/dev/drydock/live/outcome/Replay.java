@@ -2,11 +2,14 @@ package dev.drydock.live.outcome;
 
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.Role;
+import dev.drydock.protocol.Tuning;
 import dev.drydock.record.Ending;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.course.ClientProgress;
+import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.GroupEnding;
 import dev.drydock.record.course.Leadership;
+import dev.drydock.record.course.OperationCauses;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.TimelineRecorder;
 import java.util.Arrays;
@@ -27,7 +30,11 @@ final class Replay {
 
     final Leadership leadership;
     final Optional<OperationStats> operations;
+    final Optional<OperationCauses> causes;
     final TimelineRecorder course = new TimelineRecorder();
+    private final LiveLayout layout;
+    private final GroupCondition condition;
+    private final Optional<OperationReplay> attempts;
     private final boolean[] up;
     private final Map<String, Integer> bands = new HashMap<>();
     private final Map<String, Integer> cuts = new HashMap<>();
@@ -51,10 +58,16 @@ final class Replay {
         this.operations = data.operations()
                 .map(all -> new OperationStats(data.window(), data.layout().clientPlaces()));
         this.up = new boolean[nodes.size()];
+        Optional<TrialData.Patience> patience = data.layout().patience().filter(any -> operations.isPresent());
+        this.layout = new LiveLayout(nodes, () -> members);
+        this.condition = new GroupCondition(nodes.size(), leadership, layout, patience.map(TrialData.Patience::tuning).orElse(Tuning.NONE));
+        this.causes = patience.map(each -> new OperationCauses(data.window(), condition, each.timeoutNanos(), each.giveUpNanos()));
+        this.attempts = causes.map(each -> new OperationReplay(each, data.operations().orElseThrow(), layout::fault));
     }
 
     void replay(TimedEvent timed) {
         costs.advance(timed.time());
+        attempts.ifPresent(each -> each.advance(timed.time()));
         long at = timed.what() instanceof LiveEvent event ? Math.min(event.nanos(), beganNanos) : beganNanos;
         if (at < beganNanos) {
             leadership.startedEarlier(Math.max(0, at - bootNanos));
@@ -64,8 +77,10 @@ final class Replay {
         switch (timed.what()) {
             case LiveEvent event -> onProcessEvent(timed.time(), event);
             case ControllerAction action -> onAction(timed.time(), action);
-            case TrialData.Attempted(var operation, long ended, int attempts) ->
-                operations.orElseThrow().ended(ended, operation, attempts);
+            case TrialData.Attempted ended -> {
+                operations.orElseThrow().ended(ended.endedNanos(), ended.operation(), ended.attempts());
+                attempts.ifPresent(each -> each.ended(ended));
+            }
             default -> throw new IllegalArgumentException("nothing is known of " + timed.what());
         }
     }
@@ -121,10 +136,12 @@ final class Replay {
                 Role role = Role.valueOf(event.detail());
                 course.add(now, Kind.valueOf(role.name()), name, event.term(), "");
                 if (node >= 0) {
+                    condition.changesRole(now, node, role, false);
                     leadership.changeRole(now, node, role, event.term());
                 }
             }
             case MEMBERS -> {
+                condition.changes(now);
                 members = Arrays.stream(event.detail().split("[\\s,]+"))
                         .filter(each -> !each.isEmpty())
                         .toList();
@@ -145,6 +162,7 @@ final class Replay {
         course.add(now, Kind.STARTED, names.shown(event.process()), 0, event.detail());
         if (node >= 0) {
             up[node] = true;
+            condition.becomes(now, node, Kind.STARTED);
             leadership.setRunning(now, node, true);
         }
     }
@@ -176,11 +194,18 @@ final class Replay {
                 disturbed(now);
                 open(now, "fault " + text, text);
             }
+            case UNREACHABLE -> {
+                condition.changes(now);
+                layout.unreachable.put(subject, List.of(text.split(" ")));
+            }
+            case CONDITION -> {}
             case FAULT -> {
+                layout.faults.add(text);
                 disturbed(now);
                 open(now, "fault " + text, text);
             }
             case OVER -> {
+                layout.faults.remove(text);
                 cuts.computeIfPresent(text, (each, open) -> open - 1);
                 lastDisturbance = Math.max(lastDisturbance, now);
                 close(now, "fault " + text);
@@ -192,6 +217,7 @@ final class Replay {
 
     private void operated(long now, ControllerAction action) {
         operated = true;
+        condition.operates(now, action.what() == ControllerAction.What.ASKED);
         lastDisturbance = Math.max(lastDisturbance, now);
         course.add(now, Kind.valueOf(action.what().name()), "-", 0, action.text());
         if (action.what() == ControllerAction.What.ASKED) {
@@ -204,6 +230,7 @@ final class Replay {
     private void runs(long now, String process, boolean running) {
         int node = nodes.indexOf(process);
         if (node >= 0 && up[node]) {
+            condition.becomes(now, node, running ? Kind.RESUMED : Kind.PAUSED);
             leadership.setRunning(now, node, running);
         }
     }
@@ -217,6 +244,7 @@ final class Replay {
         int node = nodes.indexOf(process);
         if (node >= 0) {
             up[node] = false;
+            condition.becomes(now, node, kind);
             leadership.crash(now, node);
         }
     }

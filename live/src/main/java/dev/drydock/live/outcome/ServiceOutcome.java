@@ -147,7 +147,8 @@ final class ServiceOutcome {
         }
     }
 
-    void record(Recording recording) {
+    void record(TrialData data, Recording recording) {
+        new RequestCauses(served, data).record(served.requests().stream().filter(this::isMeasured).toList(), prefix, recording);
         stats.record(served.service(), prefix, served.offered(), recording);
     }
 

@@ -2,6 +2,7 @@ package dev.drydock.live.outcome;
 
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Tuning;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
@@ -98,11 +99,20 @@ public record TrialData(
      * @param leaders the nodes that are asked to lead; empty if any may
      * @param closedLoop true if clients wait for an answer before their next operation
      * @param realNodes true if the nodes are those of a real system
+     * @param patience needed for the causes of operations
      */
-    public record Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes) {
+    public record Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes, Optional<Patience> patience) {
+        /** Creates a layout whose operations get no causes. */
+        public Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes) {
+            this(clientPlaces, leaders, closedLoop, realNodes, Optional.empty());
+        }
+
         /** All clients at one place, and any leader. */
         public static final Layout NONE = new Layout(List.of(), List.of(), false, false);
     }
+
+    /** How long clients wait for an attempt and for an operation, and the options that let nodes wait. */
+    public record Patience(long timeoutNanos, long giveUpNanos, Tuning tuning) {}
 
     /**
      * How well the lists of balancers matched the servers.
@@ -121,8 +131,14 @@ public record TrialData(
      * @param endedNanos when it ended for its client, since the start of the run; if its outcome is unknown, when it
      *     was given up
      * @param attempts number of times it was sent; at least 1
+     * @param failures in order
      */
-    public record Attempted(Operation operation, long endedNanos, int attempts) {}
+    public record Attempted(Operation operation, long endedNanos, int attempts, List<FailedAttempts> failures) {
+        /** Creates an operation of whose attempts nothing more is known. */
+        public Attempted(Operation operation, long endedNanos, int attempts) {
+            this(operation, endedNanos, attempts, List.of());
+        }
+    }
 
     /**
      * The requests to one service.
@@ -157,8 +173,14 @@ public record TrialData(
      * @param ended outcome; undefined if it never ended
      * @param waitedNanos how long it waited at servers, according to their answers
      * @param attempts number of attempts sent to servers
+     * @param symptom empty if it succeeded
      */
-    public record Request(long arrivedNanos, long endedNanos, Ended ended, long waitedNanos, int attempts) {}
+    public record Request(long arrivedNanos, long endedNanos, Ended ended, long waitedNanos, int attempts, Optional<Symptom> symptom) {
+        /** Creates a request without a symptom. */
+        public Request(long arrivedNanos, long endedNanos, Ended ended, long waitedNanos, int attempts) {
+            this(arrivedNanos, endedNanos, ended, waitedNanos, attempts, Optional.empty());
+        }
+    }
 
     /**
      * A server of a service.

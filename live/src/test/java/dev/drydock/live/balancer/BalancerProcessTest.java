@@ -144,9 +144,12 @@ class BalancerProcessTest {
         harbour.awaitCounter(server, "requests", 1);
         server.kill();
         assertThat(held.get().statusCode()).isEqualTo(502);
+        assertThat(header(held.get(), "x-drydock-broken")).isEqualTo("RESET");
         assertThat(header(held.get(), "x-drydock-ended")).isEqualTo("FAILED");
         HttpResponse<String> next = harbour.work(balancer.at(), MILLI).get();
         assertThat(next.statusCode()).isEqualTo(503);
+        assertThat(header(next, "x-drydock-tried")).isEqualTo("s1");
+        assertThat(header(next, "x-drydock-broken")).isEqualTo("REFUSED");
         assertThat(header(next, "x-drydock-ended")).isEqualTo("REJECTED");
         harbour.start(part);
         assertThat(harbour.work(balancer.at(), MILLI).get().statusCode()).isEqualTo(200);

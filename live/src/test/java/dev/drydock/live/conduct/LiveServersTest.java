@@ -6,7 +6,6 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.ProcessAddress;
-import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
@@ -148,8 +147,8 @@ class LiveServersTest {
         setTroubles(new Trouble.Crash(false));
 
         assertThat(ports.logbook.actions())
-                .extracting(ControllerAction::what)
-                .containsExactly(ControllerAction.What.DOWN, ControllerAction.What.DOWN);
+                .extracting(action -> (action.what() + " " + action.text()).strip())
+                .containsExactly("CONDITION CRASHED", "DOWN", "CONDITION CRASHED", "CONDITION WELL", "CONDITION CRASHED", "DOWN");
     }
 
     @Test

@@ -5,10 +5,12 @@ import static dev.drydock.live.load.Runs.PATIENT;
 import static dev.drydock.live.load.Runs.SECOND;
 import static dev.drydock.live.load.Runs.play;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.check.HistoryChecks;
 import dev.drydock.live.load.HttpDouble.Answer;
+import dev.drydock.live.outcome.FailedAttempts;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.Longs;
@@ -145,6 +147,9 @@ class StoreLoadTest {
 
             assertThat(redirected.get()).isEqualTo(1);
             assertThat(results.operations().getFirst().attempts()).isEqualTo(2);
+            assertThat(results.operations().getFirst().failures())
+                    .extracting(FailedAttempts::how, FailedAttempts::node, FailedAttempts::retries)
+                    .containsExactly(tuple(FailedAttempts.How.REDIRECTED, 0, 1));
             assertThat(results.operations().stream().skip(1)).allMatch(each -> each.attempts() == 1);
         }
     }
@@ -174,6 +179,8 @@ class StoreLoadTest {
             assertThat(only.attempts()).isGreaterThanOrEqualTo(2);
             assertThat(only.operation().latencyNanos()).isGreaterThanOrEqualTo(100 * MILLI);
             assertThat(identities).hasSize(1);
+            assertThat(only.failures().getFirst().how()).isEqualTo(FailedAttempts.How.TIMED_OUT);
+            assertThat(only.failures().stream().mapToInt(FailedAttempts::retries).sum()).isEqualTo(only.attempts() - 1);
         }
     }
 

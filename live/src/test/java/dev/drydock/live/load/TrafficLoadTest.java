@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.live.load.HttpDouble.Answer;
 import dev.drydock.live.load.HttpDouble.Call;
 import dev.drydock.live.load.LoadResults.Answered;
+import dev.drydock.live.outcome.Symptom;
 import dev.drydock.live.outcome.TrialData.Request;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LoadBounds;
@@ -103,6 +104,7 @@ class TrafficLoadTest {
             assertThat(only.request())
                     .extracting(Request::ended, Request::waitedNanos, Request::attempts)
                     .containsExactly(Ended.TIMED_OUT, 12_345L, 3);
+            assertThat(only.request().symptom()).contains(new Symptom(504, "s2", null));
         }
     }
 

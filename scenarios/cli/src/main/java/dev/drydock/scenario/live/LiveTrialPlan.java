@@ -245,7 +245,8 @@ final class LiveTrialPlan {
                                 cluster.workload()
                                         .filter(load -> load.arrivals() instanceof ArrivalSpec.Closed)
                                         .isPresent(),
-                                registry.isPresent() || store.isPresent()))
+                                registry.isPresent() || store.isPresent(),
+                                cluster.workload().map(load -> new TrialData.Patience(load.timeoutNanos(), load.giveUpNanos(), cluster.group().protocol().tuning()))))
                         .orElse(TrialData.Layout.NONE));
     }
 

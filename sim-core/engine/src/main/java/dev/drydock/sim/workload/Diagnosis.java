@@ -131,9 +131,7 @@ public final class Diagnosis {
         GroupCondition condition = causes.condition();
         setbacks.add(OperationCause.CLIENT_NETWORK, setbacks.skip(attempt.arrived));
         long inside = attempt.answered - attempt.arrived;
-        long left = condition.lasted(attempt.arrived, attempt.answered)
-                ? setbacks.skip(attempt.answered)
-                : setbacks.advance(attempt.answered);
+        long left = setbacks.answered(attempt.answered);
         long absent = condition.absent(attempt.node, attempt.arrived, attempt.answered);
         if (absent > inside - left && absent < inside + (attempt.handled > attempt.arrived ? 1 : 0)) {
             left -= take(setbacks, condition.absence(attempt.node), absent - (inside - left), left);

@@ -219,7 +219,7 @@ public final class GroupCondition {
     }
 
     /** Returns true if one trouble of the group lasted from before one time until after another. */
-    public boolean lasted(long from, long until) {
+    boolean lasted(long from, long until) {
         settle(until);
         return open != null && open.from < from;
     }

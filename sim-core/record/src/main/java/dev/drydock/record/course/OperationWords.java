@@ -149,7 +149,8 @@ public final class OperationWords {
             case BANDWIDTH -> keyed("the nodes had more to send than their links carry", detail);
             case PROCESSOR -> keyed("the processors of the nodes were too busy", detail);
             case DISK -> keyed("the disks of the nodes were too slow", detail);
-            case REPLICATION, CLIENT_NETWORK, ANSWER -> keyed("the answer was still under way", detail);
+            case REPLICATION, CLIENT_NETWORK -> keyed("the answer was still under way", detail);
+            case ANSWER -> new Words("a running node did not answer", " within " + timeout, TIMEOUT);
             case NO_FREE_CLIENT -> new Words("the load generator was late or had no free client", "", "");
             case FAULT -> new Words("a node did not answer during the fault '" + detail.text() + "'", waits, TIMEOUT);
             case NO_CONNECTION -> new Words("the connection to the node was refused or reset", waits, TIMEOUT);

@@ -47,12 +47,17 @@ public final class Setbacks {
         pause = null;
     }
 
+    /** Returns the group's trouble that took most of the time that is not accounted for; null if none did. */
+    public OperationCause trouble(long now) {
+        long[] troubles = new long[nanos.length];
+        condition.settle(now);
+        return 2 * condition.spend(since, now, troubles) > now - since ? largest(troubles) : null;
+    }
+
     /** Records that an attempt has timed out, for this cause unless the group's trouble took most of its time. */
     public void timedOut(OperationCause cause, long now) {
-        long from = since;
-        long[] trouble = new long[nanos.length];
-        condition.settle(now);
-        ofLastTimeout = 2 * condition.spend(from, now, trouble) > now - from ? largest(trouble) : cause;
+        OperationCause trouble = trouble(now);
+        ofLastTimeout = trouble == null ? cause : trouble;
         retry = ofLastTimeout;
         pause = cause;
         timeouts++;
@@ -100,11 +105,18 @@ public final class Setbacks {
         add(cause, advance(until));
     }
 
-    /** Accounts for the group's trouble up to a moment, and returns the rest of the time, which must be {@linkplain #add added}. */
-    public long advance(long until) {
+    private long advance(long until) {
         condition.settle(until);
         long troubled = condition.spend(since, until, nanos);
         return skip(until) - troubled;
+    }
+
+    /**
+     * Accounts for the group's trouble up to an answer, and returns the rest of the time, which must be {@linkplain #add
+     * added}. A trouble that neither began nor ended in that time did not hold up the answer.
+     */
+    public long answered(long now) {
+        return condition.lasted(since, now) ? skip(now) : advance(now);
     }
 
     /** Returns all the time up to a moment, which must be {@linkplain #add added}. */

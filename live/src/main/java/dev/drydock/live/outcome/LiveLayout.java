@@ -1,0 +1,56 @@
+package dev.drydock.live.outcome;
+
+import dev.drydock.record.course.GroupCondition;
+import dev.drydock.record.course.OperationWords.Detail;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/** The members and links of a live group, and its other faults, as the events so far leave them. */
+final class LiveLayout implements GroupCondition.Layout {
+    /** By the name of a node: those that it cannot reach. */
+    final Map<String, List<String>> unreachable = new HashMap<>();
+
+    /** The faults in effect that are not crashes, pauses or cuts. */
+    final SequencedSet<String> faults = new LinkedHashSet<>();
+
+    private final List<String> nodes;
+    private final Supplier<List<String>> members;
+
+    LiveLayout(List<String> nodes, Supplier<List<String>> members) {
+        this.nodes = nodes;
+        this.members = members;
+    }
+
+    /** Returns the latest of the {@link #faults}. */
+    Optional<String> fault() {
+        return faults.reversed().stream().findFirst();
+    }
+
+    @Override
+    public boolean isOpen(int from, int to) {
+        return !unreachable.getOrDefault(nodes.get(from), List.of()).contains(nodes.get(to));
+    }
+
+    @Override
+    public boolean isMember(int node) {
+        return members.get().contains(nodes.get(node));
+    }
+
+    @Override
+    public boolean majority(IntPredicate holds) {
+        List<String> all = members.get();
+        return 2 * all.stream().mapToInt(nodes::indexOf).filter(node -> node >= 0 && holds.test(node)).count() > all.size();
+    }
+
+    @Override
+    public Detail obstacle(int leader) {
+        return fault().map(text -> new Detail("the fault '" + text + "' was in effect (faults)", "faults"))
+                .orElse(new Detail("", ""));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.drydock.live.outcome;
+
+import dev.drydock.live.outcome.TrialData.Attempted;
+import dev.drydock.record.Action;
+import dev.drydock.record.Operation;
+import dev.drydock.record.Outcome;
+import dev.drydock.record.course.GroupCondition;
+import dev.drydock.record.course.OperationCause;
+import dev.drydock.record.course.OperationCauses;
+import dev.drydock.record.course.OperationWords.Detail;
+import dev.drydock.record.course.Setbacks;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Supplier;
+
+/** Replays the failed attempts of a live trial's operations, beside the events of the group, to find their causes. */
+final class OperationReplay {
+    private final OperationCauses causes;
+    private final GroupCondition condition;
+    private final Supplier<Optional<String>> fault;
+    private final Queue<Step> steps = new ArrayDeque<>();
+    private final IdentityHashMap<Attempted, Setbacks> underWay = new IdentityHashMap<>();
+
+    private record Step(Attempted of, FailedAttempts attempts) {}
+
+    /** @param fault supplies a fault that is in effect now, other than a crash, a pause or a cut */
+    OperationReplay(OperationCauses causes, List<Attempted> operations, Supplier<Optional<String>> fault) {
+        this.causes = causes;
+        this.condition = causes.condition();
+        this.fault = fault;
+        operations.stream()
+                .flatMap(each -> each.failures().stream().map(attempts -> new Step(each, attempts)))
+                .sorted(Comparator.comparingLong(step -> step.attempts().untilNanos()))
+                .forEach(steps::add);
+    }
+
+    /** Replays the attempts that ended up to this time. */
+    void advance(long now) {
+        while (!steps.isEmpty() && steps.peek().attempts().untilNanos() <= now) {
+            Step step = steps.remove();
+            Setbacks setbacks = underWay.computeIfAbsent(step.of(), this::begin);
+            FailedAttempts attempts = step.attempts();
+            long until = attempts.untilNanos();
+            if (attempts.how().isTimeout()) {
+                setbacks.timedOut(ofTimeout(attempts), until);
+            } else {
+                setbacks.turnedAway(ofRefusal(attempts), setbacks.trouble(until), until);
+            }
+            for (int retry = 0; retry < attempts.retries(); retry++) {
+                setbacks.retry(until);
+            }
+        }
+    }
+
+    private OperationCause ofRefusal(FailedAttempts attempts) {
+        if (attempts.how() == FailedAttempts.How.REFUSED) {
+            return OperationCause.REFUSED;
+        }
+        return condition.handsOver(attempts.node()) ? OperationCause.HANDOVER : OperationCause.REDIRECT;
+    }
+
+    private OperationCause ofTimeout(FailedAttempts attempt) {
+        if (attempt.how() == FailedAttempts.How.LOST) {
+            return OperationCause.MESSAGE_LOST;
+        }
+        long until = attempt.untilNanos();
+        OperationCause silence = condition.silence(attempt.node(), until - causes.timeoutNanos(), until);
+        if (silence != null) {
+            return silence;
+        } else if (attempt.how() == FailedAttempts.How.BROKEN) {
+            return OperationCause.NO_CONNECTION;
+        }
+        Optional<String> active = fault.get();
+        active.ifPresent(text -> condition.words().detail(OperationCause.FAULT, new Detail(text, "faults")));
+        return active.isPresent() ? OperationCause.FAULT : OperationCause.ANSWER;
+    }
+
+    private Setbacks begin(Attempted attempted) {
+        Setbacks setbacks = new Setbacks(causes);
+        setbacks.begin(attempted.operation().intendedNanos());
+        setbacks.add(OperationCause.NO_FREE_CLIENT, setbacks.skip(attempted.operation().invokedNanos()));
+        return setbacks;
+    }
+
+    /** Counts an operation at its end. */
+    void ended(Attempted attempted) {
+        Operation operation = attempted.operation();
+        long now = attempted.endedNanos();
+        Setbacks known = underWay.remove(attempted);
+        Setbacks setbacks = known == null ? begin(attempted) : known;
+        if (known == null && operation.outcome() == Outcome.OK && !(operation.action() instanceof Action.Read)) {
+            condition.served(operation.invokedNanos(), now);
+        }
+        if (operation.outcome() == Outcome.OK) {
+            setbacks.add(OperationCause.ANSWER, setbacks.answered(now));
+        } else {
+            setbacks.giveUp(now);
+        }
+        setbacks.count(operation);
+        if (causes.takes(operation)) {
+            setbacks.split();
+        }
+    }
+}

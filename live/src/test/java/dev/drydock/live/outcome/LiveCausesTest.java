@@ -1,0 +1,172 @@
+package dev.drydock.live.outcome;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.drydock.live.outcome.FailedAttempts.How;
+import dev.drydock.live.outcome.Symptom.Broken;
+import dev.drydock.live.outcome.TrialData.Attempted;
+import dev.drydock.live.outcome.TrialData.Request;
+import dev.drydock.live.process.LiveEvent;
+import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.Tuning;
+import dev.drydock.protocol.balance.Ended;
+import dev.drydock.record.Action;
+import dev.drydock.record.CauseCount;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Operation;
+import dev.drydock.record.Outcome;
+import dev.drydock.record.TimeSpent;
+import dev.drydock.record.TrialRecord;
+import dev.drydock.record.course.Window;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The causes of a live trial, from constructed material. Times are in milliseconds. */
+class LiveCausesTest {
+    private static final long MILLI = 1_000_000;
+    private static final long BEGAN = 7_000 * MILLI;
+    private static final Window WINDOW = new Window(0, 20_000 * MILLI, 1_000 * MILLI);
+    private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+    private final List<LiveEvent> events = new ArrayList<>();
+    private final List<ControllerAction> actions = new ArrayList<>();
+
+    private void action(long at, ControllerAction.What what, String subject, String text) {
+        actions.add(new ControllerAction(BEGAN + at * MILLI, what, subject, text));
+    }
+
+    private void leads(long at, String node, long term) {
+        events.add(new LiveEvent(BEGAN + at * MILLI, node, LiveEvent.What.ROLE, "LEADER", term));
+    }
+
+    private static FailedAttempts failed(How how, int node, long until, int retries) {
+        return new FailedAttempts(how, node, until * MILLI, retries);
+    }
+
+    private static Attempted write(long intended, long invoked, long ended, Outcome outcome, FailedAttempts... failures) {
+        long completed = outcome == Outcome.INFO ? Long.MAX_VALUE : ended * MILLI;
+        Operation operation = new Operation(0, new Action.Write("k", "v"), intended * MILLI, invoked * MILLI, completed, outcome);
+        List<FailedAttempts> all = List.of(failures);
+        return new Attempted(operation, ended * MILLI, 1 + all.stream().mapToInt(FailedAttempts::retries).sum(), all);
+    }
+
+    /** Returns the trial of a group whose leader is n1 at first, and whose clients wait for 2 s. */
+    private TrialRecord group(Attempted... operations) {
+        NODES.forEach(node -> events.add(new LiveEvent(BEGAN - 900 * MILLI, node, LiveEvent.What.STARTED, "", 0)));
+        leads(-500, "n1", 1);
+        Tuning tuning = new Tuning("electionTimeout", Optional.of(TimeRange.millis(150, 300)), "checkQuorum", "", "");
+        TrialData.Patience patience = new TrialData.Patience(2_000 * MILLI, 4_000 * MILLI, tuning);
+        TrialData.Layout layout = new TrialData.Layout(List.of(), List.of(), false, false, Optional.of(patience));
+        return LiveOutcome.of(new TrialData(1, 1, BEGAN, WINDOW, NODES, NODES, events, actions, Optional.of(List.of(operations)), List.of(), List.of(), List.of(), operations.length, Optional.empty(), layout))
+                .trial()
+                .record();
+    }
+
+    @Test
+    void theTimeAfterACrashIsSplitBetweenTheElectionAndTheTimeout() {
+        action(1_000, ControllerAction.What.DOWN, "n1", "");
+        leads(1_300, "n2", 2);
+
+        TrialRecord trial = group(write(990, 1_000, 3_030, Outcome.OK, failed(How.BROKEN, 0, 3_000, 1), failed(How.REDIRECTED, 2, 3_010, 1)));
+
+        assertThat(trial.times().getFirst().parts())
+                .extracting(part -> part.cause().name(), part -> Math.round(part.slowestNanos() / MILLI))
+                .containsExactlyInAnyOrder(
+                        tuple("no-free-client", 10L), tuple("election", 300L), tuple("node-down", 1_700L), tuple("redirect", 10L), tuple("answer", 20L));
+        assertThat(trial.causes())
+                .extracting(CauseCount::fate, count -> count.cause().name(), CauseCount::count)
+                .containsExactly(tuple(Fate.REPEATED, "node-down", 2L));
+        assertThat(trial.measures()).containsEntry(Measures.RETRIES, 2.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DOWN, n2 n3, '', TIMED_OUT, no-majority",
+        "UNREACHABLE, n2 n3, n1, TIMED_OUT, stuck-leader",
+        "PAUSED, n1, '', TIMED_OUT, election",
+        "FAULT, -, slow disk n1, TIMED_OUT, fault",
+        "FAULT, -, network, LOST, message-lost",
+        "REMARK, -, nothing, BROKEN, no-connection",
+        "REMARK, -, nothing, TIMED_OUT, answer",
+        "REMARK, -, nothing, REFUSED, refused"
+    })
+    void aLostOperationHasTheCauseOfItsTime(ControllerAction.What what, String subjects, String text, How how, String cause) {
+        List.of(subjects.split(" ")).forEach(subject -> action(1_000, what, subject, text));
+
+        TrialRecord trial = group(
+                write(500, 500, 505, Outcome.OK),
+                write(3_000, 3_000, 7_000, Outcome.INFO, failed(how, 0, 5_000, 1), failed(how, 0, 7_000, 0)));
+
+        assertThat(trial.causes())
+                .extracting(CauseCount::fate, count -> count.cause().name(), CauseCount::count, CauseCount::among)
+                .containsExactly(tuple(Fate.UNANSWERED, cause, 1L, 2L), tuple(Fate.REPEATED, cause, 1L, 2L));
+    }
+
+    /** Returns the trial of a service whose server s2 is in a state from 1 s to 2 s. */
+    private TrialRecord service(ServerState state, Request... requests) {
+        action(1_000, ControllerAction.What.CONDITION, "api-s2", state.name());
+        action(2_000, ControllerAction.What.CONDITION, "api-s2", ServerState.WELL.name());
+        List<TrialData.Server> servers = List.of(new TrialData.Server("api-s1", 1), new TrialData.Server("api-s2", 1));
+        TrialData.Served served = new TrialData.Served("api", List.of(requests), servers, List.of("api-b1"));
+        return LiveOutcome.of(new TrialData(1, 1, BEGAN, WINDOW, List.of(), List.of(), events, actions, Optional.empty(), List.of(served), List.of(), List.of()))
+                .trial()
+                .record();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CRASHED, 1500, REJECTED, 1, 503, s2, REFUSED, crashed-server",
+        "CRASHED, 950, FAILED, 1, 502, s2, RESET, crashed-server",
+        "CRASHED, 1500, REJECTED, 1, 503, s1, , shed",
+        "CRASHED, 2500, FAILED, 1, 502, s2, RESET, connection-reset",
+        "CRASHED, 1500, FAILED, 1, 502, , , status-502-crashed",
+        "CRASHED, 1500, FAILED, 0, 0, , REFUSED, balancer-refused",
+        "FAILING, 1500, FAILED, 1, 500, s2, , failing-server",
+        "ERRING, 1500, REJECTED, 1, 503, s2, , shed",
+        "FROZEN, 1500, TIMED_OUT, 1, 504, s2, , timeout-api-frozen",
+        "FROZEN, 500, TIMED_OUT, 1, 504, s2, , timeout",
+        "WELL, 1500, UNROUTED, 1, 503, , , no-server",
+        "WELL, 1500, REJECTED, 0, 503, , , shed-by-caller"
+    })
+    void aFailedRequestIsBlamedOnAFaultOnlyIfThatExplainsIt(
+            ServerState state, long at, Ended ended, int attempts, int status, String server, Broken broken, String cause) {
+        Optional<Symptom> symptom = Optional.of(new Symptom(status, server, broken));
+
+        TrialRecord trial = service(state, new Request(at * MILLI, (at + 100) * MILLI, ended, 0, attempts, symptom));
+
+        assertThat(trial.causes()).singleElement().satisfies(count -> {
+            assertThat(count.cause().name()).isEqualTo(cause);
+            assertThat(count.cause().title()).hasSizeLessThanOrEqualTo(40);
+        });
+    }
+
+    @Test
+    void causesAddUpToTheLostRequestsAndTimesToTheLatency() {
+        TrialRecord trial = service(
+                ServerState.SILENT,
+                new Request(100 * MILLI, 150 * MILLI, Ended.OK, 40 * MILLI, 1),
+                new Request(200 * MILLI, 210 * MILLI, Ended.FAILED, 0, 1),
+                new Request(300 * MILLI, 310 * MILLI, Ended.TIMED_OUT, 0, 1),
+                new Request(1_500 * MILLI, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 0),
+                new Request(21_000 * MILLI, 21_001 * MILLI, Ended.FAILED, 0, 1));
+
+        for (String measure : List.of(Measures.ERRORS, Measures.UNFINISHED)) {
+            assertThat(trial.causes().stream()
+                            .filter(count -> count.measure().equals(measure))
+                            .mapToDouble(count -> (double) count.count() / count.among())
+                            .sum())
+                    .isPositive()
+                    .isEqualTo(trial.measures().get(measure));
+        }
+        TimeSpent time = trial.times().getFirst();
+        assertThat(time.slowestNanos()).isCloseTo(50.0 * MILLI, within(1.0));
+        assertThat(time.largest().cause().name()).isEqualTo("api-queue");
+    }
+}
