@@ -240,7 +240,8 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
             request.exchange.answer(answer.status(), headers, answer.body(), answer.length(request.exchange.method()));
         } else {
             if (request.tried != Policy.NOBODY) {
-                headers.with(WorkHeaders.TRIED, part.servers().get(request.tried).name());
+                headers.with(
+                        WorkHeaders.TRIED, part.servers().get(request.tried).name());
             }
             if (request.broken != null) {
                 headers.with(WorkHeaders.BROKEN, request.broken.name());

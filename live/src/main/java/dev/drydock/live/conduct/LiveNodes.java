@@ -168,7 +168,8 @@ final class LiveNodes implements NodeMeans {
                                 "to",
                                 each.getValue().stream().map(NodeId::number).toList())));
         long now = System.nanoTime();
-        unreachable.forEach((node, others) -> log.log(now, What.UNREACHABLE, node.toString(), String.join(" ", names(List.copyOf(others)))));
+        unreachable.forEach((node, others) ->
+                log.log(now, What.UNREACHABLE, node.toString(), String.join(" ", names(List.copyOf(others)))));
     }
 
     @Override

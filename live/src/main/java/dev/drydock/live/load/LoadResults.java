@@ -141,7 +141,8 @@ public record LoadResults(
             long completed = ran.outcome() == Outcome.INFO ? Long.MAX_VALUE : ran.ended();
             Operation operation =
                     new Operation(ran.process(), action(ran), ran.intended(), ran.invoked(), completed, ran.outcome());
-            return new Attempted(operation, ran.ended(), ran.attempts(), ran.failures() == null ? List.of() : ran.failures());
+            return new Attempted(
+                    operation, ran.ended(), ran.attempts(), ran.failures() == null ? List.of() : ran.failures());
         }
 
         private Action action(ResultLine.Ran ran) {
@@ -159,7 +160,13 @@ public record LoadResults(
         private static Answered answered(ResultLine.Arrived line) {
             long ended = line.ended() < 0 ? Long.MAX_VALUE : line.ended();
             return new Answered(
-                    new Request(line.arrived(), ended, line.how(), line.waited(), line.attempts(), Optional.ofNullable(line.symptom())),
+                    new Request(
+                            line.arrived(),
+                            ended,
+                            line.how(),
+                            line.waited(),
+                            line.attempts(),
+                            Optional.ofNullable(line.symptom())),
                     Optional.ofNullable(line.server()),
                     line.balancer());
         }

@@ -116,7 +116,15 @@ sealed interface ResultLine {
      * @param symptom null if it succeeded
      */
     record Arrived(
-            long arrived, long sent, long ended, Ended how, long waited, int attempts, String server, int balancer, Symptom symptom)
+            long arrived,
+            long sent,
+            long ended,
+            Ended how,
+            long waited,
+            int attempts,
+            String server,
+            int balancer,
+            Symptom symptom)
             implements ResultLine {}
 
     /**

@@ -65,7 +65,8 @@ final class StartedOperation {
     /** Records the end of an attempt without an answer. Redirects and refusals in a row are kept as one. */
     void failed(FailedAttempts.How how, int node, long now) {
         failures = failures == null ? new ArrayList<>(1) : failures;
-        boolean again = !how.isTimeout() && !failures.isEmpty() && failures.getLast().how() == how;
+        boolean again =
+                !how.isTimeout() && !failures.isEmpty() && failures.getLast().how() == how;
         int retries = again ? failures.removeLast().retries() : 0;
         failures.add(new FailedAttempts(how, node, Math.max(invoked, now), retries));
     }

@@ -105,8 +105,8 @@ final class StoreClients {
             public void failed(boolean refused) {
                 // No reply: the attempt times out.
                 if (loop.now() < attempt.giveUpAt()) {
- onSilence.accept(How.BROKEN);
-}
+                    onSilence.accept(How.BROKEN);
+                }
             }
         });
     }

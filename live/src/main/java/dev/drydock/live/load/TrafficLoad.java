@@ -91,7 +91,8 @@ public final class TrafficLoad extends Generator {
                                         answer.waited(),
                                         answer.attempts(),
                                         answer.server(),
-                                        balancer, answer.how() == Ended.OK ? null : WorkWire.symptom(status, told)));
+                                        balancer,
+                                        answer.how() == Ended.OK ? null : WorkWire.symptom(status, told)));
                     }
 
                     @Override

@@ -47,7 +47,10 @@ final class WorkWire {
         return new Symptom(
                 status,
                 name(headers.value(headers.has(WorkHeaders.SERVER) ? WorkHeaders.SERVER : WorkHeaders.TRIED)),
-                Arrays.stream(Symptom.Broken.values()).filter(each -> each.name().equals(broken)).findFirst().orElse(null));
+                Arrays.stream(Symptom.Broken.values())
+                        .filter(each -> each.name().equals(broken))
+                        .findFirst()
+                        .orElse(null));
     }
 
     private static String name(String server) {

@@ -45,7 +45,12 @@ final class LiveLayout implements GroupCondition.Layout {
     @Override
     public boolean majority(IntPredicate holds) {
         List<String> all = members.get();
-        return 2 * all.stream().mapToInt(nodes::indexOf).filter(node -> node >= 0 && holds.test(node)).count() > all.size();
+        return 2
+                        * all.stream()
+                                .mapToInt(nodes::indexOf)
+                                .filter(node -> node >= 0 && holds.test(node))
+                                .count()
+                > all.size();
     }
 
     @Override

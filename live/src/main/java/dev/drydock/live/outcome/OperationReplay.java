@@ -82,7 +82,9 @@ final class OperationReplay {
     private Setbacks begin(Attempted attempted) {
         Setbacks setbacks = new Setbacks(causes);
         setbacks.begin(attempted.operation().intendedNanos());
-        setbacks.add(OperationCause.NO_FREE_CLIENT, setbacks.skip(attempted.operation().invokedNanos()));
+        setbacks.add(
+                OperationCause.NO_FREE_CLIENT,
+                setbacks.skip(attempted.operation().invokedNanos()));
         return setbacks;
     }
 

@@ -60,9 +60,15 @@ final class Replay {
         this.up = new boolean[nodes.size()];
         Optional<TrialData.Patience> patience = data.layout().patience().filter(any -> operations.isPresent());
         this.layout = new LiveLayout(nodes, () -> members);
-        this.condition = new GroupCondition(nodes.size(), leadership, layout, patience.map(TrialData.Patience::tuning).orElse(Tuning.NONE));
-        this.causes = patience.map(each -> new OperationCauses(data.window(), condition, each.timeoutNanos(), each.giveUpNanos()));
-        this.attempts = causes.map(each -> new OperationReplay(each, data.operations().orElseThrow(), layout::fault));
+        this.condition = new GroupCondition(
+                nodes.size(),
+                leadership,
+                layout,
+                patience.map(TrialData.Patience::tuning).orElse(Tuning.NONE));
+        this.causes = patience.map(
+                each -> new OperationCauses(data.window(), condition, each.timeoutNanos(), each.giveUpNanos()));
+        this.attempts =
+                causes.map(each -> new OperationReplay(each, data.operations().orElseThrow(), layout::fault));
     }
 
     void replay(TimedEvent timed) {

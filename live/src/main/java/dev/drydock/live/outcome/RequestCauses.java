@@ -71,7 +71,11 @@ final class RequestCauses {
     private Cause part(int part) {
         String service = served.service();
         return part == QUEUE
-                ? new Cause(id + "-queue", "queue of " + service, "in the queue of " + service + " (servers.count)", "servers.count")
+                ? new Cause(
+                        id + "-queue",
+                        "queue of " + service,
+                        "in the queue of " + service + " (servers.count)",
+                        "servers.count")
                 : new Cause(
                         id + "-rest",
                         "work, network and retries",
@@ -97,7 +101,11 @@ final class RequestCauses {
         ServerState state = server < 0 ? ServerState.WELL : worst(server, request);
         if (request.ended() == Ended.UNROUTED) {
             return IntStream.range(0, changes.size()).allMatch(each -> worst(each, request) != ServerState.WELL)
-                    ? keyed("all-down", "requests with all servers down", "no server was left that worked", "servers.count")
+                    ? keyed(
+                            "all-down",
+                            "requests with all servers down",
+                            "no server was left that worked",
+                            "servers.count")
                     : keyed("no-server", "requests with no server", "the balancer had no server to choose", "health");
         } else if (explains(state, request.ended(), symptom)) {
             return atFaultyServer(state, request.ended());
@@ -110,25 +118,34 @@ final class RequestCauses {
                     "the connection to " + to + " was " + how,
                     "");
         } else if (request.ended() == Ended.REJECTED && request.attempts() == 0) {
-            return keyed("shed-by-caller", "requests that the caller shed", "a limit, breaker or throttle held them back", "caller");
+            return keyed(
+                    "shed-by-caller",
+                    "requests that the caller shed",
+                    "a limit, breaker or throttle held them back",
+                    "caller");
         } else if (request.ended() == Ended.REJECTED && server >= 0) {
-            return new Cause("shed", "requests shed", "a server rejected them (servers.queue, servers.admission)", "servers.queue");
+            return new Cause(
+                    "shed",
+                    "requests shed",
+                    "a server rejected them (servers.queue, servers.admission)",
+                    "servers.queue");
         } else if (request.ended() == Ended.TIMED_OUT && server >= 0) {
-            return keyed("timeout", "timeouts at working servers", "a server without a fault took too long", "caller.timeout");
+            return keyed(
+                    "timeout",
+                    "timeouts at working servers",
+                    "a server without a fault took too long",
+                    "caller.timeout");
         }
         String status = symptom.status() == 0 ? lower(request.ended()).replace('_', '-') : "HTTP " + symptom.status();
         return whileFaulty(
-                request,
-                "status-" + status.replace("HTTP ", ""),
-                status + " answers",
-                "they ended with " + status,
-                "");
+                request, "status-" + status.replace("HTTP ", ""), status + " answers", "they ended with " + status, "");
     }
 
     /** Returns true if a server in this state fails requests in the way that the client saw. */
     private static boolean explains(ServerState state, Ended ended, Symptom symptom) {
         return switch (state) {
-            case CRASHED, FROZEN, SILENT -> ended == Ended.TIMED_OUT || symptom.broken() != null || state != ServerState.CRASHED;
+            case CRASHED, FROZEN, SILENT ->
+                ended == Ended.TIMED_OUT || symptom.broken() != null || state != ServerState.CRASHED;
             case FAILING, ERRING -> ended == Ended.FAILED;
             case LEAKING -> ended == Ended.TIMED_OUT;
             case SLOWED -> ended != Ended.FAILED;
@@ -157,7 +174,11 @@ final class RequestCauses {
         String keyed = key.isEmpty() ? "" : " (" + key + ")";
         return state == ServerState.WELL
                 ? new Cause(name, title, reason + keyed, key)
-                : new Cause(name + "-" + lower(state), title + " with " + lower(state) + " servers", reason + " while a server " + state.clause + keyed, key);
+                : new Cause(
+                        name + "-" + lower(state),
+                        title + " with " + lower(state) + " servers",
+                        reason + " while a server " + state.clause + keyed,
+                        key);
     }
 
     /** Returns the worst state of a server while a request was under way. */
@@ -165,7 +186,8 @@ final class RequestCauses {
         long until = Math.min(request.endedNanos(), request.arrivedNanos() + Served.PATIENCE_NANOS);
         ServerState worst = ServerState.WELL;
         for (Change change : changes.get(server)) {
-            if (change.nanos() <= request.arrivedNanos() || (change.nanos() <= until && change.state().compareTo(worst) < 0)) {
+            if (change.nanos() <= request.arrivedNanos()
+                    || (change.nanos() <= until && change.state().compareTo(worst) < 0)) {
                 worst = change.state();
             }
         }

@@ -148,7 +148,8 @@ final class ServiceOutcome {
     }
 
     void record(TrialData data, Recording recording) {
-        new RequestCauses(served, data).record(served.requests().stream().filter(this::isMeasured).toList(), prefix, recording);
+        new RequestCauses(served, data)
+                .record(served.requests().stream().filter(this::isMeasured).toList(), prefix, recording);
         stats.record(served.service(), prefix, served.offered(), recording);
     }
 

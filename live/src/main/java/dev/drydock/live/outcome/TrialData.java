@@ -101,7 +101,12 @@ public record TrialData(
      * @param realNodes true if the nodes are those of a real system
      * @param patience needed for the causes of operations
      */
-    public record Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes, Optional<Patience> patience) {
+    public record Layout(
+            List<String> clientPlaces,
+            List<NodeId> leaders,
+            boolean closedLoop,
+            boolean realNodes,
+            Optional<Patience> patience) {
         /** Creates a layout whose operations get no causes. */
         public Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes) {
             this(clientPlaces, leaders, closedLoop, realNodes, Optional.empty());
@@ -175,7 +180,13 @@ public record TrialData(
      * @param attempts number of attempts sent to servers
      * @param symptom empty if it succeeded
      */
-    public record Request(long arrivedNanos, long endedNanos, Ended ended, long waitedNanos, int attempts, Optional<Symptom> symptom) {
+    public record Request(
+            long arrivedNanos,
+            long endedNanos,
+            Ended ended,
+            long waitedNanos,
+            int attempts,
+            Optional<Symptom> symptom) {
         /** Creates a request without a symptom. */
         public Request(long arrivedNanos, long endedNanos, Ended ended, long waitedNanos, int attempts) {
             this(arrivedNanos, endedNanos, ended, waitedNanos, attempts, Optional.empty());

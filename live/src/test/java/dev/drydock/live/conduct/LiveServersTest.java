@@ -148,7 +148,13 @@ class LiveServersTest {
 
         assertThat(ports.logbook.actions())
                 .extracting(action -> (action.what() + " " + action.text()).strip())
-                .containsExactly("CONDITION CRASHED", "DOWN", "CONDITION CRASHED", "CONDITION WELL", "CONDITION CRASHED", "DOWN");
+                .containsExactly(
+                        "CONDITION CRASHED",
+                        "DOWN",
+                        "CONDITION CRASHED",
+                        "CONDITION WELL",
+                        "CONDITION CRASHED",
+                        "DOWN");
     }
 
     @Test

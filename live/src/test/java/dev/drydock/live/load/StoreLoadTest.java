@@ -5,8 +5,8 @@ import static dev.drydock.live.load.Runs.PATIENT;
 import static dev.drydock.live.load.Runs.SECOND;
 import static dev.drydock.live.load.Runs.play;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.drydock.check.HistoryChecks;
 import dev.drydock.live.load.HttpDouble.Answer;
@@ -180,7 +180,10 @@ class StoreLoadTest {
             assertThat(only.operation().latencyNanos()).isGreaterThanOrEqualTo(100 * MILLI);
             assertThat(identities).hasSize(1);
             assertThat(only.failures().getFirst().how()).isEqualTo(FailedAttempts.How.TIMED_OUT);
-            assertThat(only.failures().stream().mapToInt(FailedAttempts::retries).sum()).isEqualTo(only.attempts() - 1);
+            assertThat(only.failures().stream()
+                            .mapToInt(FailedAttempts::retries)
+                            .sum())
+                    .isEqualTo(only.attempts() - 1);
         }
     }
 

@@ -50,11 +50,17 @@ class LiveCausesTest {
         return new FailedAttempts(how, node, until * MILLI, retries);
     }
 
-    private static Attempted write(long intended, long invoked, long ended, Outcome outcome, FailedAttempts... failures) {
+    private static Attempted write(
+            long intended, long invoked, long ended, Outcome outcome, FailedAttempts... failures) {
         long completed = outcome == Outcome.INFO ? Long.MAX_VALUE : ended * MILLI;
-        Operation operation = new Operation(0, new Action.Write("k", "v"), intended * MILLI, invoked * MILLI, completed, outcome);
+        Operation operation =
+                new Operation(0, new Action.Write("k", "v"), intended * MILLI, invoked * MILLI, completed, outcome);
         List<FailedAttempts> all = List.of(failures);
-        return new Attempted(operation, ended * MILLI, 1 + all.stream().mapToInt(FailedAttempts::retries).sum(), all);
+        return new Attempted(
+                operation,
+                ended * MILLI,
+                1 + all.stream().mapToInt(FailedAttempts::retries).sum(),
+                all);
     }
 
     /** Returns the trial of a group whose leader is n1 at first, and whose clients wait for 2 s. */
@@ -64,7 +70,22 @@ class LiveCausesTest {
         Tuning tuning = new Tuning("electionTimeout", Optional.of(TimeRange.millis(150, 300)), "checkQuorum", "", "");
         TrialData.Patience patience = new TrialData.Patience(2_000 * MILLI, 4_000 * MILLI, tuning);
         TrialData.Layout layout = new TrialData.Layout(List.of(), List.of(), false, false, Optional.of(patience));
-        return LiveOutcome.of(new TrialData(1, 1, BEGAN, WINDOW, NODES, NODES, events, actions, Optional.of(List.of(operations)), List.of(), List.of(), List.of(), operations.length, Optional.empty(), layout))
+        return LiveOutcome.of(new TrialData(
+                        1,
+                        1,
+                        BEGAN,
+                        WINDOW,
+                        NODES,
+                        NODES,
+                        events,
+                        actions,
+                        Optional.of(List.of(operations)),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        operations.length,
+                        Optional.empty(),
+                        layout))
                 .trial()
                 .record();
     }
@@ -74,12 +95,17 @@ class LiveCausesTest {
         action(1_000, ControllerAction.What.DOWN, "n1", "");
         leads(1_300, "n2", 2);
 
-        TrialRecord trial = group(write(990, 1_000, 3_030, Outcome.OK, failed(How.BROKEN, 0, 3_000, 1), failed(How.REDIRECTED, 2, 3_010, 1)));
+        TrialRecord trial = group(write(
+                990, 1_000, 3_030, Outcome.OK, failed(How.BROKEN, 0, 3_000, 1), failed(How.REDIRECTED, 2, 3_010, 1)));
 
         assertThat(trial.times().getFirst().parts())
                 .extracting(part -> part.cause().name(), part -> Math.round(part.slowestNanos() / MILLI))
                 .containsExactlyInAnyOrder(
-                        tuple("no-free-client", 10L), tuple("election", 300L), tuple("node-down", 1_700L), tuple("redirect", 10L), tuple("answer", 20L));
+                        tuple("no-free-client", 10L),
+                        tuple("election", 300L),
+                        tuple("node-down", 1_700L),
+                        tuple("redirect", 10L),
+                        tuple("answer", 20L));
         assertThat(trial.causes())
                 .extracting(CauseCount::fate, count -> count.cause().name(), CauseCount::count)
                 .containsExactly(tuple(Fate.REPEATED, "node-down", 2L));
@@ -97,7 +123,8 @@ class LiveCausesTest {
         "REMARK, -, nothing, TIMED_OUT, answer",
         "REMARK, -, nothing, REFUSED, refused"
     })
-    void aLostOperationHasTheCauseOfItsTime(ControllerAction.What what, String subjects, String text, How how, String cause) {
+    void aLostOperationHasTheCauseOfItsTime(
+            ControllerAction.What what, String subjects, String text, How how, String cause) {
         List.of(subjects.split(" ")).forEach(subject -> action(1_000, what, subject, text));
 
         TrialRecord trial = group(
@@ -115,7 +142,19 @@ class LiveCausesTest {
         action(2_000, ControllerAction.What.CONDITION, "api-s2", ServerState.WELL.name());
         List<TrialData.Server> servers = List.of(new TrialData.Server("api-s1", 1), new TrialData.Server("api-s2", 1));
         TrialData.Served served = new TrialData.Served("api", List.of(requests), servers, List.of("api-b1"));
-        return LiveOutcome.of(new TrialData(1, 1, BEGAN, WINDOW, List.of(), List.of(), events, actions, Optional.empty(), List.of(served), List.of(), List.of()))
+        return LiveOutcome.of(new TrialData(
+                        1,
+                        1,
+                        BEGAN,
+                        WINDOW,
+                        List.of(),
+                        List.of(),
+                        events,
+                        actions,
+                        Optional.empty(),
+                        List.of(served),
+                        List.of(),
+                        List.of()))
                 .trial()
                 .record();
     }
@@ -136,7 +175,14 @@ class LiveCausesTest {
         "WELL, 1500, REJECTED, 0, 503, , , shed-by-caller"
     })
     void aFailedRequestIsBlamedOnAFaultOnlyIfThatExplainsIt(
-            ServerState state, long at, Ended ended, int attempts, int status, String server, Broken broken, String cause) {
+            ServerState state,
+            long at,
+            Ended ended,
+            int attempts,
+            int status,
+            String server,
+            Broken broken,
+            String cause) {
         Optional<Symptom> symptom = Optional.of(new Symptom(status, server, broken));
 
         TrialRecord trial = service(state, new Request(at * MILLI, (at + 100) * MILLI, ended, 0, attempts, symptom));

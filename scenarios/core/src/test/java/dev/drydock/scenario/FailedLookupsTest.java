@@ -27,13 +27,13 @@ class FailedLookupsTest {
     }
 
     private static List<CauseCount> lookups(TrialRecord trial) {
-        return trial.causes().stream().filter(count -> count.of().noun().equals("look-up")).toList();
+        return trial.causes().stream()
+                .filter(count -> count.of().noun().equals("look-up"))
+                .toList();
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             consul: { read: dns, refresh: 1s, dns_config: { allow_stale: false } } | crash: leader   | election    | allow_stale
             consul: { read: dns, refresh: 1s, dns_config: { allow_stale: false } } | crash: [n1, n2] | no-majority | allow_stale
             consul: { read: dns, refresh: 1s, dns_config: { max_stale: 2s } }      | crash: [n1, n2] | no-majority | max_stale
@@ -45,12 +45,16 @@ class FailedLookupsTest {
     void theyFailUnderTheirCauseAndOnlyWithAFault(String registry, String fault, String cause, String key) {
         TrialRecord trial = trial(registry, fault);
 
-        CauseCount largest = lookups(trial).stream().max(Comparator.comparingLong(CauseCount::count)).orElseThrow();
+        CauseCount largest = lookups(trial).stream()
+                .max(Comparator.comparingLong(CauseCount::count))
+                .orElseThrow();
         assertThat(largest.cause().name()).isEqualTo(cause);
         assertThat(largest.cause().key()).isEqualTo(key);
         assertThat(largest.cause().reason()).contains(key);
         assertThat(trial.measures())
-                .containsEntry(MEASURE, lookups(trial).stream().mapToDouble(CauseCount::count).sum());
+                .containsEntry(
+                        MEASURE,
+                        lookups(trial).stream().mapToDouble(CauseCount::count).sum());
         assertThat(trial(registry, "").measures()).containsEntry(MEASURE, 0.0);
     }
 

@@ -9,8 +9,8 @@ package dev.drydock.record;
  * @param unknown number of operations with an unknown outcome
  * @param p50Nanos median latency of the successful ones; 0 if there were none
  * @param meanNanos mean latency of the successful ones; 0 if there were none
- * @param delay what held up the slowest successful one, such as {@code a request was lost; the client tried again after
- *     its time-out of 2 s}; null if nothing did, or if it is unknown
+ * @param delay what held up the slowest successful one, such as {@code the node that was asked was down; the client
+ *     tried again after its time-out of 2 s}; null if nothing did, or if it is unknown
  */
 public record SeriesPoint(
         long fromNanos,

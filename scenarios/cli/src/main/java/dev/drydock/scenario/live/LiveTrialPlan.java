@@ -246,7 +246,11 @@ final class LiveTrialPlan {
                                         .filter(load -> load.arrivals() instanceof ArrivalSpec.Closed)
                                         .isPresent(),
                                 registry.isPresent() || store.isPresent(),
-                                cluster.workload().map(load -> new TrialData.Patience(load.timeoutNanos(), load.giveUpNanos(), cluster.group().protocol().tuning()))))
+                                cluster.workload()
+                                        .map(load -> new TrialData.Patience(
+                                                load.timeoutNanos(),
+                                                load.giveUpNanos(),
+                                                cluster.group().protocol().tuning()))))
                         .orElse(TrialData.Layout.NONE));
     }
 

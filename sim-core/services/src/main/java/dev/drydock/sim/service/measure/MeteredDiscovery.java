@@ -54,10 +54,10 @@ public final class MeteredDiscovery implements Discovery {
 
             @Override
             public void listed(int[] servers) {
-            staleness.listed(balancer, servers, simulation.now());
-            lists.listed(balancer, servers, simulation.now());
-            subscriber.listed(servers);
-}
+                staleness.listed(balancer, servers, simulation.now());
+                lists.listed(balancer, servers, simulation.now());
+                subscriber.listed(servers);
+            }
         });
     }
 
