@@ -11,6 +11,7 @@ import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
 
 import dev.drydock.record.RunRecord;
+import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Setup;
 import dev.drydock.report.wording.VariantWords;
@@ -31,6 +32,7 @@ final class AboutSection {
                                 iff(start(run), start -> fact("Start", start)),
                                 fact("Warm-up", Quantities.plainTime(run.warmupNanos())),
                                 iff(Setup.of(run).network(), network -> fact("Network", network)),
+                                iff(LimitNotes.systems(run), systems -> fact("Modelled on", systems)),
                                 fact("Trials", trials(run)),
                                 fact("Seed", Long.toString(run.seed())))
                         .withClass("facts"),

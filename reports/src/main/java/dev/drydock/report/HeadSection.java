@@ -17,6 +17,7 @@ import dev.drydock.report.failure.FailureSection;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.Interrupted;
+import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Setup;
@@ -47,6 +48,9 @@ final class HeadSection {
                         failure.isPresent()
                                 ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))
                                 : PageFrame.nothing(),
+                        each(
+                                run.limits(),
+                                limit -> p(LimitNotes.sentence(limit)).withClass("banner undecided")),
                         each(
                                 run.warnings(),
                                 warning -> p(strong("Warning: "), text(warning)).withClass("banner undecided")),

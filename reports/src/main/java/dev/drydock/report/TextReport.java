@@ -92,6 +92,7 @@ public final class TextReport {
         screen.add(Need.ESSENTIAL, busyNote(run, beside, style)).last(WARNINGS);
         screen.add(Need.MAIN, List.of(new Block.Heading(run.title())));
         screen.say(Need.ESSENTIAL, answer).joined().last(ANSWER);
+        LimitText.add(screen, run).joined().last(ANSWER);
         warnings();
         screen.add(Need.USEFUL, faint(subtitle())).joined();
         run.notes().stream()

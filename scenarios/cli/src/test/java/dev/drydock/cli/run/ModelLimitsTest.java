@@ -1,0 +1,76 @@
+package dev.drydock.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.cli.Done;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Limits of the model are shown wherever the answer is. */
+class ModelLimitsTest {
+    /** Has three: a CPU limit, threads, and a broker that takes no time. */
+    private static final String SCENARIO = """
+            scenario: Three limits
+            duration: 3s
+            measure: { trials: 1, warmup: 0s }
+            machines: { count: 1, cpu: 4 }
+            nodes: { orchestrator: kubernetes, containers: { web: { cpuLimit: 1 }, db: { cpuLimit: 0.2 } } }
+            services:
+              api: { traffic: { arrivals: { constant: 2/s } }, work: 5ms, servers: { containers: web, cores: 8 }, calls: [ { service: store } ] }
+              store: { work: 5ms, servers: { containers: db } }
+            queues:
+              jobs: { rabbitmq: {}, publish: { constant: 2/s }, consumers: { work: 1ms } }
+            answer: [ api.sojourn.p50, jobs.sojourn.p50 ]
+            """;
+
+    @TempDir
+    Path folder;
+
+    private static List<String> limits(Done done) {
+        assertThat(done.status()).as("%s", done.err()).isZero();
+        return done.out().lines().filter(line -> line.contains("Model limit")).toList();
+    }
+
+    @Test
+    void aPipeAndThePageGetAllAndOneScreenTheFirstTwo() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("three.yaml"), SCENARIO);
+        Path out = folder.resolve("run");
+
+        assertThat(limits(Done.drydock("run", scenario, "--out", out))).hasSize(3);
+        assertThat(Files.readString(out.resolve("report.html")))
+                .contains("Model limit (jobs): The broker takes no time", "Kubernetes 1.34, RabbitMQ 4.2.5");
+        assertThat(limits(Done.inTerminal(80, 24, "run", scenario, "--out", out, "--no-report")))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("CPUs are split"),
+                        second -> assertThat(second).contains("A CPU limit acts"));
+    }
+
+    @Test
+    void rolloutNamesThemForAQuickUpdateOnly() throws IOException {
+        Path stack = Files.writeString(folder.resolve("stack.yml"), """
+                services:
+                  web: { image: web, deploy: { replicas: 2, update_config: { order: start-first, monitor: 1s } } }
+                """);
+
+        assertThat(limits(Done.drydock("rollout", stack, "--update", "web", "--trials", 1, "--orchestrator", "swarm")))
+                .singleElement()
+                .asString()
+                .contains("Swarm's network");
+        assertThat(limits(Done.drydock(
+                        "rollout",
+                        stack,
+                        "--update",
+                        "web",
+                        "--trials",
+                        1,
+                        "--orchestrator",
+                        "swarm",
+                        "--with",
+                        "start: 20s")))
+                .isEmpty();
+    }
+}
