@@ -10,13 +10,21 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.trial.Trials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Why the operations of a group were lost, retried or slow. */
@@ -140,6 +148,36 @@ class OperationCausesTest {
                         "50ms",
                         "1ms"),
                 new Case(
+                        "processor",
+                        "nodes.cpu.perRequest",
+                        scenario(
+                                "group: { protocol: multi-paxos, count: 3 }, cpu: { perRequest: @ }",
+                                "timeout: 1s, giveUp: 2s"),
+                        "80ms",
+                        "1ms"),
+                new Case(
+                        "bandwidth",
+                        "network.bandwidth",
+                        scenario(RAFT, WRITES + ", valueSize: 10KB, " + IMPATIENT, "network: { bandwidth: @ }"),
+                        "2Mb/s",
+                        "1Gb/s"),
+                new Case(
+                        "no-majority",
+                        "nodes.disk.capacity",
+                        scenario(RAFT + ", disk: { capacity: @ }", IMPATIENT),
+                        "2KB",
+                        "1GB"),
+                new Case(
+                        "failing-elections",
+                        "electionTimeout",
+                        scenario(
+                                RAFT + ", raft: { electionTimeout: @ }",
+                                "timeout: 1s, giveUp: 1s",
+                                "network: { latency: 5ms }",
+                                fault("crash: n1")),
+                        "150ms..150ms",
+                        "150ms..300ms"),
+                new Case(
                         "disk",
                         "nodes.disk.sync",
                         scenario(
@@ -209,6 +247,7 @@ class OperationCausesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("losses")
     void theKeyOfTheLargestCauseOfLossesRemovesIt(Case each) {
         check(each, Fate::isLoss);
@@ -223,10 +262,7 @@ class OperationCausesTest {
     private static void check(Case each, Predicate<Fate> fate) {
         TrialRecord bad = each.with(each.bad());
         assertAddsUp(bad);
-        Cause largest = counts(bad, fate)
-                .max(Comparator.comparingLong(CauseCount::count))
-                .orElseThrow()
-                .cause();
+        Cause largest = largest(bad, fate);
         assertThat(largest.name()).as("%s", bad.causes()).isEqualTo(each.cause());
         assertThat(largest.key()).isEqualTo(each.key());
         assertThat(largest.reason()).contains(each.key());
@@ -236,6 +272,42 @@ class OperationCausesTest {
 
     private static Stream<CauseCount> counts(TrialRecord trial, Predicate<Fate> fate) {
         return trial.causes().stream().filter(count -> fate.test(count.fate()));
+    }
+
+    /** The first variant of each has the fault, and the last its cure; or the other way round. */
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource({
+        "one-way-partition, false, leader-disrupted, preVote",
+        "slow-snapshots, true, leader-deposed, electionTimeout",
+        "lossy-network, false, message-lost, network.loss"
+    })
+    void theCureOfAReadyMadeScenarioRemovesTheCause(String name, boolean faultFirst, String cause, String key)
+            throws IOException {
+        ScenarioText text = new ScenarioText(name, Files.readString(Path.of("../library/raft", name + ".yaml")));
+        List<Variant> variants =
+                new ScenarioLoader(InlineTrials.PROTOCOLS).load(text, List.of()).variants();
+        Variant faulty = faultFirst ? variants.getFirst() : variants.getLast();
+        Variant cured = faultFirst ? variants.getLast() : variants.getFirst();
+
+        Cause largest = largest(trial(faulty), any -> true);
+        assertThat(largest.name()).isEqualTo(cause);
+        assertThat(largest.key()).isEqualTo(key);
+        assertThat(faulty.settings().keySet()).singleElement().asString().endsWith(key);
+        assertThat(trial(cured).causes())
+                .noneMatch(count -> count.cause().name().equals(cause));
+    }
+
+    private static TrialRecord trial(Variant variant) {
+        return Trials.run(variant.scenario().trial(InlineTrials.PROTOCOLS), 1, 1)
+                .record();
+    }
+
+    private static Cause largest(TrialRecord trial, Predicate<Fate> fate) {
+        return counts(trial, fate)
+                .max(Comparator.comparingLong(CauseCount::count))
+                .orElseThrow()
+                .cause();
     }
 
     @Test
@@ -260,6 +332,28 @@ class OperationCausesTest {
 
         assertThat(median(trial, "client-network")).isCloseTo(40e6, within(1.0));
         assertThat(median(trial, "replication")).isCloseTo(40e6, within(1.0));
+    }
+
+    @Test
+    void aSaturatedProcessorIsNotTakenForTheNetwork() {
+        TrialRecord trial = InlineTrials.trial("""
+                duration: 1s
+                nodes: { group: { protocol: raft, count: 3 }, cpu: { perRequest: 1ms } }
+                workload: { arrivals: { closed: { clients: 50 } } }
+                """);
+
+        assertThat(median(trial, "processor"))
+                .isGreaterThan(0.95 * trial.times().getFirst().medianNanos());
+    }
+
+    @Test
+    void aFullNetworkCardIsNotTakenForLatency() {
+        TrialRecord trial = InlineTrials.trial(scenario(
+                RAFT + ", raft: { electionTimeout: 20s..30s }",
+                WRITES + ", valueSize: 10KB",
+                "network: { bandwidth: 5Mb/s }"));
+
+        assertThat(trial.times().getFirst().largest().cause().name()).isEqualTo("bandwidth");
     }
 
     @Test

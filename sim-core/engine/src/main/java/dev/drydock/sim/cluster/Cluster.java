@@ -5,7 +5,6 @@ import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.TimerName;
-import dev.drydock.protocol.Tuning;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.sim.Simulation;
@@ -177,12 +176,11 @@ final class Cluster<S, M extends Message> {
     private Clients addClients(WorkloadSpec workload, Surroundings around, ClusterSpec spec) {
         boolean anywhere = spec.group().protocol().provider().servesAnywhere();
         WorkloadSpec resolved = workload.with(workload.clients().resolved(anywhere));
-        Tuning tuning = spec.group().protocol().tuning();
-        GroupCondition condition = recorder.diagnose(around, nodes, tuning);
-        GroupLayout.addKeys(spec, condition.words());
+        GroupCondition condition = recorder.diagnose(spec, around, nodes);
         causes = new OperationCauses(
                 spec.measure().window(), condition, workload.timeoutNanos(), workload.giveUpNanos());
-        Diagnosis diagnosis = new Diagnosis(causes, network, tuning);
+        Diagnosis diagnosis =
+                new Diagnosis(causes, network, spec.group().protocol().tuning());
         Clients all = new Clients(around, resolved, spec.measure().durationNanos(), recorder, diagnosis);
         nodes.forEach(node -> diagnosis.add(node.observe(all)));
         for (int site = 0; site < network.sites(); site++) {

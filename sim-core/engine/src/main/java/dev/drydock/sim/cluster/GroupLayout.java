@@ -15,6 +15,7 @@ import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.random.Distribution;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -22,18 +23,24 @@ import java.util.stream.IntStream;
 
 /** The members and links of a simulated group, and the keys of its scenario that explain its troubles. */
 final class GroupLayout implements GroupCondition.Layout {
+    /** A smaller share of lost messages hardly ever costs a leader its office. */
+    private static final double HEAVY_LOSS = 0.02;
+
+    private final ClusterSpec spec;
     private final Surroundings around;
     private final Network network;
     private final List<? extends SimNode<?, ?>> nodes;
     private final Tuning tuning;
+    private final TimeRange timeout;
     private final String takeover;
 
-    /** @param nodes may still be empty */
-    GroupLayout(Surroundings around, List<? extends SimNode<?, ?>> nodes, Tuning tuning) {
+    GroupLayout(ClusterSpec spec, Surroundings around, List<? extends SimNode<?, ?>> nodes) {
+        this.spec = spec;
         this.around = around;
         this.network = around.network();
         this.nodes = nodes;
-        this.tuning = tuning;
+        this.tuning = spec.group().protocol().tuning();
+        this.timeout = tuning.timeout().orElse(new TimeRange(0, Long.MAX_VALUE));
         this.takeover = new OperationWords(tuning).takeover();
     }
 
@@ -54,28 +61,55 @@ final class GroupLayout implements GroupCondition.Layout {
 
     @Override
     public Detail obstacle(int leader) {
-        TimeRange timeout = tuning.timeout().orElse(new TimeRange(0, Long.MAX_VALUE));
         NodeWaits waits = leader < 0 ? null : nodes.get(leader).waits();
         long half = timeout.minNanos() / 2;
         if (waits != null && (waits.blocked() > 0 || waits.backlog() > half)) {
             return late("its processor (nodes.cpu) was busy for longer than ");
         } else if (waits != null && around.disk().blocking() && waits.unwritten() > half) {
             return late("its disk (nodes.disk.blocking) held it up for longer than ");
-        } else if (leader >= 0 && network.backlog(leader) > half) {
-            return late("its heartbeats waited for network.bandwidth for longer than ");
         }
         long round = roundOfVotes();
         if (round > half && half > 0) {
-            return late("a round trip with a write to the disk takes " + TimeText.rounded((double) round)
-                    + ", too long for ");
-        } else if (network.isPartitioned()) {
-            return new Detail("a partition cut some of the links (faults)", "faults");
-        } else if (network.losesMessages()) {
-            return new Detail("the network lost too many messages (network.loss) for " + takeover, "network.loss");
+            return late("network and disks need " + TimeText.rounded((double) round) + " for a round, too long for ");
         } else if (leader < 0 && timeout.maxNanos() - timeout.minNanos() <= 2 * round) {
             return late("the nodes stand at the same time, with too little randomness in ");
+        } else if (nodes.stream().anyMatch(node -> network.loss(node.index()) >= HEAVY_LOSS)) {
+            return new Detail("the network lost too many messages (network.loss) for " + takeover, "network.loss");
+        } else if (network.isPartitioned()) {
+            return new Detail("a partition cut some of the links (faults)", "faults");
         }
         return leader < 0 ? new Detail("", "") : late("the nodes did not hear from each other within ");
+    }
+
+    @Override
+    public OperationCause overload(OperationCause otherwise) {
+        long longest = tuning.timeout().map(TimeRange::minNanos).orElse(Long.MAX_VALUE) / 2;
+        for (SimNode<?, ?> node : nodes) {
+            if (node.isRunning() && node.waits().backlog() - node.waits().blocked() > longest) {
+                return OperationCause.PROCESSOR;
+            } else if (node.isRunning() && network.backlog(node.index()) > longest) {
+                return OperationCause.BANDWIDTH;
+            }
+        }
+        return otherwise;
+    }
+
+    @Override
+    public Detail absence() {
+        for (SimNode<?, ?> node : nodes) {
+            if (node.ownHalt().isPresent()) {
+                return new Detail(
+                        "the protocol had halted some: " + node.ownHalt().orElseThrow(), "");
+            } else if (node.isHalted() && spec.disk().capacityBytes().isPresent()) {
+                return new Detail("nodes halt when their disk is full (nodes.disk.capacity)", "nodes.disk.capacity");
+            }
+        }
+        if (spec.group().containers().isPresent()) {
+            return new Detail("too many of their containers were down or frozen", "");
+        }
+        return spec.faults().isEmpty() && !spec.group().down().isEmpty()
+                ? new Detail("too many were never started (nodes.group.down)", "nodes.group.down")
+                : GroupCondition.Layout.super.absence();
     }
 
     private Detail late(String text) {
@@ -89,8 +123,8 @@ final class GroupLayout implements GroupCondition.Layout {
             long[] trips = IntStream.range(0, nodes.size())
                     .mapToLong(other -> network.roundTrip(node.index(), other)
                             + nodes.get(other).disk().meanNanos())
-                    .sorted()
                     .toArray();
+            Arrays.sort(trips);
             best = Math.min(best, trips[trips.length / 2]);
         }
         return best;
@@ -111,7 +145,10 @@ final class GroupLayout implements GroupCondition.Layout {
         boolean limited = spec.network().bitsPerSecond().isPresent();
         name(words, OperationCause.BANDWIDTH, limited ? "network.bandwidth" : "network.links");
         boolean spread = spec.group().places().stream().distinct().count() > 1;
-        name(words, OperationCause.REPLICATION, spread ? "nodes.group.place" : "network.latency");
+        String distance = spread ? "nodes.group.place" : "network.latency";
+        String more =
+                (limited ? ", network.bandwidth" : "") + (spec.network().links().isEmpty() ? "" : ", network.links");
+        words.detail(OperationCause.REPLICATION, new Detail(distance + more, distance));
         name(words, OperationCause.CLIENT_NETWORK, spread ? "workload.clients" : "network.latency");
     }
 

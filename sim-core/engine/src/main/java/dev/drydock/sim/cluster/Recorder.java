@@ -49,7 +49,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     final Leadership leadership;
     final OperationStats operations;
 
-    /** Null unless the group has clients or serves as a registry. */
+    /** Null without clients. */
     GroupCondition condition;
 
     private IntPredicate timedOut;
@@ -82,8 +82,10 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     }
 
     /** Starts to follow what keeps the group from answering, before its nodes boot. */
-    GroupCondition diagnose(Surroundings around, List<? extends SimNode<?, ?>> all, Tuning tuning) {
-        condition = new GroupCondition(nodes.size(), leadership, new GroupLayout(around, all, tuning), tuning);
+    GroupCondition diagnose(ClusterSpec spec, Surroundings around, List<? extends SimNode<?, ?>> all) {
+        Tuning tuning = spec.group().protocol().tuning();
+        condition = new GroupCondition(nodes.size(), leadership, new GroupLayout(spec, around, all), tuning);
+        GroupLayout.addKeys(spec, condition.words());
         timedOut = node -> all.get(node).hasTimedOut();
         around.network().beforeCut(() -> condition.changes(simulation.now()));
         return condition;

@@ -44,7 +44,10 @@ public final class Network extends Entity {
     private final long[] cardFreeAt;
     private final long bitsPerSecond;
     private final boolean ordered;
-    private final boolean lossy;
+
+    /** By node: when a message to or from another node was last lost by chance, by the clock of the trial. */
+    private final long[] lostAt;
+
     private final Impairment always;
     private final List<Impairment> impairments = new ArrayList<>();
     private final RandomStream random;
@@ -66,8 +69,8 @@ public final class Network extends Entity {
         this.cardFreeAt = new long[nodes];
         this.bitsPerSecond = spec.bitsPerSecond().orElse(0);
         this.ordered = spec.ordered();
-        this.lossy = Arrays.stream(links)
-                .anyMatch(link -> link != null && link.from < nodes && link.to < nodes && link.loss > 0);
+        this.lostAt = new long[nodes];
+        Arrays.fill(lostAt, Long.MIN_VALUE);
         this.always = new Impairment(0, spec.duplicate(), spec.reorder(), 1);
         this.now = always;
         this.random = simulation.stream("network");
@@ -229,9 +232,23 @@ public final class Network extends Entity {
         return Math.max(0, freeAt - simulation.now());
     }
 
-    /** True if messages between nodes may be lost by chance now. */
-    public boolean losesMessages() {
-        return lossy || now.loss() > 0;
+    /** Returns the time until all that a node has sent has left its network card. */
+    public long cardBacklog(int node) {
+        return bitsPerSecond == 0 ? 0 : Math.max(0, cardFreeAt[node] - simulation.now());
+    }
+
+    /** True if a message between this node and another was lost by chance since a time of the trial. */
+    public boolean hasLostMessage(int node, long since) {
+        return lostAt[node] >= since;
+    }
+
+    /** Returns the share of its messages to other nodes that a node loses now, on its worst link. */
+    public double loss(int node) {
+        double worst = 0;
+        for (int other = 0; other < nodes; other++) {
+            worst = other == node ? worst : Math.max(worst, links[node * count + other].loss);
+        }
+        return 1 - (1 - worst) * (1 - now.loss());
     }
 
     /** True if the link from one endpoint to another is cut. */
@@ -306,6 +323,9 @@ public final class Network extends Entity {
         int client = Math.max(link.from, link.to);
         if (client >= nodes && receivers[client] != null) {
             receivers[client].lost(message);
+        } else if (client < nodes && link.cuts == 0) {
+            lostAt[link.from] = simulation.main().now();
+            lostAt[link.to] = lostAt[link.from];
         }
     }
 

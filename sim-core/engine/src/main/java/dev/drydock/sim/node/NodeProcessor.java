@@ -32,6 +32,9 @@ final class NodeProcessor {
     private double slowness = 1;
     private long freeAt;
 
+    /** All work so far, including what is not done yet. */
+    private long given;
+
     /** Whether the state machine is at work, which it is until {@link #blockedUntil}. */
     private boolean blocked;
 
@@ -59,13 +62,23 @@ final class NodeProcessor {
 
     /** Drops all work, because the node has gone down. */
     void reset() {
-        freeAt = simulation.now();
+        workUntil(simulation.now());
         blocked = false;
     }
 
     /** Returns the time until all work so far is done. */
     long busyFor() {
         return Math.max(0, freeAt - simulation.now());
+    }
+
+    /** Returns for how long it has been busy so far. */
+    long worked() {
+        return given - busyFor();
+    }
+
+    private void workUntil(long nanos) {
+        given += nanos - Math.max(freeAt, simulation.now());
+        freeAt = nanos;
     }
 
     /** Queues a message. Returns the time until it has been processed, or {@link #AT_ONCE}. */
@@ -78,7 +91,7 @@ final class NodeProcessor {
         long nanos = cost == null ? 0 : cost.sample(random);
         long slowed = slowness == 1 ? nanos : Math.min((long) (nanos * slowness), Distribution.LONGEST);
         long delay = Math.min(busy + slowed, Distribution.LONGEST);
-        freeAt = simulation.now() + delay;
+        workUntil(simulation.now() + delay);
         return delay;
     }
 
@@ -111,7 +124,7 @@ final class NodeProcessor {
         long now = simulation.now();
         double work = ((time.isPresent() ? time.get().sample(random) : 0) + moreNanos) * slowness;
         blockedUntil = now + (long) Math.min(blockedFor() + work, (double) Distribution.LONGEST);
-        freeAt = now + (long) Math.min(busyFor() + work, (double) Distribution.LONGEST);
+        workUntil(now + (long) Math.min(busyFor() + work, (double) Distribution.LONGEST));
         if (!blocked) {
             blocked = true;
             simulation.schedule(node, blockedUntil - now, kind, node.downs());

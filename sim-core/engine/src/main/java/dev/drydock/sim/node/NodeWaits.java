@@ -95,6 +95,11 @@ public final class NodeWaits {
         return processor.busyFor();
     }
 
+    /** Returns for how long the processor has been busy so far. */
+    public long worked() {
+        return processor.worked();
+    }
+
     /** Returns the time until the state machine has done its work, for which replies wait. */
     public long blocked() {
         return processor.blockedFor();

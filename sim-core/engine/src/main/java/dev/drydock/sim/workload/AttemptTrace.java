@@ -18,6 +18,14 @@ final class AttemptTrace {
     /** How long the request waited for the processor. */
     long queued;
 
+    /** How long the node's network card needed for earlier messages, when the node handled it and when it replied. */
+    long ahead;
+
+    long unsent;
+
+    /** Once it is answered: for how long the node's processor was busy since the node handled it. */
+    long worked;
+
     /** The waits of the step that led to the answer. */
     final NodeWaits.Wait last = new NodeWaits.Wait();
 
@@ -29,13 +37,18 @@ final class AttemptTrace {
         answered = -1;
     }
 
-    void handle(NodeWaits at, long now) {
+    void handle(NodeWaits at, long backlog, long now) {
+        ahead = backlog;
+        unsent = 0;
+        worked = at.worked();
         handled = now;
         arrived = now - at.sinceArrival();
         queued = at.current().processor();
     }
 
-    void answer(NodeWaits at, long now) {
+    void answer(NodeWaits at, long backlog, long now) {
+        unsent = backlog;
+        worked = at.worked() - worked;
         answered = now;
         blocked = at.blocked();
         last.set(at.current());

@@ -10,6 +10,7 @@ import dev.drydock.record.course.Setbacks;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.NodeWaits;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Looks into the nodes and the network to find out what an attempt waits for. */
@@ -19,6 +20,12 @@ public final class Diagnosis {
 
     /** One that is this many round trips and writes old is not merely slow. */
     private static final int STALLED_AFTER = 20;
+
+    /** An answer may have waited for this many rounds before the last, such as a read for the round under way. */
+    private static final int EARLIER_ROUNDS = 2;
+
+    private static final Detail MISSING_NODES =
+            new Detail("it may need the nodes that were missing (faults)", "faults");
 
     final OperationCauses causes;
 
@@ -51,6 +58,11 @@ public final class Diagnosis {
         unused.add(setbacks);
     }
 
+    /** Returns the time until a message that a node sends now begins to leave it. */
+    long unsent(int node) {
+        return network.cardBacklog(node);
+    }
+
     /** Returns why a message between a client and a node was lost. */
     OperationCause loss(int site, int node) {
         return node >= 0 && (network.isCut(site, node) || network.isCut(node, site))
@@ -58,9 +70,14 @@ public final class Diagnosis {
                 : OperationCause.MESSAGE_LOST;
     }
 
-    /** Returns what took most of the time until a node turned an attempt away, if that was not the way there and back. */
-    OperationCause ofRefusal(AttemptTrace attempt) {
-        return attempt.handled >= 0 && 2 * attempt.queued > causes.timeoutNanos() ? OperationCause.PROCESSOR : null;
+    /** Returns what a node made an attempt wait for before it turned it away; null if it did so promptly. */
+    OperationCause ofRefusal(AttemptTrace attempt, long now) {
+        if (attempt.handled < 0 || 2 * (now - attempt.sent) < causes.timeoutNanos()) {
+            return null;
+        } else if (2 * attempt.queued > now - attempt.sent) {
+            return OperationCause.PROCESSOR;
+        }
+        return 2 * attempt.unsent > now - attempt.sent ? OperationCause.BANDWIDTH : null;
     }
 
     /** Returns why a working node has not answered an attempt yet. */
@@ -91,11 +108,7 @@ public final class Diagnosis {
                 <= STALLED_AFTER * (network.longestRoundTrip(attempt.node) + node.meanWrite())) {
             return OperationCause.SHORT_TIMEOUT;
         } else if (causes.condition().lacksPeer(attempt.sent)) {
-            causes.condition()
-                    .words()
-                    .detail(
-                            OperationCause.STALLED,
-                            new Detail("it may need the nodes that were missing (faults)", "faults"));
+            causes.condition().words().detail(OperationCause.STALLED, MISSING_NODES);
         }
         return OperationCause.STALLED;
     }
@@ -106,8 +119,8 @@ public final class Diagnosis {
         long[] waits = nodes.stream()
                 .filter(node -> node.node() != asked && condition.hasQuorum(node.node()))
                 .mapToLong(node -> processor ? node.backlog() : node.unwritten())
-                .sorted()
                 .toArray();
+        Arrays.sort(waits);
         return waits.length == 0 ? 0 : waits[Math.min(waits.length, Math.max(1, nodes.size() / 2)) - 1];
     }
 
@@ -118,39 +131,56 @@ public final class Diagnosis {
                 && causes.condition().lacksPeer(now - nanos)) {
             return OperationCause.RECOVERY;
         }
-        return network.losesMessages() && nanos > ROUND_TRIPS * network.longestRoundTrip(node)
+        return network.hasLostMessage(node, now - 2 * nanos) && nanos > ROUND_TRIPS * network.longestRoundTrip(node)
                 ? OperationCause.PEER_LOSS
                 : OperationCause.REPLICATION;
     }
 
-    /**
-     * Splits the time of an attempt whose answer arrives now. It follows the answer back to the write or the message that
-     * the node waited for last, and that message back to the waits of its sender. The rest is replication.
-     */
+    /** Splits the time of an attempt whose answer arrives now. */
     void split(AttemptTrace attempt, Setbacks setbacks, long now) {
         GroupCondition condition = causes.condition();
         setbacks.add(OperationCause.CLIENT_NETWORK, setbacks.skip(attempt.arrived));
         long inside = attempt.answered - attempt.arrived;
         long left = setbacks.answered(attempt.answered);
+        long troubled = inside - left;
         long absent = condition.absent(attempt.node, attempt.arrived, attempt.answered);
-        if (absent > inside - left && absent < inside + (attempt.handled > attempt.arrived ? 1 : 0)) {
-            left -= take(setbacks, condition.absence(attempt.node), absent - (inside - left), left);
+        boolean answeredWhileCutOff = absent == inside && attempt.handled == attempt.arrived + attempt.queued;
+        if (absent > troubled && !answeredWhileCutOff) {
+            left -= take(setbacks, condition.absence(attempt.node), absent - troubled, left);
         }
         left -= take(setbacks, OperationCause.PROCESSOR, attempt.queued, left);
-        NodeWaits.Wait last = attempt.last;
-        left -= take(setbacks, OperationCause.DISK, last.disk(), left);
-        if (last.from() >= 0 && last.from() < nodes.size() && left > 0) {
-            left -= take(setbacks, OperationCause.PROCESSOR, last.processor(), left);
-            NodeWaits.Wait peer = nodes.get(last.from()).before(last.message());
-            if (peer != null) {
-                left -= take(setbacks, OperationCause.DISK, peer.disk(), left);
-                left -= take(setbacks, OperationCause.PROCESSOR, peer.processor(), left);
-            }
+        left -= take(setbacks, OperationCause.DISK, attempt.last.disk(), left);
+        if (left > 0 && attempt.last.from() >= 0 && attempt.last.from() < nodes.size()) {
+            left = splitRounds(attempt, setbacks, left);
         }
         setbacks.add(amongNodes(attempt.node, left, attempt.answered), left);
         long back = setbacks.skip(now);
-        setbacks.add(
-                OperationCause.CLIENT_NETWORK, back - take(setbacks, OperationCause.PROCESSOR, attempt.blocked, back));
+        back -= take(setbacks, OperationCause.PROCESSOR, attempt.blocked, back);
+        back -= take(setbacks, OperationCause.BANDWIDTH, attempt.unsent, back);
+        setbacks.add(OperationCause.CLIENT_NETWORK, back);
+    }
+
+    /**
+     * Follows the message that led to an answer back to the waits of its sender. Time beyond that round is taken for
+     * earlier rounds like it. What the network cannot explain then belongs to the node's processor, as far as that was busy.
+     *
+     * @return what remains of the time that was left
+     */
+    private long splitRounds(AttemptTrace attempt, Setbacks setbacks, long nanos) {
+        NodeWaits.Wait peer = nodes.get(attempt.last.from()).before(attempt.last.message());
+        long processor = attempt.last.processor() + (peer == null ? 0 : peer.processor());
+        long disk = peer == null ? 0 : peer.disk();
+        if (processor + disk + attempt.ahead + attempt.worked == 0) {
+            return nanos;
+        }
+        long trip = network.roundTrip(attempt.node, attempt.last.from());
+        long round = Math.max(1, processor + disk + attempt.ahead + trip);
+        double rounds = Math.max(1, Math.min(1 + EARLIER_ROUNDS, (double) nanos / round));
+        long left = nanos - take(setbacks, OperationCause.PROCESSOR, (long) (rounds * processor), nanos);
+        left -= take(setbacks, OperationCause.DISK, (long) (rounds * disk), left);
+        left -= take(setbacks, OperationCause.BANDWIDTH, (long) (rounds * attempt.ahead), left);
+        long busy = Math.min(left - (1 + EARLIER_ROUNDS) * trip, attempt.worked - (nanos - left));
+        return left - take(setbacks, OperationCause.PROCESSOR, Math.max(0, busy), left);
     }
 
     private static long take(Setbacks setbacks, OperationCause cause, long nanos, long left) {

@@ -63,7 +63,7 @@ final class OperationTrace {
     void handled(NodeWaits at, long now) {
         AttemptTrace attempt = earlier != null && earlier.node == at.node() && earlier.handled < 0 ? earlier : current;
         if (attempt.node == at.node() && attempt.handled < 0) {
-            attempt.handle(at, now);
+            attempt.handle(at, diagnosis.unsent(at.node()), now);
         }
     }
 
@@ -72,7 +72,7 @@ final class OperationTrace {
         if (!(reply instanceof Reply.Answered)) {
             turnedAway(reply, at.node(), now);
         } else if (attempt.waitsAt(at.node())) {
-            attempt.answer(at, now);
+            attempt.answer(at, diagnosis.unsent(at.node()), now);
             if (writes && setbacks == null) {
                 condition.served(attempt.handled, now);
             }
@@ -83,7 +83,10 @@ final class OperationTrace {
         if (earlier != null && earlier.waitsAt(node) && !current.waitsAt(node)) {
             earlier = null;
         }
-        current.turnedAway |= current.node == node;
+        if (current.waitsAt(node)) {
+            current.turnedAway = true;
+            current.unsent = diagnosis.unsent(node);
+        }
         trouble = condition.trouble(now);
         if (reply instanceof Reply.Refused(String reason)) {
             refusal = OperationCause.REFUSED;
@@ -104,7 +107,7 @@ final class OperationTrace {
 
     void setBack(Setback setback, long now) {
         if (setback != Setback.TIMED_OUT) {
-            OperationCause slow = diagnosis.ofRefusal(current);
+            OperationCause slow = diagnosis.ofRefusal(current, now);
             setbacks().turnedAway(slow == null ? refusal : slow, trouble, now);
             return;
         }

@@ -36,6 +36,16 @@ public final class GroupCondition {
 
         /** Returns why nodes do not hear from a working leader in time; with -1, why they elect none. */
         Detail obstacle(int leader);
+
+        /** Returns the resource whose queue delays the messages of nodes beyond their timeouts, or else this cause. */
+        default OperationCause overload(OperationCause otherwise) {
+            return otherwise;
+        }
+
+        /** Returns why no majority is running. */
+        default Detail absence() {
+            return new Detail("too many were down or frozen (faults)", "faults");
+        }
     }
 
     /** A time in which the group could not answer. */
@@ -161,8 +171,7 @@ public final class GroupCondition {
         } else if (nodes[node].lostTouch) {
             challenge = role == Role.CANDIDATE ? OperationCause.DISRUPTED : challenge;
         } else {
-            challenge = OperationCause.DEPOSED;
-            explain(OperationCause.DEPOSED, leader);
+            challenge = explain(OperationCause.DEPOSED, leader);
         }
     }
 
@@ -266,11 +275,8 @@ public final class GroupCondition {
             assess(changedAt);
             changedAt = NEVER;
         }
-        if (overdueAt <= now && open != null && open.cause != overdue) {
-            begin(overdue, overdueAt);
-            if (overdue == OperationCause.FAILING_ELECTIONS) {
-                explain(overdue, -1);
-            }
+        if (overdueAt <= now && open != null && open.from < overdueAt) {
+            begin(overdue == OperationCause.FAILING_ELECTIONS ? explain(overdue, -1) : overdue, overdueAt);
         }
     }
 
@@ -298,7 +304,10 @@ public final class GroupCondition {
         if (cause != assessed || later != overdue) {
             assessed = cause;
             overdue = later;
-            overdueAt = later == OperationCause.STUCK_LEADER ? now + STUCK_AFTER * timeout : NEVER;
+            overdueAt = later == OperationCause.STUCK_LEADER ? now + 1 + STUCK_AFTER * timeout : NEVER;
+            if (cause == OperationCause.NO_MAJORITY && words.lacksDetail(cause)) {
+                words.detail(cause, layout.absence());
+            }
             begin(cause, now);
         }
     }
@@ -345,10 +354,7 @@ public final class GroupCondition {
         lost.lostOfficeAt = now;
         if (hasQuorum(leader)) {
             lostBy = operated || !layout.isMember(leader) ? OperationCause.HANDOVER : challenge;
-            if (lostBy == null) {
-                lostBy = OperationCause.DEPOSED;
-                explain(lostBy, leader);
-            }
+            lostBy = lostBy == null ? explain(OperationCause.DEPOSED, leader) : lostBy;
             lost.lostOfficeBy = lostBy;
             return;
         }
@@ -379,10 +385,13 @@ public final class GroupCondition {
         return true;
     }
 
-    private void explain(OperationCause cause, int node) {
-        if (words.lacksDetail(cause)) {
+    /** Returns the overload behind a cause; or else the cause, which gets its detail. */
+    private OperationCause explain(OperationCause cause, int node) {
+        OperationCause root = layout.overload(cause);
+        if (root == cause && words.lacksDetail(cause)) {
             words.detail(cause, layout.obstacle(node));
         }
+        return root;
     }
 
     private void begin(OperationCause cause, long now) {

@@ -83,7 +83,7 @@ public final class OperationWords {
             case DISK -> "waiting for the disks of the nodes" + words.rest();
             case REPLICATION -> "waiting for messages between the nodes" + words.rest();
             case CLIENT_NETWORK -> "in the network between client and node" + words.rest();
-            case ANSWER -> "in the network and in the group, which a live run cannot tell apart";
+            case ANSWER -> "in the network and in the group";
             default -> "waiting because " + words.what() + words.rest();
         };
         return new Cause(cause.id, cause.ofTime, reason, words.key());
@@ -94,9 +94,7 @@ public final class OperationWords {
         String more = detail.text().isEmpty() ? "" : ": " + detail.text();
         String waits = ", and the client waits for " + timeout;
         return switch (cause) {
-            case NO_MAJORITY ->
-                new Words(
-                        "no majority of the members was running", ": too many were down or frozen (faults)", "faults");
+            case NO_MAJORITY -> new Words("no majority of the members was running", more, detail.key());
             case NO_QUORUM ->
                 new Words("too few nodes were running and connected", " for " + detail.text(), detail.key());
             case NO_CONNECTED_MAJORITY ->

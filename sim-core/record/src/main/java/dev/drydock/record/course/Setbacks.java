@@ -9,6 +9,8 @@ import java.util.Arrays;
  * to the group's trouble, and the rest to what happened to the attempt.
  */
 public final class Setbacks {
+    private static final int REDIRECTS_WEIGH_LESS = 4;
+
     private final OperationCauses causes;
     private final GroupCondition condition;
     private final long[] nanos = new long[OperationCause.ALL.length];
@@ -136,7 +138,11 @@ public final class Setbacks {
         for (int cause = 0; retried > 0 && cause < retries.length; cause++) {
             causes.retried(cause, operation, retries[cause]);
         }
+        // Redirects and pauses mostly follow from something else, which is then the cause.
+        long redirected = nanos[OperationCause.REDIRECT.number()];
+        add(OperationCause.REDIRECT, redirected / REDIRECTS_WEIGH_LESS - redirected);
         causes.ended(operation, largest(nanos));
+        nanos[OperationCause.REDIRECT.number()] = redirected;
     }
 
     /** Adds the times of an operation that {@link OperationCauses#takes}. */
