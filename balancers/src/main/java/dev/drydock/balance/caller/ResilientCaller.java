@@ -34,6 +34,9 @@ public final class ResilientCaller implements Caller {
     private long[] deadline = new long[16];
     private boolean admitting;
 
+    /** What refused the last attempt that got no permit. */
+    private Reason refusal = Reason.BREAKER;
+
     public ResilientCaller(CallerOptions options) {
         this.timeoutNanos = options.timeoutNanos().orElse(NEVER);
         this.deadlineNanos = options.deadlineNanos().orElse(NEVER);
@@ -70,6 +73,7 @@ public final class ResilientCaller implements Caller {
         } else if (gate.get().hasRoom()) {
             gate.get().queue(request);
         } else {
+            steps.explain(request, Reason.LIMIT);
             finish(request, Ended.REJECTED, now, steps);
         }
     }
@@ -96,6 +100,7 @@ public final class ResilientCaller implements Caller {
     private void launch(int request, long now, Steps steps) {
         int permit = permit(now, steps);
         while (permit == CircuitBreaker.REFUSED) {
+            steps.explain(request, refusal);
             long delay = untilRetry(request, Ended.REJECTED, now, steps);
             if (delay == Retries.NO) {
                 finish(request, Ended.REJECTED, now, steps);
@@ -122,13 +127,24 @@ public final class ResilientCaller implements Caller {
                 && throttle.isPresent()
                 && !throttle.get().admits(now, steps.random())) {
             release(permit);
+            refusal = Reason.THROTTLE;
             return CircuitBreaker.REFUSED;
+        }
+        if (permit == CircuitBreaker.REFUSED) {
+            refusal = Reason.BREAKER;
         }
         return permit;
     }
 
     private long untilRetry(int request, Ended last, long now, Steps steps) {
-        return retries.isPresent() ? retries.get().next(request, last, now, steps.random()) : Retries.NO;
+        if (retries.isEmpty()) {
+            return Retries.NO;
+        }
+        long delay = retries.get().next(request, last, now, steps.random());
+        if (delay == Retries.NO && retries.get().hasLeft(request)) {
+            steps.explain(request, retries.get().covers(last) ? Reason.NO_BUDGET : Reason.NOT_RETRIED);
+        }
+        return delay;
     }
 
     private void hedgeLater(int request, long now, Steps steps) {
@@ -171,7 +187,10 @@ public final class ResilientCaller implements Caller {
     @Override
     public void timer(int request, int timer, long now, Steps steps) {
         switch (timer) {
-            case DEADLINE -> finish(request, Ended.TIMED_OUT, now, steps);
+            case DEADLINE -> {
+                steps.explain(request, Reason.DEADLINE);
+                finish(request, Ended.TIMED_OUT, now, steps);
+            }
             case RETRY -> launch(request, now, steps);
             case HEDGE -> hedge(request, now, steps);
             default -> timedOut(request, timer - TIMEOUT, now, steps);

@@ -52,7 +52,7 @@ public final class Retries {
      */
     public long next(int request, Ended last, long now, Randomness random) {
         settled(request);
-        if (!on.contains(last) || made[request] == options.most() || atOnce >= atOnceLimit || !budget.withdraw(now)) {
+        if (!covers(last) || !hasLeft(request) || atOnce >= atOnceLimit || !budget.withdraw(now)) {
             return NO;
         }
         retrying[request] = true;
@@ -80,6 +80,16 @@ public final class Retries {
     /** Returns the number of requests in a retry, including those waiting for it to start. */
     public int atOnce() {
         return atOnce;
+    }
+
+    /** Returns true if attempts that end in this way are retried. */
+    boolean covers(Ended ended) {
+        return on.contains(ended);
+    }
+
+    /** Returns true if a request has not had all its retries. */
+    boolean hasLeft(int request) {
+        return made[request] < options.most();
     }
 
     boolean elsewhere() {

@@ -77,6 +77,8 @@ record Combination(String template) {
                 .filteredOn(verdict -> verdict.status() == Verdict.Status.BROKEN && !mayBreak(verdict.name()))
                 .isEmpty();
 
+        usual.trials().forEach(RequestSums::check);
+
         Map<String, Double> before = measures(usual, USUAL);
         Map<String, Double> after = measures(run(OTHER), OTHER);
         Set<String> names = new TreeSet<>(before.keySet());

@@ -52,12 +52,18 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         boolean queued = check.queued() && !world.simulation().inPrelude();
         List<ServedReplicas.Queue> queues = queued ? queues(container) : List.of();
         if (need.isPresent()) {
+            note(container, check, Outage.NEED_UNMET);
             done.accept(CheckResult.failed("it " + need.get().phrase()));
         } else if (queues.isEmpty()) {
+            note(container, check, null);
             done.accept(CheckResult.PASSED);
         } else {
-            new QueuedCheck(container, check.timeoutNanos(), done).send(queues);
+            new QueuedCheck(container, check, done).send(queues);
         }
+    }
+
+    private void note(Container container, HealthCheck check, Outage failure) {
+        serving.served(container.workload()).forEach(served -> served.checked(container, check, failure));
     }
 
     private List<ServedReplicas.Queue> queues(Container container) {
@@ -126,15 +132,15 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
     /** A check that waits in queues until all have answered it, one has failed it, or its time is over. */
     private final class QueuedCheck {
         private final Container container;
-        private final long timeoutNanos;
+        private final HealthCheck check;
         private final Consumer<CheckResult> done;
         private final List<Runnable> withdrawals = new ArrayList<>();
         private int found;
         private int open;
 
-        QueuedCheck(Container container, long timeoutNanos, Consumer<CheckResult> done) {
+        QueuedCheck(Container container, HealthCheck check, Consumer<CheckResult> done) {
             this.container = container;
-            this.timeoutNanos = timeoutNanos;
+            this.check = check;
             this.done = done;
         }
 
@@ -144,7 +150,7 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
                 found += queue.pool().present(queue.server());
                 withdrawals.add(queue.pool().check(queue.server(), this::answered));
             }
-            world.simulation().schedule(ContainerChecks.this, timeoutNanos, 0, 0, this);
+            world.simulation().schedule(ContainerChecks.this, check.timeoutNanos(), 0, 0, this);
         }
 
         private void answered(Ended ended) {
@@ -163,7 +169,8 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
                 end(
                         ReadinessNeeds.isCutOff(world.machines(), container)
                                 ? CheckResult.PASSED
-                                : CheckResult.failed("no answer within " + TimeText.seconds(timeoutNanos) + load()));
+                                : CheckResult.failed(
+                                        "no answer within " + TimeText.seconds(check.timeoutNanos()) + load()));
             }
         }
 
@@ -174,6 +181,7 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         private void end(CheckResult result) {
             open = 0;
             withdrawals.forEach(Runnable::run);
+            note(container, check, result.passed() ? null : Outage.PROBES_QUEUED);
             done.accept(result);
         }
     }

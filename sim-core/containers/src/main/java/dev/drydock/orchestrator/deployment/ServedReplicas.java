@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.sim.container.Container;
+import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.service.ServerPool;
 import java.util.ArrayList;
@@ -20,8 +21,29 @@ final class ServedReplicas extends ReplicaServers {
     /** Servers whose containers are gone; each is forgotten once no requests are routed to it. */
     private final List<Server> gone = new ArrayList<>();
 
+    private final ReplicaOutages outages;
+
     ServedReplicas(Machines machines, ServerPool pool) {
         super(machines, pool);
+        this.outages = new ReplicaOutages(machines);
+        pool.explainedBy(outages);
+    }
+
+    /** Sets the words for the causes of lost requests. */
+    void explainWith(OutageWords words) {
+        outages.words = words;
+    }
+
+    /**
+     * Notes the result of a check of a container.
+     *
+     * @param failure null if it passed
+     */
+    void checked(Container container, HealthCheck check, Outage failure) {
+        Server server = servers.get(container.id());
+        if (server != null) {
+            outages.checked(server.number, check, failure);
+        }
     }
 
     /** Routes requests to these replicas only. */
@@ -32,6 +54,7 @@ final class ServedReplicas extends ReplicaServers {
         int[] removed = numbers(change.removed());
         int[] added = numbers(change.added());
         routed = replaced(routed, removed, added);
+        outages.routed(removed, added);
         pool.list(routed);
         gone.removeIf(this::forget);
     }
@@ -85,6 +108,7 @@ final class ServedReplicas extends ReplicaServers {
             return known;
         }
         Server server = open(container);
+        outages.opened(container);
         if (isGone(container)) {
             gone.add(server);
         }
@@ -106,8 +130,10 @@ final class ServedReplicas extends ReplicaServers {
         }
         if (now) {
             server.up = true;
+            outages.answers(server.number, true);
             pool.starts(server.number);
         } else if (container.state() == Container.State.RUNNING) {
+            outages.answers(server.number, false);
             pool.hangs(server.number, server.up);
         }
     }
@@ -117,6 +143,7 @@ final class ServedReplicas extends ReplicaServers {
     public void ends(Container container) {
         Server server = servers.get(container.id());
         if (server != null && server.up) {
+            outages.stops(server.number);
             pool.closes(server.number);
         }
     }
@@ -126,6 +153,7 @@ final class ServedReplicas extends ReplicaServers {
     public void ended(Container container) {
         Server server = servers.get(container.id());
         if (server != null) {
+            outages.ended(server.number);
             end(server);
             forget(server);
         }

@@ -113,6 +113,10 @@ final class Serving extends Entity {
      * @param routes route listeners by workload
      */
     void start(Orchestrator orchestrator, SortedMap<String, List<RouteListener>> routes) {
+        servers.keySet().forEach(workload -> {
+            OutageWords words = new OutageWords(spec, workload, orchestrator.proxySyncNanos());
+            served(workload).forEach(each -> each.explainWith(words));
+        });
         tenants.forEach((workload, all) -> {
             all.forEach(world.engine()::observe);
             all.forEach(world.machines()::observe);

@@ -23,6 +23,7 @@ import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import dev.drydock.sim.orchestration.World;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -210,6 +211,11 @@ public final class Kubernetes implements Orchestrator {
     public void route(String workload, RouteListener listener) {
         api.workload(workload);
         endpoints.route(workload, listener);
+    }
+
+    @Override
+    public OptionalLong proxySyncNanos() {
+        return OptionalLong.of(api.options().proxySync().toNanos());
     }
 
     @Override

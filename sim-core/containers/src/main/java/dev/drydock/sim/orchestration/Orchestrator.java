@@ -4,6 +4,7 @@ import dev.drydock.sim.container.Container;
 import dev.drydock.sim.node.Resident;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Decides which containers run where, and maintains that: Swarm, Kubernetes, Compose, or a placement policy alone. */
 public interface Orchestrator {
@@ -31,6 +32,11 @@ public interface Orchestrator {
 
     /** Sets the listener that learns where requests to a workload are routed. */
     void route(String workload, RouteListener listener);
+
+    /** Returns the least time between two changes of the routes, as kube-proxy keeps; empty if it has no such proxy. */
+    default OptionalLong proxySyncNanos() {
+        return OptionalLong.empty();
+    }
 
     /** Sets the source of the load on a workload's pods, for autoscalers; orchestrators without one ignore it. */
     default void usage(String workload, Usage usage) {}

@@ -41,6 +41,22 @@ public interface Caller {
         return 0;
     }
 
+    /** Why a caller does not go on with a request. */
+    enum Reason {
+        /** Its deadline has passed. */
+        DEADLINE,
+        /** Too many requests are in progress. */
+        LIMIT,
+        /** A circuit breaker is open. */
+        BREAKER,
+        /** A throttle holds it back. */
+        THROTTLE,
+        /** It may be retried, but a budget or a limit on retries does not allow that now. */
+        NO_BUDGET,
+        /** It has retries left, but not for this kind of failure. */
+        NOT_RETRIED
+    }
+
     /** The actions available to a caller. */
     interface Steps {
         /** Returns this caller's own random stream. */
@@ -79,5 +95,11 @@ public interface Caller {
          * cancelled. The caller gets no further calls for this request.
          */
         void end(int request, Ended ended);
+
+        /**
+         * Says why a request is not sent, not retried or about to be ended, before its attempts are given up. This only
+         * decides the cause under which reports count it.
+         */
+        default void explain(int request, Reason reason) {}
     }
 }

@@ -118,6 +118,9 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
     /** Sends a probe to a server. Its answer must be passed to {@link #probed}. */
     protected abstract void sendProbe(int server);
 
+    /** Handles the caller's reason for not going on with a request. */
+    protected void explained(R request, Caller.Reason reason) {}
+
     /** Starts a new request. */
     public final void begin(R request) {
         if (caller == null) {
@@ -364,6 +367,11 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
         @Override
         public void end(int request, Ended ended) {
             Dispatcher.this.end(request(request), ended);
+        }
+
+        @Override
+        public void explain(int request, Caller.Reason reason) {
+            explained(request(request), reason);
         }
     }
 }

@@ -179,7 +179,7 @@ public abstract class PendingRequest implements Request {
     }
 
     /** Returns the latest attempt under way; null if there is none. */
-    Attempt latest() {
+    public final Attempt latest() {
         return latest;
     }
 

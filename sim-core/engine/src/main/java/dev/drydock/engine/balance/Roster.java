@@ -37,6 +37,10 @@ public final class Roster {
     private final Timer tick;
     private final List<Checks> checks = new ArrayList<>();
     private int[] listed = NONE;
+
+    /** The last list from discovery, which a cache may hold back. */
+    private int[] offered = NONE;
+
     private Consumer<int[]> lists = this::adopt;
     /** The view before {@link #unreachable} and {@link #priorities} are applied. */
     private Servers healthy;
@@ -110,7 +114,43 @@ public final class Roster {
 
     /** Replaces the listed servers, given by number in ascending order. */
     public void listed(int[] servers) {
+        offered = servers;
         lists.accept(servers);
+    }
+
+    /** Returns the last list from discovery, even if a cache holds it back. It must not be changed. */
+    public int[] offered() {
+        return offered;
+    }
+
+    /** Returns true if a server is on that list. */
+    public boolean isOffered(int server) {
+        return Arrays.binarySearch(offered, server) >= 0;
+    }
+
+    /** Returns true if a server may be chosen. */
+    public boolean uses(int server) {
+        return view.contains(server);
+    }
+
+    /** Returns true if the health view has taken out every server. */
+    public boolean isAllUnhealthy() {
+        return health != null && (healthy.isEmpty() || (view.isEmpty() && unreachable.isEmpty()));
+    }
+
+    /** Returns true if so few servers are healthy that their health is ignored. */
+    public boolean isInPanic() {
+        return inPanic;
+    }
+
+    /** Returns the time between the active checks of a server; 0 if there are none. */
+    public long checkNanos() {
+        return health == null ? 0 : health.checkNanos();
+    }
+
+    /** Returns true if an error fails an active check. */
+    public boolean checksDeeply() {
+        return health != null && health.checksDeeply();
     }
 
     /** Sends further lists to a cache, which decides when to {@link #adopt} them. */

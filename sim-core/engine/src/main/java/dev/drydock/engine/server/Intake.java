@@ -22,7 +22,12 @@ public final class Intake {
 
     /** Returns true if an arriving request is accepted; otherwise it is rejected. */
     public boolean admits(int waiting, int busy, long deadline, long now) {
-        return (busy < cores || waiting < capacity) && (rules == null || rules.admits(waiting, busy, deadline, now));
+        return hasRoom(waiting, busy) && (rules == null || rules.admits(waiting, busy, deadline, now));
+    }
+
+    /** Returns true if there is a core or a place in the queue for an arriving request. */
+    public boolean hasRoom(int waiting, int busy) {
+        return busy < cores || waiting < capacity;
     }
 
     /** Returns true if a request that reaches a free core is served; otherwise it is rejected. */

@@ -84,6 +84,11 @@ public final class CallStats {
         measures.put(prefix + Measures.BREAKER_OPENINGS, (double) openings);
     }
 
+    /** Returns the number of measured requests that have ended. */
+    public long requests() {
+        return requests;
+    }
+
     /** Returns true if there were retries or hedges. */
     public boolean hasExtraAttempts() {
         return extra > 0;

@@ -149,6 +149,12 @@ public final class ServiceStats {
         return begun;
     }
 
+    /** Returns the number of requests that arrived in the measured time. */
+    public long measured() {
+        tally();
+        return measured;
+    }
+
     /** Returns the number of requests that have ended. */
     public long over() {
         return over;

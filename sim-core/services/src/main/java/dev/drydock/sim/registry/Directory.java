@@ -7,4 +7,7 @@ public interface Directory extends Discovery, Resident {
 
     /** Returns how many registrations of a service's servers the registry has ended by itself so far. */
     long expired(String service);
+
+    /** Returns when a node last became its leader; 0 if none has. */
+    long electedAt();
 }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.registry;
 
+import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.sim.Simulation;
 import java.util.List;
@@ -14,6 +15,29 @@ public interface DiscoverySpec {
      * @param heartbeatNanos below the shortest election timeout
      */
     record Elections(TimeRange electionTimeout, long heartbeatNanos, boolean preVote) {}
+
+    /**
+     * How a registry comes to remove a server that does not work.
+     *
+     * @param rule a clause with the values and keys that decide how long that takes
+     * @param key the one that shortens it
+     * @param longestNanos until balancers know, if the registry itself is well
+     * @param renewed whether a new leader starts that time again
+     */
+    record Expiry(String rule, String key, long longestNanos, boolean renewed) {
+        /** Allows for rounds of expiry, and for the way to the balancers. */
+        private static final long SLACK_NANOS = 2_000_000_000L;
+
+        /** Returns the expiry of a session or a lease, which ends only if the server's process stops. */
+        public static Optional<Expiry> ofLease(Condition server, String rule, String key, long nanos) {
+            return server.down() || server.paused()
+                    ? Optional.of(new Expiry(rule, key, nanos + SLACK_NANOS, true))
+                    : Optional.empty();
+        }
+    }
+
+    /** Returns how the registry comes to remove a server in this condition; empty if it never does. */
+    Optional<Expiry> expiry(Condition server);
 
     /** Returns the name of the registry in sentences, such as {@code ZooKeeper}. */
     String system();

@@ -2,6 +2,8 @@ package dev.drydock.sim.service;
 
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.Measures;
+import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.course.CallStats;
 import dev.drydock.record.course.ListStats;
@@ -11,7 +13,11 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.Discovery;
 import dev.drydock.sim.service.balancer.Balancers;
+import dev.drydock.sim.service.call.Calls;
 import dev.drydock.sim.service.call.FanOut;
+import dev.drydock.sim.service.cause.Facts;
+import dev.drydock.sim.service.cause.Inquiry;
+import dev.drydock.sim.service.cause.Replicas;
 import dev.drydock.sim.service.information.ServerReports;
 import dev.drydock.sim.service.load.LoadModel;
 import dev.drydock.sim.service.measure.BalancedRequests;
@@ -47,6 +53,8 @@ final class BalancedService extends Service implements ServerPool.Users {
     private final Discovery discovery;
     private final BalancerMeter balancerMeter;
 
+    private boolean measured;
+
     /**
      * Creates the parts of a service.
      *
@@ -64,6 +72,7 @@ final class BalancedService extends Service implements ServerPool.Users {
         this.discovery = metered == null ? new KnownServers(servers.count()) : metered;
         this.lists = metered == null ? null : metered.lists();
         balancers.lists(lists);
+        balancers.diagnosis().listedIn(directory);
         if (metered != null) {
             metered.checks(spec.name(), new DirectChecks(servers));
         }
@@ -81,6 +90,21 @@ final class BalancedService extends Service implements ServerPool.Users {
     @Override
     RequestTarget entry() {
         return fanOut == null ? balancers : fanOut;
+    }
+
+    @Override
+    Inquiry inquiry() {
+        return fanOut == null ? balancers.diagnosis() : fanOut;
+    }
+
+    @Override
+    void calls(Calls calls) {
+        balancers.diagnosis().calls(calls.follow(simulation, balancers.causes()));
+    }
+
+    @Override
+    public void runIn(Replicas replicas) {
+        balancers.diagnosis().replicas(replicas);
     }
 
     @Override
@@ -173,10 +197,40 @@ final class BalancedService extends Service implements ServerPool.Users {
         }
         balancers.keyMoves().measure(prefix, measures);
         balancers.endpoints().ifPresent(endpoints -> endpoints.stats().measure(prefix, measures));
+        measureCauses(prefix, measures);
+    }
+
+    private void measureCauses(String prefix, Map<String, Double> measures) {
+        if (!measured && fanOut != null) {
+            fanOut.countUnanswered();
+        } else if (!measured) {
+            balancers.diagnosis().countUnanswered();
+        }
+        measured = true;
+        double work = measures.get(prefix + Measures.ARRIVALS)
+                * spec.legs()
+                * spec.work().mean()
+                / 1e9;
+        double utilisation = measures.get(prefix + Measures.UTILISATION);
+        double busiest = utilisation * measures.getOrDefault(prefix + Measures.IMBALANCE, 0.0);
+        for (ServerLoad load : pool == null ? List.<ServerLoad>of() : loads()) {
+            busiest = Math.max(busiest, load.utilisation());
+        }
+        balancers
+                .causes()
+                .measured(new Facts(
+                        utilisation,
+                        busiest,
+                        work / spec.servers().capacity(),
+                        measures.getOrDefault(prefix + Measures.WASTED_WORK, 0.0),
+                        repeatsRequests(),
+                        balancers.diagnosis().countKey()));
     }
 
     @Override
     void record(String prefix, Recording recording) {
+        CallStats calls = balancers.callStats();
+        balancers.causes().record(prefix, stats.measured(), calls == null ? 0 : calls.requests(), recording);
         if (lists != null) {
             lists.record(spec.name(), recording);
         }

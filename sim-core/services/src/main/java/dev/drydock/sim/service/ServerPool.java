@@ -5,6 +5,7 @@ import dev.drydock.engine.server.Trouble;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Staleness;
+import dev.drydock.sim.service.cause.Replicas;
 import dev.drydock.sim.service.server.DirectChecks;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
@@ -80,6 +81,9 @@ public final class ServerPool {
 
         /** A server that is up has been listed for the first time. */
         default void introduced(SimServer server) {}
+
+        /** This explains from now on why servers do not answer. */
+        default void runIn(Replicas replicas) {}
     }
 
     ServerPool(Simulation simulation, ServerSpec usual, SimServers servers, Users users) {
@@ -110,6 +114,11 @@ public final class ServerPool {
         }
         judge(server);
         return server;
+    }
+
+    /** Sets what explains why servers do not answer. */
+    public void explainedBy(Replicas replicas) {
+        users.runIn(replicas);
     }
 
     /** Returns the server with this number. */

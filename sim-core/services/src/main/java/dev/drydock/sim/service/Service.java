@@ -10,6 +10,7 @@ import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.call.Calls;
 import dev.drydock.sim.service.call.Calls.Callee;
+import dev.drydock.sim.service.cause.Inquiry;
 import dev.drydock.sim.service.measure.InProgress;
 import dev.drydock.sim.service.measure.ServerMeter;
 import dev.drydock.sim.service.measure.ServiceLaws;
@@ -116,12 +117,21 @@ abstract class Service {
     void connect(Function<String, Service> named) {
         List<Callee> callees = spec.calls().calls().stream()
                 .map(call -> named.apply(call.service()))
-                .map(other -> new Callee(other.spec, other.entry()))
+                .map(other -> new Callee(other.spec, other.entry(), other.inquiry()))
                 .toList();
         if (!callees.isEmpty()) {
             downstream = new Calls(spec.calls(), servers, callees);
             servers.downstream(downstream);
+            calls(downstream);
         }
+    }
+
+    /** Learns of its calls to other services, if it has any. */
+    void calls(Calls calls) {}
+
+    /** Returns what tells callers what became of their requests; null if a broker takes them. */
+    Inquiry inquiry() {
+        return null;
     }
 
     /** Returns the number of requests that this service has sent to another. */

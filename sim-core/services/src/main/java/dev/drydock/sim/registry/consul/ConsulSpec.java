@@ -1,9 +1,11 @@
 package dev.drydock.sim.registry.consul;
 
+import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -144,6 +146,35 @@ public record ConsulSpec(
     /** Returns the wait that blocking queries get. */
     public long grantedWaitNanos() {
         return Math.min(waitNanos, 600 * SECOND);
+    }
+
+    @Override
+    public Optional<Expiry> expiry(Condition server) {
+        boolean byTtl = check.ttlNanos().isPresent();
+        boolean fails = byTtl
+                ? server.down() || server.paused()
+                : check.tcp().isPresent()
+                        ? server.down()
+                        : !server.speaks() || server.errors() == 1 || server.loses() == 1;
+        if (!fails) {
+            return Optional.empty();
+        }
+        String key = server.silent() ? "gossip_lan" : byTtl ? "check.ttl" : "check.interval";
+        long every = check.ttlNanos().orElse(check.everyNanos());
+        String rule = server.silent()
+                ? "gossip takes time to find a dead machine (gossip_lan)"
+                : key + " is " + TimeText.seconds(every);
+        // A suspicion that no other agent confirms lasts six times as long.
+        long noticed = server.silent()
+                ? gossip.probeNanos() * (10 + 6L * gossip.suspicion())
+                : (every + check.timeoutNanos()) * Math.max(1, check.failures());
+        long cached = reading == Reading.DNS ? refreshNanos + dns.ttlNanos() : 0;
+        if (cached > 0) {
+            String cache = dns.ttlNanos() > refreshNanos ? "service_ttl" : "refresh";
+            rule += ", and DNS answers are kept for up to " + TimeText.seconds(cached) + " (" + cache + ")";
+            key = cached > every ? cache : key;
+        }
+        return Optional.of(new Expiry(rule, key, noticed + cached + 2 * SECOND, false));
     }
 
     @Override

@@ -40,6 +40,7 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
     private final List<Registrant> registrants = new ArrayList<>();
     private final BitSet neverListed = new BitSet();
     private final Catalog initial;
+    private long electedAt;
 
     /** One service. */
     private static final class Listed {
@@ -161,6 +162,7 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
         Member member = ensemble.members().get(node);
         if (note instanceof Note.RoleChanged(Role role, long term)) {
             member.became(role, term);
+            electedAt = role == Role.LEADER ? ensemble.now() : electedAt;
             changed(member);
         } else if (note instanceof Note.LeaderKnown(NodeId leader, long term)) {
             member.follows(ensemble.members().get(leader.number() - 1), term);
@@ -249,5 +251,10 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
     @Override
     public long expired(String service) {
         return byName.get(service).expired;
+    }
+
+    @Override
+    public long electedAt() {
+        return electedAt;
     }
 }

@@ -1,9 +1,11 @@
 package dev.drydock.sim.registry.etcd;
 
+import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -92,6 +94,16 @@ public record EtcdSpec(
         return keepAliveNanos.isEmpty()
                 ? keepAliveNanos
                 : OptionalLong.of(Math.max(10 * SECOND, keepAliveNanos.getAsLong()));
+    }
+
+    @Override
+    public Optional<Expiry> expiry(Condition server) {
+        long granted = grantedNanos();
+        String rule = granted == ttlNanos
+                ? "the ttl of a lease is " + TimeText.seconds(granted)
+                : "a lease lasts " + TimeText.seconds(granted) + " (ttl is " + TimeText.seconds(ttlNanos)
+                        + ", bounded by election-timeout)";
+        return Expiry.ofLease(server, rule, granted == ttlNanos ? "ttl" : "election-timeout", granted + electionNanos);
     }
 
     @Override

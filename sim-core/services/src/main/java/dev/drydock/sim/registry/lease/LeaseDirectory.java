@@ -33,6 +33,7 @@ public final class LeaseDirectory implements Directory, Network.Receiver, Forwar
     private static final int CLERK = 0;
 
     private final Simulation simulation;
+    private long electedAt;
     private final RandomStream random;
     private final List<RegisteredService> services;
     private final SortedMap<String, Membership> byName = new TreeMap<>();
@@ -84,6 +85,7 @@ public final class LeaseDirectory implements Directory, Network.Receiver, Forwar
     public void noted(int node, Note note) {
         if (note instanceof Note.RoleChanged changed) {
             lessors.get(node).leads(changed.role() == Role.LEADER);
+            electedAt = changed.role() == Role.LEADER ? simulation.now() : electedAt;
         }
     }
 
@@ -253,5 +255,10 @@ public final class LeaseDirectory implements Directory, Network.Receiver, Forwar
     Comparator<String> order() {
         List<String> names = services.stream().map(RegisteredService::service).toList();
         return Comparator.comparingInt(names::indexOf);
+    }
+
+    @Override
+    public long electedAt() {
+        return electedAt;
     }
 }

@@ -1,8 +1,10 @@
 package dev.drydock.sim.registry.lease;
 
+import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -61,6 +63,14 @@ public record LeaseSpec(
             throw new IllegalArgumentException(
                     "a list must be renewed before it is dropped: dropAfter must be above every");
         }
+    }
+
+    @Override
+    public Optional<Expiry> expiry(Condition server) {
+        boolean polls = reading == Reading.POLL;
+        String rule = "the ttl of a lease is " + TimeText.seconds(ttlNanos)
+                + (polls ? ", and balancers poll every " + TimeText.seconds(everyNanos) : "");
+        return Expiry.ofLease(server, rule, polls && everyNanos > ttlNanos ? "every" : "ttl", ttlNanos + everyNanos);
     }
 
     @Override

@@ -1,9 +1,11 @@
 package dev.drydock.sim.registry.zookeeper;
 
+import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -82,6 +84,18 @@ public record ZooKeeperSpec(
 
     private static long mostNanos(OptionalLong given, long tickNanos) {
         return given.orElse(20 * tickNanos);
+    }
+
+    @Override
+    public Optional<Expiry> expiry(Condition server) {
+        long granted = negotiatedNanos();
+        String bound = granted < sessionTimeoutNanos ? "maxSessionTimeout" : "minSessionTimeout";
+        String rule = granted == sessionTimeoutNanos
+                ? "sessionTimeout is " + TimeText.seconds(granted)
+                : "a session lasts " + TimeText.seconds(granted) + " (sessionTimeout is "
+                        + TimeText.seconds(sessionTimeoutNanos) + ", bounded by " + bound + ")";
+        return Expiry.ofLease(
+                server, rule, granted > sessionTimeoutNanos ? bound : "sessionTimeout", granted + tickNanos);
     }
 
     @Override

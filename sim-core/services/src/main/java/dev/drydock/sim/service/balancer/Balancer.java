@@ -3,6 +3,7 @@ package dev.drydock.sim.service.balancer;
 import dev.drydock.engine.balance.Dispatcher;
 import dev.drydock.engine.balance.Roster;
 import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.protocol.balance.Caller;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Load;
 import dev.drydock.protocol.balance.LoadChanges;
@@ -11,11 +12,13 @@ import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.Setup;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.sim.service.cause.Limit;
 import dev.drydock.sim.service.information.IdleListener;
 import dev.drydock.sim.service.information.Information;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.JobSender;
 import dev.drydock.sim.service.server.Jobs;
+import dev.drydock.sim.service.server.Mishap;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -145,10 +148,18 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     protected int pick(SimRequest request) {
         information.look();
         boolean first = request.attempts() == 0;
-        if (!first && all.attemptWork != null) {
-            request.work = all.attemptWork.of(request.seed, request.attempts());
+        if (!first) {
+            all.diagnosis.repeats(request);
+            if (all.attemptWork != null) {
+                request.work = all.attemptWork.of(request.seed, request.attempts());
+            }
+        } else if (request.isSetBack) {
+            all.diagnosis.sendsAtLast(request);
         }
         int server = choose(request);
+        if (!first) {
+            all.diagnosis.repeatsAt(request, server);
+        }
         if (likely != null) {
             likely.chose(server, servers());
         }
@@ -242,6 +253,21 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     }
 
     @Override
+    public void met(Job job, Mishap mishap) {
+        all.diagnosis.met(this, job, mishap);
+    }
+
+    @Override
+    protected void explained(SimRequest request, Caller.Reason reason) {
+        all.diagnosis.explained(request, reason);
+    }
+
+    /** Returns the server to which an attempt that waits for a connection will go; negative if that is not known. */
+    int awaited(Job job) {
+        return job.server();
+    }
+
+    @Override
     public long prefetch(Job job) {
         SimRequest request = request(job.request);
         return request.arrived + request.tag;
@@ -266,6 +292,11 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         }
         SimRequest request = request(job.request);
         request.waited += job.waited;
+        if (ended == Ended.OK) {
+            request.answer = job.row;
+        } else {
+            all.diagnosis.failed(request, job);
+        }
         Load load = job.load;
         if (load != null) {
             job.load = null;
@@ -276,6 +307,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
 
     @Override
     protected void answerUnrouted(SimRequest request, Job job) {
+        all.diagnosis.stranded(this, job);
         transit.answerUnrouted(job);
     }
 
@@ -287,6 +319,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
             if (watched != null) {
                 watched.ended(job, Ended.UNROUTED);
             }
+            all.diagnosis.failed(request(job.request), job);
             jobs.close(job);
             answered(request(job.request), job, Ended.UNROUTED, null);
         }
@@ -298,7 +331,15 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     }
 
     @Override
-    protected void withdraw(Job job, Ended as, boolean tell) {
+    protected final void withdraw(Job job, Ended as, boolean tell) {
+        if (as != Ended.CANCELLED) {
+            all.diagnosis.gaveUp(request(job.request), job, Limit.TIMEOUT, tell);
+        }
+        drop(job, as, tell);
+    }
+
+    /** Drops an attempt that is given up. */
+    void drop(Job job, Ended as, boolean tell) {
         if (watched != null) {
             watched.ended(job, as);
         }
@@ -329,6 +370,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         if (request.misled != null && (ended.isOk() || ended == Ended.CANCELLED)) {
             all.lists.spared(request.misled);
         }
+        all.diagnosis.ended(request, ended, now);
         request.inProgress = false;
         all.requests.close(request.number());
         request.origin.done(request.tag, ended, request.waited);

@@ -10,6 +10,7 @@ import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Discovery;
+import dev.drydock.sim.service.cause.ServiceCauses;
 import dev.drydock.sim.service.connection.Endpoints;
 import dev.drydock.sim.service.information.ServerReports;
 import dev.drydock.sim.service.server.Rows;
@@ -39,6 +40,8 @@ public final class Balancers implements RequestTarget {
     final Zones zones;
     final TimelineNotes notes;
     final KeyMoves keyMoves;
+    final ServiceCauses causes;
+    final RequestDiagnosis diagnosis;
     /** Outcomes of requests; null if each is only part of a request that asks several servers. */
     final ServiceStats stats;
     /** What callers and servers did to requests; null if there is nothing to report. */
@@ -93,6 +96,8 @@ public final class Balancers implements RequestTarget {
                 text -> timeline.add(new TimelineEvent(simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, text)));
         this.endpoints =
                 spec.balancer().connections().isPresent() ? new Endpoints(simulation, spec, window, servers) : null;
+        this.causes = new ServiceCauses(spec, window);
+        this.diagnosis = new RequestDiagnosis(this);
         this.all = create(count);
         reports.listeners(all());
     }
@@ -152,6 +157,16 @@ public final class Balancers implements RequestTarget {
     /** Returns all balancers, by number. */
     public List<Balancer> all() {
         return List.of(all);
+    }
+
+    /** Returns the counts of the service's requests by cause. */
+    public ServiceCauses causes() {
+        return causes;
+    }
+
+    /** Returns what finds the causes of its requests, or of their legs. */
+    public RequestDiagnosis diagnosis() {
+        return diagnosis;
     }
 
     /** Returns the zones of the service. */

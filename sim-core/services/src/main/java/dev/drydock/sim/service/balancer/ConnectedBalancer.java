@@ -7,6 +7,7 @@ import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Request;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.cause.Limit;
 import dev.drydock.sim.service.connection.Client;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.spec.BalancerSpec;
@@ -60,13 +61,18 @@ final class ConnectedBalancer extends Balancer {
     }
 
     @Override
-    protected void withdraw(Job job, Ended as, boolean tell) {
+    int awaited(Job job) {
+        return job.server() == LATER ? client.awaitedBy(job) : job.server();
+    }
+
+    @Override
+    void drop(Job job, Ended as, boolean tell) {
         int awaited = job.server() == LATER ? client.awaitedBy(job) : Policy.NOBODY;
         if (awaited != Policy.NOBODY) {
             blameList(request(job.request), awaited);
         }
         if (!client.withdraw(job)) {
-            super.withdraw(job, as, tell);
+            super.drop(job, as, tell);
             return;
         }
         if (watched != null) {
@@ -167,6 +173,7 @@ final class ConnectedBalancer extends Balancer {
                             : "had no free connection, and found no server for a new one";
             direct(job, server);
             report(job, Connecting.FAILED, why);
+            all.diagnosis.stranded(ConnectedBalancer.this, job);
             if (job.server() >= 0) {
                 arrived(job, Ended.REJECTED);
             } else {
@@ -179,6 +186,7 @@ final class ConnectedBalancer extends Balancer {
             SimRequest request = request(job.request);
             long handle = job.handle();
             report(job, Connecting.BROKE, null);
+            all.diagnosis.gaveUp(request, job, Limit.KEEPALIVE, true);
             if (watched != null) {
                 watched.ended(job, Ended.FAILED);
             }

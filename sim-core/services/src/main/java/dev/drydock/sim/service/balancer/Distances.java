@@ -28,7 +28,12 @@ public final class Distances {
 
     /** Returns the one-way delay to a server, or back; null for none. */
     public Distribution to(int server) {
-        return between != null && crosses(server) ? between : within;
+        return costsMore(server) ? between : within;
+    }
+
+    /** Returns true if the way to a server has the delay between zones. */
+    boolean costsMore(int server) {
+        return between != null && crosses(server);
     }
 
     private boolean crosses(int server) {
@@ -44,7 +49,7 @@ public final class Distances {
     /** Draws the one-way delay of an attempt or its answer; 0 if there is none. */
     public long travel(int server, RandomStream random) {
         long nanos = to(server).sample(random);
-        if (between != null && crosses(server)) {
+        if (costsMore(server)) {
             addedNanos += nanos - usualNanos;
         }
         return nanos;

@@ -26,6 +26,15 @@ public final class SimRequest extends PendingRequest {
     /** The mistake of a list that misled one of its attempts; null if none did. */
     ListStats.Mistake misled;
 
+    /** Row of the job of its last successful attempt; that of an earlier request until it has one. */
+    int answer = -1;
+
+    /** True once it has failed, been refused or been repeated. */
+    boolean isSetBack;
+
+    /** Null until it is first needed. */
+    private Setbacks setbacks;
+
     SimRequest(int number) {
         super(number);
     }
@@ -38,12 +47,32 @@ public final class SimRequest extends PendingRequest {
         seed = demand.seed;
         waited = 0;
         inProgress = true;
+        isSetBack = false;
         // Reads are cheaper than writing unchanged references, which the garbage collector has to note.
         if (balancer != at || origin != from || misled != null) {
             balancer = at;
             origin = from;
             misled = null;
         }
+    }
+
+    Balancer balancer() {
+        return balancer;
+    }
+
+    /** Returns what has gone wrong for it; null if nothing has. */
+    Setbacks setbacks() {
+        return isSetBack ? setbacks : null;
+    }
+
+    /** Returns its setbacks, which begin if it had none, with the time of its first attempt. */
+    Setbacks setBack(long firstSent) {
+        if (!isSetBack) {
+            isSetBack = true;
+            setbacks = setbacks == null ? new Setbacks() : setbacks;
+            setbacks.begin(firstSent, work);
+        }
+        return setbacks;
     }
 
     /** Hands the request to its balancer. */

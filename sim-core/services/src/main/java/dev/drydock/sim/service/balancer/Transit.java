@@ -59,6 +59,7 @@ final class Transit extends Entity {
 
     /** Takes an answer to the balancer, always in an event of its own. */
     void answer(Job job, Ended ended) {
+        job.leaves(simulation.now());
         simulation.schedule(this, isInstant(job.server()) ? 0 : travel(job), ANSWER, job.row, ended);
     }
 

@@ -1,7 +1,11 @@
 package dev.drydock.sim.service.call;
 
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.sim.service.cause.CallInquiry;
+import dev.drydock.sim.service.cause.Inquiry;
+import dev.drydock.sim.service.cause.ServiceCauses;
 import dev.drydock.sim.service.server.Downstream;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.Rows;
@@ -28,8 +32,15 @@ public final class Calls implements Downstream, RequestOrigin {
     /** By call: number of requests since the start of the trial. */
     private final long[] sent;
 
-    /** Another service. */
-    public record Callee(ServiceSpec spec, RequestTarget service) {}
+    /** Null if the service does not ask where the time of its calls went. */
+    private CallTrails trails;
+
+    /**
+     * Another service.
+     *
+     * @param inquiry null if a broker takes its requests
+     */
+    public record Callee(ServiceSpec spec, RequestTarget service, Inquiry inquiry) {}
 
     /** A job waiting for the answers of its calls. */
     private static final class Waiting {
@@ -71,6 +82,12 @@ public final class Calls implements Downstream, RequestOrigin {
         this.waiting = new Rows<>(row -> new Waiting(row, callees.size()));
     }
 
+    /** Starts to note where the time of calls goes and why they fail, and returns what tells that. */
+    public CallInquiry follow(Simulation simulation, ServiceCauses causes) {
+        trails = new CallTrails(simulation, spec, callees, causes, this);
+        return trails;
+    }
+
     /** Returns the number of requests to a service since the start of the trial. */
     public long sentTo(String service) {
         return IntStream.range(0, sent.length)
@@ -91,6 +108,9 @@ public final class Calls implements Downstream, RequestOrigin {
         Arrays.fill(row.answered, 0);
         Arrays.fill(row.failed, 0);
         row.out = 1;
+        if (trails != null) {
+            trails.began(job, row.row);
+        }
         for (int call = 0; call < (inTurn ? 1 : callees.size()); call++) {
             call(row, call);
         }
@@ -109,6 +129,9 @@ public final class Calls implements Downstream, RequestOrigin {
             demand.work = callee.spec.work().sample(works);
             demand.key = RequestDraw.keyOfPart(row.key, part);
             demand.priority = row.priority;
+            if (trails != null) {
+                trails.sends(row.job, call, part);
+            }
             callee.service.begin(demand, this, row.row * callees.size() + call);
         }
     }
@@ -123,6 +146,9 @@ public final class Calls implements Downstream, RequestOrigin {
                 satisfied(row, call);
             }
         } else if (++row.failed[call] == what.count() - what.needed() + 1) {
+            if (trails != null && row.job != null) {
+                trails.failed(call);
+            }
             decide(row, Ended.FAILED);
         }
         release(row);
@@ -130,6 +156,9 @@ public final class Calls implements Downstream, RequestOrigin {
 
     private void satisfied(Waiting row, int call) {
         row.open--;
+        if (trails != null && row.job != null && (inTurn || row.open == 0)) {
+            trails.answered(row.job, call);
+        }
         if (row.open == 0) {
             decide(row, Ended.OK);
         } else if (inTurn && row.job != null) {
@@ -143,6 +172,17 @@ public final class Calls implements Downstream, RequestOrigin {
             row.job = null;
             servers.called(decided, ended);
         }
+    }
+
+    /** Returns true if the job of a row, which has been taken, waits for answers. */
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
+    boolean keepsWaiting(int row, Job job) {
+        return waiting.at(row).job == job;
+    }
+
+    /** Returns true if a call of a row still lacks answers. */
+    boolean isOpen(int row, int call) {
+        return waiting.at(row).answered[call] < spec.calls().get(call).needed();
     }
 
     @Override

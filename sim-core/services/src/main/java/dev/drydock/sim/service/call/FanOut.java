@@ -7,6 +7,9 @@ import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.balancer.Balancers;
 import dev.drydock.sim.service.balancer.SimRequest;
+import dev.drydock.sim.service.cause.Blame;
+import dev.drydock.sim.service.cause.Inquiry;
+import dev.drydock.sim.service.cause.Trail;
 import dev.drydock.sim.service.server.Rows;
 import dev.drydock.sim.service.spec.FanOutSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -19,7 +22,7 @@ import java.util.stream.LongStream;
  * Requests of a service that ask several servers each. The part for one server is called a leg: a separate request to
  * the service's balancers, as a request is what a caller retries, hedges and gives up.
  */
-public final class FanOut implements RequestTarget, RequestOrigin {
+public final class FanOut implements RequestTarget, RequestOrigin, Inquiry {
     private final Simulation simulation;
     private final FanOutSpec spec;
     private final Distribution work;
@@ -30,6 +33,12 @@ public final class FanOut implements RequestTarget, RequestOrigin {
     private final RequestDraw leg = new RequestDraw();
     private final Rows<Whole> wholes;
     private int underWay;
+
+    /** Where the time of the leg went that decided the last request, if it cancelled others; they end before the request does. */
+    private final Trail decisive = new Trail();
+
+    /** Why the leg failed that last failed a request. */
+    private Blame blame;
 
     /** A request and its legs. */
     private static final class Whole {
@@ -46,9 +55,13 @@ public final class FanOut implements RequestTarget, RequestOrigin {
         /** The legs in progress, if legs are cancelled. */
         private final SimRequest[] legs;
 
-        Whole(int row, int legs) {
+        /** The number that each leg has, or had, at the balancers. */
+        private final int[] numbers;
+
+        Whole(int row, FanOutSpec spec) {
             this.row = row;
-            this.legs = new SimRequest[legs];
+            this.legs = new SimRequest[spec.cancel() ? spec.count() : 0];
+            this.numbers = new int[spec.count()];
         }
     }
 
@@ -60,7 +73,7 @@ public final class FanOut implements RequestTarget, RequestOrigin {
         this.sameWork = service.legsShareWork();
         this.stats = stats;
         this.balancers = balancers;
-        this.wholes = new Rows<>(row -> new Whole(row, spec.cancel() ? spec.count() : 0));
+        this.wholes = new Rows<>(row -> new Whole(row, spec));
     }
 
     @Override
@@ -87,6 +100,7 @@ public final class FanOut implements RequestTarget, RequestOrigin {
             leg.key = RequestDraw.keyOfPart(key, part);
             leg.priority = priority;
             SimRequest request = balancers.open(leg, this, whole.row * spec.count() + part);
+            whole.numbers[part] = request.number();
             if (spec.cancel()) {
                 whole.legs[part] = request;
             }
@@ -113,6 +127,7 @@ public final class FanOut implements RequestTarget, RequestOrigin {
             whole.origin = null;
             underWay--;
             stats.ended(simulation.now(), whole.arrived, waited, ended);
+            count(whole, ended);
             int tag = whole.tag;
             if (spec.cancel()) {
                 cancel(whole);
@@ -122,6 +137,60 @@ public final class FanOut implements RequestTarget, RequestOrigin {
         } else {
             release(whole);
         }
+    }
+
+    /** Counts a request under the cause, or with the times, of the leg that has just decided it. */
+    private void count(Whole whole, Ended ended) {
+        if (ended != Ended.OK) {
+            blame = balancers.diagnosis().blame();
+            balancers.causes().failed(whole.arrived, simulation.now(), blame);
+            return;
+        }
+        if (spec.cancel()) {
+            balancers.diagnosis().explain(decisive.clear());
+        }
+        balancers.causes().succeeded(whole.arrived, simulation.now(), this);
+    }
+
+    /** Counts the requests that are still in progress after the trial. */
+    public void countUnanswered() {
+        Trail soFar = new Trail();
+        wholes.all().filter(whole -> whole.origin != null).forEach(whole -> {
+            follow(whole.row, whole.origin, whole.tag, soFar.clear());
+            balancers.causes().unanswered(whole.arrived, soFar);
+        });
+    }
+
+    @Override
+    public int next() {
+        return wholes.next();
+    }
+
+    /** Follows the first leg that is still in progress. */
+    @Override
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
+    public boolean follow(int number, RequestOrigin origin, int tag, Trail into) {
+        Whole whole = wholes.at(number);
+        for (int part = 0; whole.origin == origin && whole.tag == tag && part < spec.count(); part++) {
+            if (balancers.diagnosis().follow(whole.numbers[part], this, number * spec.count() + part, into)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void explain(Trail into) {
+        if (spec.cancel()) {
+            into.add(decisive);
+        } else {
+            balancers.diagnosis().explain(into);
+        }
+    }
+
+    @Override
+    public Blame blame() {
+        return blame;
     }
 
     private void release(Whole whole) {

@@ -179,6 +179,16 @@ public final class Endpoints {
         return exchanges[job.row];
     }
 
+    /** Returns true if an attempt is waiting for a connection. */
+    public boolean keepsWaiting(Job job) {
+        return exchange(job).pool != null;
+    }
+
+    /** Returns how long an attempt that has a connection waited for it. */
+    public long waited(Job job) {
+        return Math.max(0, exchange(job).connectedAt - job.sentAt());
+    }
+
     /** Returns the number of attempts that have a server, and wait for a connection or are on one. */
     public long attempts() {
         return usage.carried()

@@ -9,6 +9,8 @@ final class Exchange extends Chain.Link<Exchange> {
     Pool pool;
     /** The HTTP/1.1 connection that is being opened for it; null if there is none. */
     Connection opening;
+    /** When an attempt in this row last got a connection for which it had waited. */
+    long connectedAt;
 
     Exchange(Job job) {
         this.job = job;

@@ -198,6 +198,7 @@ final class Pool {
     }
 
     private void hand(Exchange exchange, Connection connection) {
+        exchange.connectedAt = client.simulation.now();
         remove(exchange);
         carry(connection.row, exchange.job);
         client.owner.connected(exchange.job, connection.server, connection.why);

@@ -17,6 +17,7 @@ final class FaultEffects {
 
     private Condition condition = Condition.WELL;
     private long downSince;
+    private long since;
     private long downNanos;
     private long failedAtOnce;
 
@@ -30,12 +31,18 @@ final class FaultEffects {
         return condition;
     }
 
+    /** Returns when the faults last changed. */
+    long since() {
+        return since;
+    }
+
     /** Sets the combined effect of the server's faults. */
     void condition(Condition next) {
         Discovery discovery = server.all.discovery;
         String service = server.all.spec.name();
         Condition before = condition;
         condition = next;
+        since = server.simulation.now();
         server.all.conditions.became(server.number, next);
         discovery.became(service, server.number, next);
         boolean runs = !before.down() && !next.down();
@@ -74,6 +81,7 @@ final class FaultEffects {
         server.drainTo(all);
         held.drainTo(all);
         for (Job job : all) {
+            SimServer.met(job, Mishap.DROPPED);
             server.exit(job);
             if (condition.silent()) {
                 server.lose(job);
@@ -97,6 +105,13 @@ final class FaultEffects {
     /** Returns true if a fault affects an arriving job, which is then not accepted normally. */
     boolean meets(Job job) {
         Reception reception = condition.receive(random);
+        if (reception != Reception.USUAL) {
+            SimServer.met(
+                    job,
+                    reception == Reception.HELD
+                            ? Mishap.HELD
+                            : reception == Reception.FAILED ? Mishap.ERROR : Mishap.DOWN);
+        }
         switch (reception) {
             case USUAL -> {}
             case REFUSED -> server.all.leave(job, unconnected(job, Ended.REJECTED));

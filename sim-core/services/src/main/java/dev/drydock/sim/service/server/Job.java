@@ -40,7 +40,7 @@ public final class Job extends Attempt {
     public long waited;
     /** When its caller stops waiting, as far as its server knows; {@link Long#MAX_VALUE} for never. */
     long deadline;
-    /** When it started to wait, or when its {@link #work} was last updated in service. */
+    /** When it started to wait, when its {@link #work} was last updated in service, or when its answer left. */
     long since;
     /** Row of the job before it in a {@link JobList}. */
     int previous;
@@ -57,6 +57,9 @@ public final class Job extends Attempt {
     public int calls;
     /** Number of requests at its server on arrival, including itself. */
     public int beside;
+    /** Number of the blame for what has gone wrong with it; negative while nothing has. */
+    public int blame;
+
     /** Load that its server reports with the answer; null if it reports none. */
     public Load load;
 
@@ -97,6 +100,21 @@ public final class Job extends Attempt {
     /** Returns true if it will never be answered. */
     public boolean isLost() {
         return state == LOST;
+    }
+
+    /** Returns true if it is at its server, rather than on the way, or waiting for other services without a core. */
+    public boolean isAtServer() {
+        return state != AWAY;
+    }
+
+    /** Notes that its answer starts to travel. */
+    public void leaves(long now) {
+        since = now;
+    }
+
+    /** Returns when its answer started to travel. */
+    public long leftAt() {
+        return since;
     }
 
     /** Returns the argument of events about this job, which differs from those of other jobs in its row. */

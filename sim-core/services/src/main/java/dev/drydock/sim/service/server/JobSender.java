@@ -14,6 +14,9 @@ public interface JobSender {
     /** A job that is still needed will never be answered. Only a sender inside the server's own process can know that. */
     default void lost(Job job) {}
 
+    /** A job that is still needed will not succeed; called before it leaves or is lost. */
+    default void met(Job job, Mishap mishap) {}
+
     /** A job that was no longer needed has ended. */
     void abandoned(Job job);
 

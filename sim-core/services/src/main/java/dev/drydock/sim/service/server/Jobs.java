@@ -42,6 +42,7 @@ public final class Jobs {
         job.work = work;
         job.deadline = deadline;
         job.waited = 0;
+        job.blame = -1;
         job.stopped = false;
         job.poisoned = false;
         job.priority = 0;

@@ -40,7 +40,6 @@ final class Pace extends Entity {
 
     private int driftSteps;
 
-    /** Starts with the server. */
     Pace(SimServer server) {
         super(server.simulation);
         this.server = server;
@@ -52,10 +51,10 @@ final class Pace extends Entity {
         this.pause = simulation.timer(this, PAUSE, 0);
         RandomStream random = simulation.stream(name + "/noise");
         this.course = changes.noise().map(noise -> noise.course(random)).orElse(null);
-        begin();
     }
 
-    private void begin() {
+    /** Makes the first changes. */
+    void begin() {
         changes.warmup().ifPresent(warmup -> warmUp());
         if (!changes.drift().isEmpty()) {
             drift();
@@ -119,6 +118,14 @@ final class Pace extends Entity {
                         ? pauses.lasting().sample(pausing)
                         : Math.max(1, pauses.every().sample(pausing)));
         server.reportFreeze();
+    }
+
+    /** Returns what takes most of the server's speed now. */
+    Slowdown.Kind slowest() {
+        if (pausedNow) {
+            return Slowdown.Kind.PAUSES;
+        }
+        return warmth < 1 && warmth <= drift * noise ? Slowdown.Kind.WARMUP : Slowdown.Kind.VARYING;
     }
 
     boolean isPausing() {

@@ -99,6 +99,15 @@ final class ProcessorSharingServer extends SimServer {
         job.waited = Math.max(0, here - Math.round(onCore - job.onCore));
     }
 
+    @Override
+    public long waited(Job job) {
+        if (job.state != Job.IN_SERVICE) {
+            return super.waited(job);
+        }
+        double had = onCore + (simulation.now() - counted) * share() - job.onCore;
+        return Math.max(0, simulation.now() - job.arrived - Math.round(had));
+    }
+
     /** Resets the clocks to keep them small, and so exact. */
     private void restart() {
         attained = 0;

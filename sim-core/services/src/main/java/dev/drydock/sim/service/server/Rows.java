@@ -32,6 +32,11 @@ public final class Rows<R> {
         return freeCount > 0 ? rows[free[--freeCount]] : create();
     }
 
+    /** Returns the number of the row that will be taken next. */
+    public int next() {
+        return freeCount > 0 ? free[freeCount - 1] : used;
+    }
+
     private R create() {
         if (used == rows.length) {
             rows = Arrays.copyOf(rows, 2 * used);

@@ -53,6 +53,9 @@ public abstract class SimServer extends Entity {
     private Pace pace;
     /** Null until the first fault. */
     private FaultEffects faultEffects;
+    /** Null until it is slower or faster than most servers of its service. */
+    private Slowdown slowdown;
+
     /** Counts the messages that its consumers have fetched ahead, as if they were busy cores; null until there are any. */
     private Occupancy prefetched;
     /** Gets each change of that number; null unless the trial is watched. */
@@ -70,6 +73,7 @@ public abstract class SimServer extends Entity {
         this.occupancy = new Occupancy(opened);
         this.usual = spec.speed();
         this.rate = usual;
+        noteSlowdown(rate);
     }
 
     /** Creates a server with its service's discipline. */
@@ -137,8 +141,12 @@ public abstract class SimServer extends Entity {
             return;
         }
         if (!intake.admits(waiting(), busy(), job.deadline, simulation.now())) {
+            met(job, intake.hasRoom(waiting(), busy()) ? Mishap.NOT_ADMITTED : Mishap.FULL);
             all.leave(job, Ended.REJECTED);
             return;
+        }
+        if (slowdown != null) {
+            slowdown.arrived(busy() >= spec.cores(), simulation.now());
         }
         enter(job);
         admit(job);
@@ -153,6 +161,13 @@ public abstract class SimServer extends Entity {
     /** Returns true if the last job to arrive is served next. */
     final boolean newestFirst() {
         return intake.newestFirst(waiting(), simulation.now());
+    }
+
+    /** Tells the sender of a job that is still needed why it will not succeed. */
+    static void met(Job job, Mishap mishap) {
+        if (job.request >= 0) {
+            job.sender.met(job, mishap);
+        }
     }
 
     /** Starts a job on a core. */
@@ -177,6 +192,11 @@ public abstract class SimServer extends Entity {
         return onCore ? simulation.now() - job.arrived - job.waited : 0;
     }
 
+    /** Returns how long a job that has arrived has waited for a core so far. */
+    public long waited(Job job) {
+        return job.state == Job.AWAY ? job.waited : simulation.now() - job.arrived - spentOn(job);
+    }
+
     /** Registers a job at the server. */
     final void enter(Job job) {
         occupancy.enter(simulation.now());
@@ -192,6 +212,7 @@ public abstract class SimServer extends Entity {
         exit(job);
         intake.served(job.arrived, simulation.now());
         if (faultEffects != null && faultEffects.losesAnswer()) {
+            met(job, Mishap.ANSWER_LOST);
             lose(job);
         } else {
             all.leave(job, ended);
@@ -320,6 +341,7 @@ public abstract class SimServer extends Entity {
     public final void start() {
         if (!spec.changes().equals(SpeedChanges.NONE)) {
             pace = new Pace(this);
+            pace.begin();
         }
     }
 
@@ -333,6 +355,7 @@ public abstract class SimServer extends Entity {
     /** Reschedules jobs after the share or the faults have changed. */
     final void speedChanged() {
         double next = usual * share * condition().speed();
+        noteSlowdown(next);
         if (next != rate) {
             settle();
             rate = next;
@@ -340,6 +363,39 @@ public abstract class SimServer extends Entity {
             all.logSpeed(this);
             all.observer.changed(this);
         }
+    }
+
+    private void noteSlowdown(double next) {
+        if (slowdown != null || next != all.usualSpeed()) {
+            Slowdown.Kind kind = slowest();
+            slowdown = slowdown == null ? new Slowdown(kind) : slowdown;
+            slowdown.changed(kind, 1 - next / all.usualSpeed(), simulation.now());
+        }
+    }
+
+    /** Returns what takes most of its speed now. */
+    private Slowdown.Kind slowest() {
+        double fault = condition().speed();
+        double container = usual / spec.speed();
+        double least = Math.min(Math.min(fault, share), Math.min(container, spec.speed() / all.usualSpeed()));
+        if (least >= 1) {
+            return Slowdown.Kind.VARYING;
+        } else if (least == fault) {
+            return fault == 0 ? Slowdown.Kind.FROZEN : Slowdown.Kind.FAULT;
+        } else if (least == share) {
+            return pace == null ? Slowdown.Kind.VARYING : pace.slowest();
+        }
+        return least == container ? Slowdown.Kind.THROTTLED : Slowdown.Kind.SLOWER;
+    }
+
+    /** Returns the time that it has lost by being slow; null if it never was. */
+    public final Slowdown slowdown() {
+        return slowdown;
+    }
+
+    /** Returns when its faults last changed. */
+    public final long conditionSince() {
+        return faultEffects == null ? opened : faultEffects.since();
     }
 
     /** Returns the combined effect of the server's faults. */

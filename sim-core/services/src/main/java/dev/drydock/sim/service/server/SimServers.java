@@ -26,6 +26,8 @@ public final class SimServers {
     final boolean holdsCore;
 
     final Jobs jobs;
+
+    private final double usualSpeed;
     /** By number of cores: the intake that all such servers share if they have no rules of admission. */
     private final Map<Integer, Intake> intakes = new TreeMap<>();
 
@@ -52,6 +54,10 @@ public final class SimServers {
         this.hasCaller = spec.withdraws() || spec.balancer().connections().isPresent();
         this.holdsCore = spec.calls().holdsCore();
         this.jobs = new Jobs(simulation);
+        double[] speeds =
+                spec.servers().servers().stream().mapToDouble(ServerSpec::speed).toArray();
+        Arrays.sort(speeds);
+        this.usualSpeed = speeds[speeds.length / 2];
         List<ServerSpec> first = spec.servers().containers().isPresent()
                 ? List.of()
                 : spec.servers().servers();
@@ -134,6 +140,9 @@ public final class SimServers {
 
     /** Ends a job after enough of its calls to other services were answered. */
     public void called(Job job, Ended ended) {
+        if (ended != Ended.OK) {
+            SimServer.met(job, Mishap.CALL_FAILED);
+        }
         if (holdsCore) {
             at(job.server()).resume(job, ended);
         } else {
@@ -144,6 +153,11 @@ public final class SimServers {
     private void answer(Job job, Ended ended) {
         observer.answers(at(job.server()), job, ended);
         job.sender.left(job, ended);
+    }
+
+    /** Returns the speed that at least half of the servers are declared to have. */
+    public double usualSpeed() {
+        return usualSpeed;
     }
 
     /** Returns the jobs that are at servers or in transit. */

@@ -156,6 +156,7 @@ final class UninterruptedServer extends SimServer {
     }
 
     private void refuse(Job job) {
+        met(job, Mishap.NOT_ADMITTED);
         backlog -= job.work;
         exit(job);
         refused.add(job);

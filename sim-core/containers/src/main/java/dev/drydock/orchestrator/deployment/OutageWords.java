@@ -1,0 +1,216 @@
+package dev.drydock.orchestrator.deployment;
+
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Cause;
+import dev.drydock.sim.container.ContainerSpec;
+import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** Puts into words what the outages of one workload's replicas do to requests. Each cause is worded once. */
+final class OutageWords {
+    private final DeploymentSpec deployment;
+    private final String workload;
+
+    /** Empty unless the replicas are pods. */
+    private final OptionalLong proxySync;
+
+    private final String noun;
+
+    private final Map<Outage, Cause> arriving = new EnumMap<>(Outage.class);
+    private final Map<Outage, Cause> accepted = new EnumMap<>(Outage.class);
+    private final Map<Outage, Cause> absent = new EnumMap<>(Outage.class);
+    private Cause killed;
+
+    /** A clause about replicas, which follows "that", and the key that it names. */
+    private record Clause(String adjective, String text, String key) {}
+
+    OutageWords(DeploymentSpec deployment, String workload, OptionalLong proxySync) {
+        this.deployment = deployment;
+        this.workload = workload;
+        this.proxySync = proxySync;
+        this.noun = proxySync.isPresent() ? "pod" : "container";
+    }
+
+    /** Returns the cause for requests that are sent to such a replica. */
+    Cause arriving(Outage outage, ContainerSpec container) {
+        if (!arriving.containsKey(outage)) {
+            Clause clause = outage == Outage.STOPPED ? stopped(container) : clause(outage, container);
+            arriving.put(
+                    outage,
+                    new Cause(
+                            id(outage),
+                            "requests to " + clause.adjective + " " + noun + "s",
+                            "they went to " + (outage == Outage.NOT_LISTENING ? "new " : "") + replicas() + " that "
+                                    + clause.text,
+                            clause.key));
+        }
+        return arriving.get(outage);
+    }
+
+    /** Returns the cause for requests that a replica had when its process ended. */
+    Cause accepted(Outage outage, ContainerSpec container) {
+        if (!accepted.containsKey(outage)) {
+            Clause clause = outage == Outage.STOPPED
+                    ? new Clause("stopped", "exited after the stop signal without finishing them (stop)", "stop")
+                    : clause(outage, container);
+            accepted.put(
+                    outage,
+                    new Cause(
+                            "in-progress-" + id(outage),
+                            "requests lost in " + clause.adjective + " " + noun + "s",
+                            "they were in progress at " + replicas() + " that " + clause.text,
+                            clause.key));
+        }
+        return accepted.get(outage);
+    }
+
+    /** Returns the cause for requests that a replica had when its grace period ended. */
+    Cause killed(ContainerSpec container) {
+        if (killed == null) {
+            killed = new Cause(
+                    "killed-after-grace",
+                    "requests lost in killed " + noun + "s",
+                    "they were in progress at " + replicas() + " that were killed after their grace of "
+                            + TimeText.seconds(container.stopGraceNanos()),
+                    "grace");
+        }
+        return killed;
+    }
+
+    /**
+     * Returns the cause for requests that find no replica.
+     *
+     * @param last the outage of the last one that was routed to, and its container; null if there was none
+     */
+    Cause absent(Outage last, ContainerSpec container) {
+        if (!absent.containsKey(last)) {
+            Clause clause = clause(last, container);
+            if (last == Outage.MACHINE_DOWN || last == Outage.CUT_OFF) {
+                clause = new Clause(clause.adjective, "were on machines that had failed (replicas)", "replicas");
+            }
+            absent.put(
+                    last,
+                    new Cause(
+                            "none-ready-" + id(last),
+                            "requests with only " + clause.adjective + " " + noun + "s",
+                            "no " + noun + " of " + workload + " was ready: they " + clause.text,
+                            clause.key));
+        }
+        return absent.get(last);
+    }
+
+    private Clause clause(Outage outage, ContainerSpec container) {
+        boolean pods = proxySync.isPresent();
+        return switch (outage) {
+            case NOT_LISTENING ->
+                pods
+                        ? new Clause("starting", "were not listening yet" + readiness(container), "probes.readiness")
+                        : new Clause("starting", "were not listening yet" + health(container), "health");
+            case STOPPED -> new Clause("stopped", "were stopped before others had started (replicas)", "replicas");
+            case RESTARTED_BY_PROBE -> {
+                String probe = pods ? "probes.liveness" : "health";
+                yield new Clause(
+                        "restarted",
+                        "were restarted because their checks waited behind requests (" + probe + ".queued)",
+                        probe + ".queued");
+            }
+            case OUT_OF_MEMORY -> new Clause("OOM-killed", "ran out of memory (memoryLimit, leak)", "memoryLimit");
+            case EXITED -> new Clause("crashed", "had exited (exits, caller.retries)", "exits");
+            case HANGS ->
+                pods
+                        ? new Clause("hanging", "had stopped answering" + readiness(container), "probes.readiness")
+                        : new Clause("hanging", "had stopped answering" + health(container), "health");
+            case MACHINE_DOWN -> unnoticed("lost", "were on a machine that was down");
+            case CUT_OFF -> unnoticed("unreachable", "were on a machine that was cut off");
+            case PROBES_QUEUED -> {
+                String probe = pods ? "probes.readiness" : "health";
+                yield new Clause(
+                        "overloaded",
+                        "were overloaded, and their checks waited behind requests (" + probe + ".queued)",
+                        probe + ".queued");
+            }
+            case NEED_UNMET ->
+                new Clause(
+                        "waiting",
+                        "failed their checks without "
+                                + String.join(" or ", container.behaviour().needs()) + " (ready.needs)",
+                        "ready.needs");
+            case NOT_STARTED -> new Clause("unstarted", "had not started yet (replicas, start, ready)", "replicas");
+        };
+    }
+
+    private Clause unnoticed(String adjective, String text) {
+        String key = proxySync.isPresent() ? "nodeMonitorGrace" : "balancer.health";
+        return new Clause(
+                adjective, text + (proxySync.isPresent() ? " (nodeMonitorGrace, " : " (") + "balancer.health)", key);
+    }
+
+    private static String readiness(ContainerSpec container) {
+        return container
+                .readiness()
+                .map(probe -> " (probes.readiness.period is " + TimeText.seconds(probe.intervalNanos()) + ")")
+                .orElse(" (no readiness probe)");
+    }
+
+    private static String health(ContainerSpec container) {
+        return container
+                .health()
+                .map(check -> " (health.interval is " + TimeText.seconds(check.intervalNanos()) + ")")
+                .orElse(" (no health check)");
+    }
+
+    /** Says why a replica that was stopped was still routed to. */
+    private Clause stopped(ContainerSpec container) {
+        if (proxySync.isEmpty()) {
+            return new Clause(
+                    "stopped", "were stopped while they were still routed to (caller.retries)", "caller.retries");
+        }
+        KubeTerms terms = terms(container);
+        long preStop = terms.container(container.name()).preStopNanos();
+        if (preStop > terms.graceNanos()) {
+            return new Clause(
+                    "stopped",
+                    "had stopped: grace (" + TimeText.seconds(terms.graceNanos()) + ") cuts preStop short",
+                    "grace");
+        }
+        return new Clause(
+                "stopped",
+                "had stopped, but were still routed to: "
+                        + (preStop == 0 ? "there is no preStop" : "preStop is " + TimeText.seconds(preStop))
+                        + ", and proxySync is " + TimeText.seconds(proxySync.getAsLong()),
+                "preStop");
+    }
+
+    private KubeTerms terms(ContainerSpec container) {
+        List<WorkloadSpec> definitions = deployment.definitions(workload).toList();
+        return definitions.stream()
+                .filter(each -> each.containers().getFirst().image().equals(container.image()))
+                .findFirst()
+                .orElse(definitions.getFirst())
+                .kube()
+                .orElse(KubeTerms.DEFAULT);
+    }
+
+    /** Returns the key that sets the number of replicas. */
+    String countKey() {
+        boolean scales = proxySync.isPresent()
+                && deployment
+                        .definitions(workload)
+                        .anyMatch(each ->
+                                each.kube().flatMap(KubeTerms::autoscaler).isPresent());
+        return scales ? "autoscale" : "replicas";
+    }
+
+    private String replicas() {
+        return noun + "s of " + workload;
+    }
+
+    private static String id(Outage outage) {
+        return outage.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,160 @@
+package dev.drydock.sim.service.balancer;
+
+import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.cause.Blame;
+import dev.drydock.sim.service.cause.CallInquiry;
+import dev.drydock.sim.service.cause.Delay;
+import dev.drydock.sim.service.cause.ServiceCauses;
+import dev.drydock.sim.service.cause.Trail;
+import dev.drydock.sim.service.server.Job;
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.server.Slowdown;
+
+/** Splits the time that a request or an attempt has taken so far, from what its job knows. The parts add up exactly. */
+final class RequestTimes {
+    private final Balancers all;
+    private final ServiceCauses causes;
+    private final ServerDiagnosis diagnosis;
+
+    /** The time that work is expected to take, if a request waits for the slowest of several legs; otherwise no limit. */
+    private final long usualWork;
+
+    /** Null if no other service is called. */
+    CallInquiry calls;
+
+    RequestTimes(Balancers all, ServerDiagnosis diagnosis) {
+        this.all = all;
+        this.causes = all.causes;
+        this.diagnosis = diagnosis;
+        this.usualWork = all.spec.fanOut().filter(each -> each.needed() > 1).isPresent()
+                ? (long) (all.spec.work().mean() / all.servers.usualSpeed())
+                : Long.MAX_VALUE;
+    }
+
+    /** Adds the time of a request that has succeeded. */
+    void succeeded(SimRequest request, Trail into) {
+        Job job = request.answer < 0 ? null : all.servers.jobs().at(request.answer);
+        // A caller from a plug-in may end a request later than its answer came, or without one.
+        if (job == null || job.request != request.number() || job.sentAt() < request.arrived) {
+            add(Delay.CALLER, all.simulation.now() - request.arrived, into);
+        } else {
+            before(request, job.sentAt(), causes.of(Delay.FAILED_ATTEMPTS), into);
+            served(request, job, into);
+        }
+    }
+
+    /** Adds the time of a request in progress. That of its failed attempts counts for their cause. */
+    void soFar(SimRequest request, Trail into) {
+        Job job = (Job) request.latest();
+        Setbacks setbacks = request.setbacks();
+        long now = all.simulation.now();
+        if (job != null) {
+            before(request, job.sentAt(), setbacks == null ? null : setbacks.blame, into);
+            soFar(request, job, into);
+        } else if (setbacks != null && setbacks.blame != null) {
+            add(Delay.CALLER, setbacks.firstSent - request.arrived, into);
+            into.add(setbacks.blame, setbacks.failedAt - setbacks.firstSent - setbacks.backoff);
+            add(Delay.BACKOFF, setbacks.backoff + now - setbacks.failedAt, into);
+        } else {
+            add(Delay.CALLER, now - request.arrived, into);
+        }
+    }
+
+    /** Adds the time of a request until one of the attempts of its last try was sent. */
+    private void before(SimRequest request, long sent, Blame failed, Trail into) {
+        Setbacks setbacks = request.setbacks();
+        if (setbacks == null || sent < setbacks.trySent) {
+            add(Delay.CALLER, sent - request.arrived, into);
+            return;
+        }
+        add(Delay.CALLER, setbacks.firstSent - request.arrived, into);
+        add(Delay.BACKOFF, setbacks.backoff, into);
+        add(Delay.HEDGE_DELAY, sent - setbacks.trySent, into);
+        long lost = setbacks.trySent - setbacks.firstSent - setbacks.backoff;
+        if (lost > 0) {
+            into.add(failed == null ? causes.of(Delay.FAILED_ATTEMPTS) : failed, lost);
+        }
+    }
+
+    /** Adds the time of an attempt that is under way. */
+    void soFar(SimRequest request, Job job, Trail into) {
+        long age = all.simulation.now() - job.sentAt();
+        Balancer balancer = request.balancer();
+        if (job.blame >= 0) {
+            into.add(causes.at(job.blame), age);
+        } else if (all.endpoints != null && all.endpoints.keepsWaiting(job)) {
+            int server = balancer.awaited(job);
+            Blame broken = server < 0 ? null : diagnosis.unconnected(balancer, server, age);
+            into.add(broken == null ? causes.of(Delay.CONNECTION) : broken, age);
+        } else if (job.arrived < job.sentAt() + connectionWait(job)) {
+            add(Delay.CONNECTION, connectionWait(job), into);
+            travel(balancer, job, age - connectionWait(job), into);
+        } else {
+            served(request, job, into);
+        }
+    }
+
+    /** Adds the time of an attempt that has reached its server. */
+    private void served(SimRequest request, Job job, Trail into) {
+        long now = all.simulation.now();
+        Balancer balancer = request.balancer();
+        SimServer server = all.servers.at(job.server());
+        boolean stays = job.isAtServer()
+                || balancer.distances().to(job.server()) == null
+                || (calls != null && calls.keepsWaiting(job));
+        long there = (stays ? now : job.leftAt()) - job.arrived;
+        long connecting = connectionWait(job);
+        add(Delay.CONNECTION, connecting, into);
+        travel(balancer, job, now - job.sentAt() - connecting - there, into);
+        long own = there - (calls == null ? 0 : calls.follow(job, into));
+        long waited = Math.min(own, server.waited(job));
+        long worked = own - waited;
+        Slowdown slowdown = server.slowdown();
+        if (slowdown != null) {
+            long behind = slowdown.explains(job, waited, now);
+            // Changes of speed round the remaining work.
+            long extra = worked - (long) (1.001 * workNanos(request, job));
+            extra = extra > 0 ? worked - workNanos(request, job) : 0;
+            if (behind + extra > 0) {
+                Slowdown.Kind kind = slowdown.kind(job, now);
+                into.add(diagnosis.slow(balancer, job.server(), kind, behind + extra), behind + extra);
+            }
+            waited -= behind;
+            worked -= extra;
+        }
+        add(Delay.QUEUE, waited, into);
+        add(Delay.WORK, Math.min(worked, usualWork), into);
+        add(Delay.SLOWEST_LEG, worked - Math.min(worked, usualWork), into);
+    }
+
+    /** Returns how long a core of the usual speed needs for an attempt. */
+    long workNanos(SimRequest request, Job job) {
+        long work = request.work;
+        if (job.number() < request.attempts() - 1 && all.attemptWork != null) {
+            work = job.number() == 0 ? request.setbacks().firstWork : all.attemptWork.of(request.seed, job.number());
+        }
+        return Math.round(work / all.servers.usualSpeed());
+    }
+
+    private long connectionWait(Job job) {
+        return all.endpoints == null ? 0 : all.endpoints.waited(job);
+    }
+
+    private void travel(Balancer balancer, Job job, long nanos, Trail into) {
+        if (nanos > 0) {
+            long within = nanos;
+            if (balancer.distances().costsMore(job.server())) {
+                Distribution usual = all.spec.balancer().latency().orElse(null);
+                within = usual == null ? 0 : Math.min(nanos, (long) (2 * usual.mean()));
+            }
+            add(Delay.NETWORK, within, into);
+            add(Delay.ZONES, nanos - within, into);
+        }
+    }
+
+    private void add(Delay delay, long nanos, Trail into) {
+        if (nanos != 0) {
+            into.add(causes.of(delay), nanos);
+        }
+    }
+}

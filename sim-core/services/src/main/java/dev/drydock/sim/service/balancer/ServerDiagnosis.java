@@ -1,0 +1,172 @@
+package dev.drydock.sim.service.balancer;
+
+import dev.drydock.engine.balance.Roster;
+import dev.drydock.engine.server.Condition;
+import dev.drydock.engine.server.Trouble;
+import dev.drydock.sim.registry.Directory;
+import dev.drydock.sim.registry.DiscoverySpec.Expiry;
+import dev.drydock.sim.service.cause.Blame;
+import dev.drydock.sim.service.cause.Circumstance;
+import dev.drydock.sim.service.cause.Failure;
+import dev.drydock.sim.service.cause.Replicas;
+import dev.drydock.sim.service.cause.ServiceCauses;
+import dev.drydock.sim.service.server.Mishap;
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.server.Slowdown;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds out why a server that does not work got an attempt, and why a balancer had no server at all. */
+final class ServerDiagnosis {
+    /** Number of servers that are examined to see whether any works. */
+    private static final int SAMPLE = 32;
+
+    private static final Condition FROZEN = Condition.of(List.of(new Trouble.Pause()));
+
+    private final Balancers all;
+    private final ServiceCauses causes;
+
+    /** Null unless the servers are containers. */
+    Replicas replicas;
+
+    /** Null unless they are in a registry. */
+    Directory directory;
+
+    /** What the registry does about servers in each condition. Only looked up, never iterated. */
+    private final Map<Condition, Optional<Expiry>> expiries = new HashMap<>();
+
+    ServerDiagnosis(Balancers all) {
+        this.all = all;
+        this.causes = all.causes;
+    }
+
+    /** Returns the blame for a mishap that the present condition of a server has caused. */
+    Blame broken(Balancer balancer, int server, Mishap mishap) {
+        Condition condition = all.servers.at(server).condition();
+        if (all.endpoints != null && mishap != Mishap.DROPPED && mishap != Mishap.ANSWER_LOST) {
+            boolean refuses = mishap == Mishap.DOWN && !condition.silent();
+            if (refuses && balancer.roster().lists(server) && !balancer.roster().isOffered(server)) {
+                return causes.of(Failure.OLD_ADDRESSES);
+            }
+            if (!refuses
+                    && !(balancer.roster().isOffered(server) && balancer.judge().uses(server))) {
+                return causes.of(Failure.OLD_CONNECTION);
+            }
+        }
+        if (replicas != null) {
+            return causes.of(replicas.outage(server, mishap == Mishap.DROPPED));
+        }
+        Failure failure = switch (mishap) {
+            case DROPPED -> Failure.DROPPED;
+            case ERROR -> condition.errors() == 1 ? Failure.SINKHOLE : Failure.ERRORS;
+            case HELD -> Failure.BLACK_HOLE;
+            case ANSWER_LOST -> Failure.LEAK;
+            default -> Failure.CRASHED;
+        };
+        Blame blame = causes.of(failure).at(server, 1);
+        return blame.under(stillUsed(blame, balancer, server, condition));
+    }
+
+    /** Returns the blame for time that a server has lost. */
+    Blame slow(Balancer balancer, int server, Slowdown.Kind kind, long nanos) {
+        Blame blame = causes.of(kind).at(server, (double) nanos);
+        return kind == Slowdown.Kind.FROZEN ? blame.under(stillUsed(blame, balancer, server, FROZEN)) : blame;
+    }
+
+    /** Returns why a server in this condition gets attempts. Of checks and a registry, it names the quicker. */
+    private Circumstance stillUsed(Blame blame, Balancer balancer, int server, Condition condition) {
+        Roster roster = balancer.judge();
+        if (all.servers.count() == 1) {
+            return Circumstance.ONLY_SERVER;
+        }
+        if (roster.isInPanic()) {
+            return Circumstance.PANIC;
+        }
+        Expiry expiry = directory == null ? null : expiry(condition);
+        boolean failsChecks =
+                !condition.speaks() || condition.loses() == 1 || (condition.errors() == 1 && roster.checksDeeply());
+        if (failsChecks && roster.checkNanos() > 0 && (expiry == null || roster.checkNanos() < expiry.longestNanos())) {
+            causes.checksEvery(roster.checkNanos());
+            return Circumstance.NOT_YET_CHECKED;
+        }
+        if (expiry != null) {
+            blame.expires(expiry);
+            return registration(all.servers.at(server), expiry);
+        }
+        return all.spec.balancer().health().isPresent() ? Circumstance.DEEMED_HEALTHY : Circumstance.UNWATCHED;
+    }
+
+    private Expiry expiry(Condition condition) {
+        if (!expiries.containsKey(condition)) {
+            expiries.put(
+                    condition, all.spec.balancer().discovery().orElseThrow().expiry(condition));
+        }
+        return expiries.get(condition).orElse(null);
+    }
+
+    private Circumstance registration(SimServer server, Expiry expiry) {
+        long now = all.simulation.now();
+        long since = server.conditionSince();
+        if (now - since <= expiry.longestNanos()) {
+            return Circumstance.REGISTERED;
+        }
+        long elected = directory.electedAt();
+        return expiry.renewed() && elected > since && now - elected <= expiry.longestNanos()
+                ? Circumstance.RENEWED
+                : Circumstance.OVERDUE;
+    }
+
+    /** Returns why a balancer has no server for an attempt. */
+    Blame none(Balancer balancer) {
+        Roster roster = balancer.roster();
+        int[] offered = roster.offered();
+        if (offered.length == 0) {
+            return replicas != null
+                    ? causes.of(replicas.absence())
+                    : causes.of(directory != null && anyWorks() ? Failure.UNLISTED : Failure.ALL_DOWN);
+        }
+        for (int i = 0; i < Math.min(offered.length, SAMPLE); i++) {
+            if (works(offered[i])) {
+                return causes.of(unused(balancer, offered[i]));
+            }
+        }
+        return replicas != null ? causes.of(replicas.outage(offered[0], false)) : causes.of(Failure.ALL_DOWN);
+    }
+
+    /** Returns why a balancer does not use a server that works, and that discovery offers. */
+    private Failure unused(Balancer balancer, int server) {
+        Roster roster = balancer.roster();
+        if (all.endpoints != null && !roster.lists(server)) {
+            return Failure.OLD_ADDRESSES;
+        }
+        if (balancer.judge().isAllUnhealthy()) {
+            return Failure.ALL_UNHEALTHY;
+        }
+        return all.endpoints == null ? Failure.NO_CHOICE : Failure.NOT_CONNECTED;
+    }
+
+    /** Returns why no connection to a server was opened. */
+    Blame unconnected(Balancer balancer, int server, long waited) {
+        Condition condition = all.servers.at(server).condition();
+        if (condition.down() || condition.refuses() || condition.stalled()) {
+            return broken(balancer, server, condition.down() || condition.refuses() ? Mishap.DOWN : Mishap.HELD);
+        }
+        return condition.paused() ? slow(balancer, server, Slowdown.Kind.FROZEN, waited) : null;
+    }
+
+    private boolean anyWorks() {
+        for (int server = 0; server < Math.min(all.servers.count(), SAMPLE); server++) {
+            if (works(server)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean works(int server) {
+        Condition condition = all.servers.at(server).condition();
+        return condition.speaks() && !condition.drained() && condition.errors() < 1 && condition.loses() < 1;
+    }
+}

@@ -1,0 +1,22 @@
+package dev.drydock.sim.service.cause;
+
+/** The things on which a request spends time, other than the slowness of a server. */
+public enum Delay {
+    WORK,
+    /** Work beyond the mean, of the leg that a fan-out waited for. */
+    SLOWEST_LEG,
+    /** Waiting for a core, or sharing it. */
+    QUEUE,
+    NETWORK,
+    /** The way between zones, beyond that within one. */
+    ZONES,
+    CONNECTION,
+    /** Waiting for a queue to take a message, or to handle it. */
+    BROKER,
+    /** Before the first attempt. */
+    CALLER,
+    FAILED_ATTEMPTS,
+    BACKOFF,
+    /** Before the hedge that was answered. */
+    HEDGE_DELAY
+}

@@ -1,0 +1,202 @@
+package dev.drydock.sim.service.cause;
+
+import dev.drydock.engine.server.Discipline;
+import dev.drydock.record.Cause;
+import dev.drydock.sim.service.cause.Wording.Clause;
+import dev.drydock.sim.service.server.Slowdown;
+import dev.drydock.sim.service.spec.CallSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.TrafficSpec;
+import dev.drydock.sim.workload.ArrivalSpec;
+import java.util.stream.Collectors;
+
+/**
+ * Something on which requests spend time, in words.
+ *
+ * @param title labels a part of a bar, such as {@code queue of db}
+ * @param place follows a noun, such as {@code in the queue of db}
+ * @param reason follows "they spent their time"
+ */
+record DelayWords(String name, String title, String place, String reason, String key) {
+    /** From this utilisation on, no policy avoids long queues. */
+    private static final double BUSY = 0.8;
+
+    /** Returns the words for a delay, of the service itself or of one that it calls. */
+    static DelayWords of(Blame blame) {
+        if (blame.what == null) {
+            return of(blame.inner);
+        }
+        return blame.what instanceof Slowdown.Kind kind ? slowdown(blame, kind) : delay(blame, (Delay) blame.what);
+    }
+
+    /** Returns it as a part of the time. */
+    Cause part() {
+        return new Cause(name, title, reason, key);
+    }
+
+    private static DelayWords words(Blame blame, String title, String place, String detail, String key) {
+        String name = Wording.id(blame.owner.spec.name() + "-" + blame.what);
+        return new DelayWords(name, title, place, place + detail, key);
+    }
+
+    private static DelayWords keyed(Blame blame, String title, String place, String key) {
+        return words(blame, title, place, " (" + key + ")", key);
+    }
+
+    private static DelayWords delay(Blame blame, Delay delay) {
+        ServiceSpec spec = blame.owner.spec;
+        String service = spec.name();
+        return switch (delay) {
+            case WORK -> keyed(blame, "work at " + service, "on their own work at " + service, "work");
+            case SLOWEST_LEG ->
+                words(
+                        blame,
+                        "slowest leg of " + service,
+                        "on the slowest leg of " + service,
+                        ", as each needs " + spec.fanOut().orElseThrow().needed() + " answers (fanOut, caller.hedge)",
+                        "fanOut");
+            case QUEUE -> queue(blame);
+            case NETWORK -> keyed(blame, "network to " + service, "on the network to " + service, "balancer.latency");
+            case ZONES ->
+                keyed(blame, "between zones of " + service, "between the zones of " + service, "balancer.betweenZones");
+            case CONNECTION ->
+                keyed(
+                        blame,
+                        "connection to " + service,
+                        "waiting for a connection to " + service,
+                        spec.balancer().connections().orElseThrow().poolSize() == Integer.MAX_VALUE
+                                        || spec.balancer()
+                                                        .connections()
+                                                        .orElseThrow()
+                                                        .streamsEach()
+                                                == Integer.MAX_VALUE
+                                ? "connections.connect"
+                                : "connections.size");
+            case BROKER ->
+                words(
+                        blame,
+                        "broker of " + blame.owner.queues,
+                        "waiting for the broker of " + blame.owner.queues,
+                        "",
+                        "");
+            case CALLER -> keyed(blame, "caller of " + service, "at the caller of " + service, "caller.limit");
+            case BACKOFF -> keyed(blame, "back-off from " + service, "waiting to retry " + service, "retries.backoff");
+            case HEDGE_DELAY ->
+                keyed(blame, "before hedges to " + service, "waiting to hedge at " + service, "caller.hedge.after");
+            case FAILED_ATTEMPTS -> {
+                Blame worst = Wording.worst(blame.owner);
+                Cause why = worst == null ? null : LossWords.of(worst);
+                yield words(
+                        blame,
+                        "failed attempts at " + service,
+                        "in failed attempts at " + service,
+                        why == null ? "" : ": " + why.reason(),
+                        why == null ? "caller" : why.key());
+            }
+        };
+    }
+
+    private static DelayWords queue(Blame blame) {
+        ServiceSpec spec = blame.owner.spec;
+        Clause why = crowding(blame.owner);
+        return spec.servers().discipline() == Discipline.PROCESSOR_SHARING
+                ? words(
+                        blame,
+                        "shared cores of " + spec.name(),
+                        "sharing the cores of " + spec.name(),
+                        why.text(),
+                        why.key())
+                : words(blame, "queue of " + spec.name(), "in the queue of " + spec.name(), why.text(), why.key());
+    }
+
+    /** Returns why requests wait for the cores of a service. */
+    private static Clause crowding(ServiceCauses service) {
+        ServiceSpec spec = service.spec;
+        Facts facts = service.facts;
+        boolean peaks = spec.traffic().map(TrafficSpec::arrivals).orElse(null) instanceof ArrivalSpec.Profile;
+        boolean faults = !spec.servers().faults().isEmpty();
+        if (facts.wasted() >= 0.5 && facts.offered() < 1 && (service.untold || (facts.repeats() && !peaks))) {
+            return waste(service);
+        }
+        if (spec.calls().holdsCore() && 2 * facts.offered() < facts.utilisation()) {
+            String callees = spec.calls().calls().stream()
+                    .map(CallSpec::service)
+                    .distinct()
+                    .collect(Collectors.joining(" and "));
+            return new Clause(", whose cores were mostly waiting for " + callees + " (holdsCore)", "holdsCore");
+        }
+        boolean pinned = spec.balancer()
+                .connections()
+                .filter(each -> each.choosesPerConnection(spec.balancer().policy()))
+                .isPresent();
+        boolean fixed = spec.servers().containers().isEmpty();
+        if (facts.busiest() >= BUSY && facts.utilisation() < 0.7 * facts.busiest() && !faults && (fixed || pinned)) {
+            String key = pinned ? "connections.mode" : "balancer.policy";
+            return new Clause(
+                    ", where one server is " + Wording.percent(facts.busiest()) + " busy and the mean is "
+                            + Wording.percent(facts.utilisation()) + " (" + key + ")",
+                    key);
+        }
+        boolean mayBalance = facts.utilisation() < BUSY
+                && !peaks
+                && !faults
+                && spec.servers().servers().size() > 1;
+        return new Clause(
+                ", which is " + Wording.percent(facts.utilisation()) + " busy"
+                        + (peaks ? " on average, and busier at the peak" : faults || !fixed ? " on average" : "")
+                        + " (" + facts.countKey() + (mayBalance ? ", balancer.policy)" : ")"),
+                facts.countKey());
+    }
+
+    private static Clause waste(ServiceCauses service) {
+        if (service.blames.stream().anyMatch(blame -> blame.repetitions > 0)) {
+            return new Clause(
+                    ", behind attempts that were given up and sent again (caller.retries"
+                            + (service.untold ? ", caller.tell)" : ")"),
+                    "caller.retries");
+        }
+        return service.facts.repeats()
+                ? new Clause(", behind copies whose answers were not needed (caller.hedge)", "caller.hedge")
+                : new Clause(", behind work that callers had given up (caller.tell is false)", "caller.tell");
+    }
+
+    private static DelayWords slowdown(Blame blame, Slowdown.Kind kind) {
+        String service = blame.owner.spec.name();
+        String who = Wording.servers(blame);
+        boolean one = !who.contains(" ") && !who.endsWith("s");
+        String was = one ? ", which was " : ", which were ";
+        String policy = "balancer.policy";
+        String adjective = switch (kind) {
+            case FROZEN -> "frozen";
+            case PAUSES -> "pausing";
+            case FAULT -> "slowed";
+            case WARMUP -> "warming";
+            case VARYING -> "unsteady";
+            case THROTTLED -> "throttled";
+            case SLOWER -> "slower";
+        };
+        Clause why = switch (kind) {
+            case FROZEN -> {
+                Clause used = Wording.stillUsed(blame);
+                yield new Clause(was + "frozen" + used.text(), used.key());
+            }
+            case PAUSES -> new Clause(", during and after pauses (servers.pauses, caller.hedge)", "servers.pauses");
+            case FAULT -> new Clause(", which a fault had slowed (" + policy + ")", policy);
+            case WARMUP -> new Clause(was + "warming up (servers.warmup, health.slowStart)", "servers.warmup");
+            case VARYING -> new Clause(", whose speed varies (servers.noise, servers.drift)", policy);
+            case THROTTLED -> new Clause(was + "short of processor time (cpuLimit, or their machines)", "cpuLimit");
+            case SLOWER ->
+                new Clause(
+                        (one ? ", which is" : ", which are") + " slower than the others (servers.speed, " + policy
+                                + ")",
+                        policy);
+        };
+        String title = adjective + " servers of " + service;
+        return new DelayWords(
+                Wording.id(service + "-" + adjective),
+                title,
+                "at " + title,
+                "at " + who + " of " + service + why.text(),
+                why.key());
+    }
+}

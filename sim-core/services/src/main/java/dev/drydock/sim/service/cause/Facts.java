@@ -1,0 +1,14 @@
+package dev.drydock.sim.service.cause;
+
+/**
+ * What a trial has shown about a service, as far as it decides the words of its causes.
+ *
+ * @param utilisation mean over its servers
+ * @param busiest utilisation of the busiest server; 0 if that is not known
+ * @param offered work of one attempt for each request, as a share of the declared capacity; not finite if that is not known
+ * @param wasted share of the work that was spent on attempts that were given up
+ * @param repeats whether there were retries or hedges
+ * @param countKey the key that sets the number of its servers
+ */
+public record Facts(
+        double utilisation, double busiest, double offered, double wasted, boolean repeats, String countKey) {}

@@ -1,0 +1,17 @@
+package dev.drydock.sim.service.cause;
+
+/** What turns a delay into a loss or a repetition. */
+public enum Limit {
+    TIMEOUT,
+    DEADLINE,
+    /** The time to open a connection. */
+    CONNECT,
+    /** The pings of its connection. */
+    KEEPALIVE,
+    /** The length of the queue. */
+    QUEUE,
+    ADMISSION,
+    HEDGE,
+    /** The end of the trial. */
+    END
+}

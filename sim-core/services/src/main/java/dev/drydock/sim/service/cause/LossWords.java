@@ -1,0 +1,181 @@
+package dev.drydock.sim.service.cause;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.Fate;
+import dev.drydock.sim.service.cause.Wording.Clause;
+import dev.drydock.sim.service.spec.ConnectionSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+
+/** Puts the blame for a lost or repeated request into words. */
+@SuppressWarnings("EnumOrdinal") // Arrays are indexed by constants.
+final class LossWords {
+    private LossWords() {}
+
+    /** Returns the cause, with what kept the caller from making up for it. */
+    static Cause of(Blame blame, Fate fate) {
+        Cause cause = of(blame);
+        String more = fate == Fate.UNANSWERED ? waiting(blame) : retries(blame, fate);
+        return new Cause(cause.name(), cause.title(), cause.reason() + more, cause.key());
+    }
+
+    private static String waiting(Blame blame) {
+        return blame.what != Limit.END && blame.owner.spec.caller().isEmpty() ? "; there is no caller.timeout" : "";
+    }
+
+    private static String retries(Blame blame, Fate fate) {
+        if (2 * blame.circumstances[Circumstance.SAME_SERVER.ordinal()] > blame.repetitions) {
+            return "; retries went there again (retries.elsewhere)";
+        }
+        if (blame.what instanceof Limit
+                && blame.inner.what == Delay.QUEUE
+                && !blame.inner.owner.equals(blame.owner)
+                && 2 * blame.repetitions > blame.requests) {
+            return "; caller.retries of " + blame.owner.spec.name() + " added to that load";
+        }
+        Circumstance why = Wording.usual(blame, Circumstance.NO_BUDGET, Circumstance.NOT_RETRIED);
+        if (fate != Fate.FAILED || why == null || 2 * blame.circumstances[why.ordinal()] <= blame.requests) {
+            return "";
+        }
+        return why == Circumstance.NO_BUDGET ? "; retries.budget was used up" : "; retries.on leaves that out";
+    }
+
+    /** Returns the cause alone. */
+    static Cause of(Blame blame) {
+        if (blame.what == null) {
+            Cause inner = of(blame.inner);
+            String callee = blame.inner.owner.spec.name();
+            return new Cause(
+                    Wording.id(callee) + "-" + inner.name(),
+                    inner.title().endsWith(" " + callee) ? inner.title() : inner.title() + " of " + callee,
+                    "calls to " + callee + " did not succeed: " + inner.reason(),
+                    inner.key());
+        }
+        if (blame.what instanceof Cause given) {
+            return given;
+        }
+        return blame.what instanceof Limit limit ? limited(blame, limit) : failure(blame, (Failure) blame.what);
+    }
+
+    private static Cause limited(Blame blame, Limit limit) {
+        DelayWords delay = DelayWords.of(blame.inner);
+        String time = Wording.time(blame.limitNanos);
+        String name = Wording.id(limit) + "-" + delay.name();
+        return switch (limit) {
+            case TIMEOUT -> limited(name, "timeouts", "caller.timeout (" + time + ") ran out", delay);
+            case DEADLINE -> limited(name, "deadlines", "caller.deadline (" + time + ") ran out", delay);
+            case CONNECT -> limited(name, "failures to connect", "connections.connectTimeout ran out", delay);
+            case KEEPALIVE -> limited(name, "broken connections", "connections.keepalive gave up", delay);
+            case QUEUE ->
+                limited(
+                        "no-room-" + delay.name(),
+                        "rejections",
+                        "they found no room (servers.queue is "
+                                + blame.owner.spec.servers().queue().orElseThrow() + ")",
+                        delay);
+            case ADMISSION -> limited(name, "requests shed", "servers.admission rejected them", delay);
+            case HEDGE -> limited(name, "hedges", "they took longer than caller.hedge.after, mostly", delay);
+            case END -> limited("stuck-" + delay.name(), "requests stuck", "they were still", delay);
+        };
+    }
+
+    private static Cause limited(String name, String noun, String clause, DelayWords delay) {
+        return new Cause(name, noun + " " + delay.place(), clause + " " + delay.reason(), delay.key());
+    }
+
+    private static Cause failure(Blame blame, Failure failure) {
+        ServiceSpec spec = blame.owner.spec;
+        return switch (failure) {
+            case CRASHED -> atServers(blame, "crashed", "had crashed");
+            case SINKHOLE -> atServers(blame, "failing", "failed every request at once");
+            case ERRORS -> atServers(blame, "erring", "failed some requests");
+            case BLACK_HOLE -> atServers(blame, "silent", "never answered");
+            case LEAK -> atServers(blame, "leaking", "lost answers");
+            case DROPPED ->
+                keyed(
+                        failure,
+                        "requests lost in a crash",
+                        "they were at " + Wording.servers(blame) + " at the time of a crash",
+                        "caller.retries");
+            case ALL_DOWN ->
+                keyed(failure, "requests with all servers down", "no server was left that worked", "servers.count");
+            case UNLISTED -> unlisted(spec);
+            case ALL_UNHEALTHY ->
+                keyed(
+                        failure,
+                        "requests with no healthy server",
+                        "every server counted as unhealthy, although some could answer",
+                        "health.panic");
+            case NO_CHOICE ->
+                keyed(failure, "requests that the policy refused", "the policy chose no server", "balancer.policy");
+            case OLD_ADDRESSES -> oldAddresses(spec.balancer().connections().orElseThrow());
+            case OLD_CONNECTION ->
+                new Cause(
+                        Wording.id(failure),
+                        "requests on dead connections",
+                        "connections stayed open to servers that were out of use (connections.keepalive, connections.maxAge)",
+                        "connections.keepalive");
+            case NOT_CONNECTED ->
+                new Cause(
+                        Wording.id(failure),
+                        "requests without a connection",
+                        "clients had failed to connect, or were backing off after that (connections.connectTimeout,"
+                                + " caller.retries)",
+                        "caller.retries");
+            case NOT_PUBLISHED ->
+                new Cause(
+                        Wording.id(failure),
+                        "requests with refused messages",
+                        "the broker of " + blame.owner.queues + " refused or lost their messages",
+                        "");
+            case CLONED -> keyed(failure, "copies sent at once", "each is sent more than once", "caller.hedge");
+            case LIMIT ->
+                keyed(failure, "requests over the caller's limit", "too many were in progress", "caller.limit");
+            case BREAKER -> refused(blame, "requests stopped by the breaker", "caller.breaker", " was open");
+            case THROTTLE -> refused(blame, "throttled requests", "caller.throttle", " held them back");
+            case ENDED_BY_CALLER ->
+                keyed(failure, "requests that the caller ended", "their caller ended them", "caller");
+        };
+    }
+
+    private static Cause keyed(Failure failure, String title, String reason, String key) {
+        return new Cause(Wording.id(failure), title, reason + " (" + key + ")", key);
+    }
+
+    private static Cause atServers(Blame blame, String adjective, String did) {
+        Clause used = Wording.stillUsed(blame);
+        return new Cause(
+                adjective + "-server",
+                "requests to " + adjective + " servers",
+                "they went to " + Wording.servers(blame) + ", which " + did + used.text(),
+                used.key());
+    }
+
+    private static Cause unlisted(ServiceSpec spec) {
+        String system = spec.balancer().discovery().orElseThrow().system();
+        return keyed(
+                Failure.UNLISTED,
+                "requests with no server listed",
+                "balancers had no server from " + system + ", although some could answer",
+                "balancer.discovery");
+    }
+
+    private static Cause oldAddresses(ConnectionSpec connections) {
+        return new Cause(
+                Wording.id(Failure.OLD_ADDRESSES),
+                "requests to old addresses",
+                "clients knew only servers that were gone, and look up new ones at most every "
+                        + Wording.time(connections.resolveIntervalNanos()) + " (connections.resolveInterval)",
+                "connections.resolveInterval");
+    }
+
+    /** A breaker or a throttle reacts to failed attempts, so these are the root. */
+    private static Cause refused(Blame blame, String title, String key, String did) {
+        Blame worst = Wording.worst(blame.owner);
+        Cause root = worst == null ? null : of(worst);
+        return new Cause(
+                Wording.id(blame.what),
+                title,
+                key + did + (root == null ? "" : " after failed attempts: " + root.reason()),
+                root == null ? key : root.key());
+    }
+}

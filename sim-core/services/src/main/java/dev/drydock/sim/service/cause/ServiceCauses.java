@@ -1,0 +1,210 @@
+package dev.drydock.sim.service.cause;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Population;
+import dev.drydock.record.course.CauseCounter;
+import dev.drydock.record.course.Recording;
+import dev.drydock.record.course.TimeSplit;
+import dev.drydock.record.course.Window;
+import dev.drydock.sim.service.server.Slowdown;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The blames of one service, and the counts of its measured requests under them. */
+@SuppressWarnings("EnumOrdinal") // Arrays are indexed by constants.
+public final class ServiceCauses {
+    final ServiceSpec spec;
+    final List<Blame> blames = new ArrayList<>();
+
+    /** Set once the trial is measured. */
+    Facts facts;
+
+    /** True if a server has gone on with an attempt that its caller had given up. */
+    boolean untold;
+
+    /** Time between the active checks of a server; 0 without any. */
+    long checkNanos;
+
+    /** The names of the queues that it calls. */
+    String queues = "";
+
+    private final long warmup;
+    private final long end;
+
+    private final Blame[] delays = new Blame[Delay.values().length];
+    private final Blame[] slowdowns = new Blame[Slowdown.Kind.values().length];
+    private final Blame[] failures = new Blame[Failure.values().length];
+
+    private final CauseCounter failed = new CauseCounter(Fate.FAILED);
+    private final CauseCounter unanswered = new CauseCounter(Fate.UNANSWERED);
+    private final CauseCounter repeated = new CauseCounter(Fate.REPEATED);
+    private final TimeSplit split = new TimeSplit();
+    private final Trail trail = new Trail();
+
+    /** Creates the causes of a service for this part of the trial. */
+    public ServiceCauses(ServiceSpec spec, Window window) {
+        this.spec = spec;
+        this.warmup = window.warmupNanos();
+        this.end = window.endNanos();
+    }
+
+    Blame add(Object what, Blame inner) {
+        blames.add(new Blame(this, blames.size(), what, inner));
+        return blames.getLast();
+    }
+
+    private Blame of(Blame[] known, Enum<?> what) {
+        if (known[what.ordinal()] == null) {
+            known[what.ordinal()] = add(what, null);
+        }
+        return known[what.ordinal()];
+    }
+
+    /** Returns the blame for a delay. */
+    public Blame of(Delay delay) {
+        return of(delays, delay);
+    }
+
+    /** Returns the blame for slow servers. */
+    public Blame of(Slowdown.Kind slowdown) {
+        return of(slowdowns, slowdown);
+    }
+
+    /** Returns the blame for a failure. */
+    public Blame of(Failure failure) {
+        return of(failures, failure);
+    }
+
+    /** Returns the blame for a cause that is in words already; it must be the same object each time. */
+    @SuppressWarnings("ReferenceEquality") // Comparing the words would take too long.
+    public Blame of(Cause cause) {
+        for (int i = 0; i < blames.size(); i++) {
+            if (blames.get(i).what == cause) {
+                return blames.get(i);
+            }
+        }
+        return add(cause, null);
+    }
+
+    /** Returns the blame of this {@linkplain Blame#number number}. */
+    public Blame at(int number) {
+        return blames.get(number);
+    }
+
+    /** Returns a blame of any service as one of this service, which has called that one, or is it. */
+    @SuppressWarnings("ReferenceEquality") // There is one object for each service.
+    public Blame own(Blame blame) {
+        Blame root = blame.what == null ? blame.inner : blame;
+        return root.owner == this ? root : root.derive(this, null);
+    }
+
+    /**
+     * Returns the blame for a limit of this service that a delay has met. Anything but a delay is the cause by itself.
+     *
+     * @param afterNanos the time that the limit allowed
+     */
+    public Blame limited(Blame blame, Limit limit, long afterNanos) {
+        if (!(blame.what instanceof Delay || blame.what instanceof Slowdown.Kind)) {
+            return own(blame);
+        }
+        Blame limited = blame.derive(this, limit);
+        limited.limitNanos = afterNanos;
+        return limited;
+    }
+
+    /** Notes that an attempt has failed. */
+    public void attemptFailed(Blame blame) {
+        blame.attempts++;
+    }
+
+    /** Notes that a caller has given up an attempt without telling its server. */
+    public void untold() {
+        untold = true;
+    }
+
+    /** Notes the time between the active checks of a server. */
+    public void checksEvery(long nanos) {
+        checkNanos = nanos;
+    }
+
+    /** Notes a queue that the service calls. */
+    public void publishesTo(String queue) {
+        queues = queues.isEmpty() ? queue : queues + " or " + queue;
+    }
+
+    private boolean isMeasured(long arrived) {
+        return arrived >= warmup && arrived < end;
+    }
+
+    /** Counts a request that has just succeeded, and asks where its time went if that is needed. */
+    public void succeeded(long arrived, long now, Inquiry inquiry) {
+        if (isMeasured(arrived) && split.takes(arrived, now - arrived)) {
+            split(inquiry);
+        }
+    }
+
+    private void split(Inquiry inquiry) {
+        inquiry.explain(trail.clear());
+        for (int i = 0; i < trail.size(); i++) {
+            split.add(own(trail.blame(i)).number, trail.amount(i));
+        }
+    }
+
+    /** Counts a request that has just failed. */
+    public void failed(long arrived, long now, Blame blame) {
+        if (isMeasured(arrived)) {
+            failed.count(blame.number, now);
+        }
+    }
+
+    /** Notes why retries did not save a request or a leg that has failed; null if there are none. */
+    public void lost(Blame blame, Circumstance retries) {
+        blame.requests++;
+        if (retries != null) {
+            blame.under(retries);
+        }
+    }
+
+    /** Counts the retries and hedges of a request or a leg that has just ended. */
+    public void repeated(long arrived, long now, Trail repetitions) {
+        for (int i = 0; isMeasured(arrived) && i < repetitions.size(); i++) {
+            repeated.count(repetitions.blame(i).number, now, repetitions.amount(i));
+        }
+    }
+
+    /** Counts a request that is still in progress after the trial, under the largest part of its time. */
+    public void unanswered(long arrived, Trail soFar) {
+        if (isMeasured(arrived)) {
+            Blame largest = soFar.largest();
+            unanswered.count(limited(largest == null ? of(Delay.WORK) : largest, Limit.END, 0).number, arrived);
+        }
+    }
+
+    /** Sets what the trial has measured; all services need that before any of them is recorded. */
+    public void measured(Facts measured) {
+        facts = measured;
+    }
+
+    /**
+     * Adds the causes and the split of the time.
+     *
+     * @param prefix of the names of the service's measures
+     * @param requests number of measured requests
+     * @param calls number of measured requests, or legs, that have ended
+     */
+    public void record(String prefix, long requests, long calls, Recording recording) {
+        Population of = new Population(spec.name(), "request");
+        failed.record(of, prefix + Measures.ERRORS, requests, blame -> words(blame, Fate.FAILED), recording);
+        unanswered.record(
+                of, prefix + Measures.UNFINISHED, requests, blame -> words(blame, Fate.UNANSWERED), recording);
+        split.record(
+                of, prefix + Measures.SOJOURN, blame -> DelayWords.of(at(blame)).part(), recording);
+    }
+
+    private Cause words(int blame, Fate fate) {
+        return LossWords.of(at(blame), fate);
+    }
+}

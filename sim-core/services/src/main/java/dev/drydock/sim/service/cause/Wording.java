@@ -1,0 +1,122 @@
+package dev.drydock.sim.service.cause;
+
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.sim.registry.DiscoverySpec;
+import dev.drydock.sim.service.spec.ServerSpec;
+import java.util.Locale;
+
+/** Phrases that the words of delays and losses share. */
+@SuppressWarnings("EnumOrdinal") // Arrays are indexed by constants.
+final class Wording {
+    /** One or two servers are named if they have this much of the weight. */
+    private static final double NEARLY_ALL = 0.9;
+
+    private Wording() {}
+
+    /** A clause, and the key that it names. */
+    record Clause(String text, String key) {}
+
+    /** Returns the servers of a blame: {@code s2}, {@code s1 and s3} or {@code 5 servers}. */
+    static String servers(Blame blame) {
+        if (blame.owner.spec.servers().containers().isPresent()) {
+            return "replicas";
+        }
+        double[] weights = blame.servers;
+        int first = -1;
+        int second = -1;
+        int count = 0;
+        double sum = 0;
+        for (int server = 0; server < weights.length; server++) {
+            if (weights[server] > 0) {
+                count++;
+                sum += weights[server];
+                if (first < 0 || weights[server] > weights[first]) {
+                    second = first;
+                    first = server;
+                } else if (second < 0 || weights[server] > weights[second]) {
+                    second = server;
+                }
+            }
+        }
+        if (count == 0) {
+            return "servers";
+        }
+        if (weights[first] >= NEARLY_ALL * sum) {
+            return ServerSpec.name(first);
+        }
+        return weights[first] + weights[second] >= NEARLY_ALL * sum
+                ? ServerSpec.name(Math.min(first, second)) + " and " + ServerSpec.name(Math.max(first, second))
+                : count + " servers";
+    }
+
+    /** Returns the most frequent of a range of circumstances; null if none occurred. */
+    static Circumstance usual(Blame blame, Circumstance from, Circumstance to) {
+        Circumstance usual = null;
+        long most = 0;
+        for (int each = from.ordinal(); each <= to.ordinal(); each++) {
+            if (blame.circumstances[each] > most) {
+                most = blame.circumstances[each];
+                usual = Circumstance.values()[each];
+            }
+        }
+        return usual;
+    }
+
+    /** Returns why servers that did not work still got requests, to follow a description of them. */
+    static Clause stillUsed(Blame blame) {
+        Circumstance why = usual(blame, Circumstance.ONLY_SERVER, Circumstance.OVERDUE);
+        DiscoverySpec registry = blame.owner.spec.balancer().discovery().orElse(null);
+        return switch (why == null ? Circumstance.UNWATCHED : why) {
+            case ONLY_SERVER -> new Clause(", and there is no other server (servers.count)", "servers.count");
+            case PANIC ->
+                new Clause(
+                        ", but so few servers were healthy that health was ignored (health.panic.threshold)",
+                        "health.panic.threshold");
+            case NOT_YET_CHECKED ->
+                new Clause(
+                        ", until enough checks had failed (health.active.interval is " + time(blame.owner.checkNanos)
+                                + ")",
+                        "health.active.interval");
+            case DEEMED_HEALTHY ->
+                new Clause(", but counted as healthy at the time (balancer.health.outliers)", "health.outliers");
+            case REGISTERED -> new Clause(", but stayed listed: " + blame.expiry.rule(), blame.expiry.key());
+            case RENEWED ->
+                new Clause(
+                        ", but stayed listed: each new leader of " + registry.system() + " started its "
+                                + blame.expiry.key() + " again (balancer.health does not depend on that)",
+                        "balancer.health");
+            case OVERDUE ->
+                new Clause(
+                        ", but stayed listed: " + registry.system()
+                                + " had no leader, or did not reach the balancers (balancer.health does not need it)",
+                        "balancer.health");
+            default -> new Clause(", but stayed in use (no balancer.health)", "balancer.health");
+        };
+    }
+
+    /** Returns the blame for which most attempts of a service failed; null if none did. */
+    static Blame worst(ServiceCauses service) {
+        Blame worst = null;
+        for (Blame blame : service.blames) {
+            worst = blame.attempts > (worst == null ? 0 : worst.attempts) ? blame : worst;
+        }
+        return worst;
+    }
+
+    /** Returns a time as a scenario would give it. */
+    static String time(long nanos) {
+        if (nanos >= 1_000_000_000 && nanos % 1_000_000 == 0) {
+            return TimeText.seconds(nanos);
+        }
+        return nanos % 1_000_000 == 0 ? nanos / 1_000_000 + " ms" : TimeText.rounded((double) nanos);
+    }
+
+    static String percent(double share) {
+        return Math.round(100 * share) + " %";
+    }
+
+    /** Returns a name or a constant as part of the name of a cause. */
+    static String id(Object name) {
+        return name.toString().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
