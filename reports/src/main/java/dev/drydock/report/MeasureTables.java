@@ -94,6 +94,17 @@ final class MeasureTables {
         return new Block.Table(columns, rows);
     }
 
+    /** Returns only the means. */
+    static Block.Table withoutIntervals(RunRecord run, List<Measure> measures, int room) {
+        if (run.variants().size() > 1) {
+            return ofVariants(run, measures, 0, room);
+        }
+        Block.Table all = ofOne(run, measures, "");
+        return new Block.Table(
+                all.columns().subList(0, 2),
+                all.rows().stream().map(row -> row.subList(0, 2)).toList());
+    }
+
     /** Returns a column for each variant, and two rows for each measure: the means and their intervals. */
     static Block.Table sideBySide(RunRecord run, List<Measure> measures) {
         List<List<Cell>> rows = new ArrayList<>();

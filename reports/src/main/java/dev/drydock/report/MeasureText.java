@@ -41,9 +41,11 @@ final class MeasureText {
     private final Screen screen;
     private final TextStyle style;
     private final Need need;
+    private final boolean withIntervals;
     private final Optional<MatrixSection> matrix;
 
-    private MeasureText(RunRecord run, Screen screen, Need need) {
+    private MeasureText(RunRecord run, Screen screen, Need need, boolean withIntervals) {
+        this.withIntervals = withIntervals;
         this.run = run;
         this.screen = screen;
         this.style = screen.style();
@@ -52,8 +54,8 @@ final class MeasureText {
     }
 
     /** Adds the rankings and the measures of a run. */
-    static void add(RunRecord run, Screen screen, Need need) {
-        new MeasureText(run, screen, need).add();
+    static void add(RunRecord run, Screen screen, Need need, boolean withIntervals) {
+        new MeasureText(run, screen, need, withIntervals).add();
     }
 
     private void add() {
@@ -62,7 +64,7 @@ final class MeasureText {
         boolean ranks = contests.size() == 1 && contests.getFirst().comparison().isPresent();
         screen.add(Need.NEVER, rankings.text(style));
         screen.add(Need.NEVER, full(ranks));
-        if (!style.isShort()) {
+        if (!style.isShort() || need == Need.NEVER) {
             return;
         }
         if (ranks) {
@@ -95,7 +97,10 @@ final class MeasureText {
                         !ranks || !measure.name().equals(run.comparing().measure()))
                 .toList();
         List<Block> blocks = new ArrayList<>();
-        if (!shown.isEmpty() && run.variants().size() == 1) {
+        if (!shown.isEmpty() && !withIntervals) {
+            blocks.add(MeasureTables.withoutIntervals(run, shown, labelRoom()));
+            blocks.addAll(Cells.notes(Means.notesOfAll(run, shown)));
+        } else if (!shown.isEmpty() && run.variants().size() == 1) {
             blocks.add(MeasureTables.ofOne(run, shown, firstOfSeveral()));
             blocks.addAll(Cells.notes(Means.notesOfAll(run, shown)));
         } else if (!shown.isEmpty()) {

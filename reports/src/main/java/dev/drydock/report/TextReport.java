@@ -13,6 +13,7 @@ import dev.drydock.report.block.BlockText;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.failure.FailureText;
+import dev.drydock.report.live.LiveText;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.Failure;
@@ -100,17 +101,29 @@ public final class TextReport {
                         !note.startsWith(BusyNote.BEGINNING) && !run.warnings().contains(note))
                 .forEach(note -> screen.add(Need.EXTRA, faint(note)).joined());
         failure.ifPresent(first -> failure(first.render(play)));
+        Optional<LiveText> live = beside.map(comparison -> new LiveText(run, comparison));
+        live.ifPresent(text -> text.addKeyMeasures(screen));
         if (run.search() == null && !Variants.measures(run).isEmpty()) {
-            MeasureText.add(run, screen, beside.isPresent() || failure.isPresent() ? Need.USEFUL : Need.MAIN);
+            Need need = live.isPresent() ? Need.NEVER : failure.isPresent() ? Need.USEFUL : Need.MAIN;
+            MeasureText.add(run, screen, need, live.map(LiveText::hasIntervals).orElse(true));
         }
         Sections.ofTerminal(run).forEach(this::section);
         new CheckText(run, failure, answer, style).addTo(screen);
         String gaps = Interrupted.gaps(whole).stream()
                 .map(gap -> TextStyle.wrap(style.shown(gap), style.width() - 2, "  ") + "\n")
                 .collect(Collectors.joining());
-        String word = RunOutcome.word(whole);
-        String outcome = wrapped(word + " " + RunOutcome.sentence(whole));
-        screen.add(Need.ESSENTIAL, gaps + style.of(RunVerdict.status(whole), word) + outcome.substring(word.length()))
+        // "Passed" must not stand above a simulation that is off.
+        boolean isOff = live.filter(LiveText::isOff).isPresent()
+                && RunVerdict.status(whole) == Verdict.Status.HELD
+                && !whole.interrupted();
+        String word = isOff ? "" : RunOutcome.word(whole);
+        String outcome = wrapped((word + " " + RunOutcome.sentence(whole)).strip());
+        screen.add(
+                        Need.ESSENTIAL,
+                        gaps
+                                + style.of(RunVerdict.status(whole), word)
+                                + outcome.substring(word.length())
+                                + live.map(text -> "\n" + text.verdict(style)).orElse(""))
                 .last(OUTCOME);
     }
 

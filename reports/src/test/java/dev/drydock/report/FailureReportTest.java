@@ -34,7 +34,8 @@ class FailureReportTest {
 
     @Test
     void theDrawingIsExplainedByWhatHappenedMeanwhile() {
-        assertThat(text(PAGE)).contains("Meanwhile: 20.900 s n4 Frankfurt became leader in term 2 Repeat trial 2:");
+        assertThat(text(PAGE))
+                .contains("Meanwhile: Time Event 20.900 s n4 Frankfurt became leader in term 2 Repeat trial 2:");
     }
 
     @Test
@@ -62,9 +63,10 @@ class FailureReportTest {
     @Test
     void aViolatedInvariantHasTheEventsThatLedToItWithTheirPlaces() {
         assertThat(text(PAGE))
-                .contains("Election Safety was violated in 3 of 20 trials. 20.500 s n2 Washington became leader in term"
-                        + " 2 20.900 s n4 Frankfurt was elected in term 2, in which n2 Washington had been elected"
-                        + " before")
+                .contains(
+                        "Election Safety was violated in 3 of 20 trials. Time Event 20.500 s n2 Washington became leader in term"
+                                + " 2 20.900 s n4 Frankfurt was elected in term 2, in which n2 Washington had been elected"
+                                + " before")
                 .doesNotContain("n1 Dallas became leader in term 1");
     }
 

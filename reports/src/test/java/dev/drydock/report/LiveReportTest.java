@@ -20,6 +20,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.SystemNote;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.block.Screen;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
@@ -88,11 +89,10 @@ class LiveReportTest {
 
     @Test
     void theTextSaysTheSame() {
-        assertThat(LiveText.render(
-                        SampleRuns.leaderCrash(), comparison(Status.OUTSIDE, Verdict.Status.HELD), TextStyle.PLAIN))
+        assertThat(text(SampleRuns.leaderCrash(), comparison(Status.OUTSIDE, Verdict.Status.HELD), TextStyle.PLAIN))
                 .contains("Write latency, p99", "× 1.80", "outside", "Possible causes", "- " + WHY)
                 .contains("Write latency: Kolmogorov-Smirnov distance 0.410");
-        assertThat(LiveText.render(
+        assertThat(text(
                         SampleRuns.leaderCrash(),
                         comparison(Status.INSIDE, Verdict.Status.HELD),
                         new TextStyle(false, false, 80)))
@@ -103,15 +103,21 @@ class LiveReportTest {
     @ParameterizedTest
     @ValueSource(ints = {60, 80, 100})
     void noLineIsWiderThanTheTerminal(int width) {
-        String text = LiveText.render(
+        String text = text(
                 SampleRuns.leaderCrash(),
                 comparison(Status.UNDECIDED, Verdict.Status.HELD),
                 new TextStyle(false, true, width));
 
-        // A command is never wrapped, so that it can be copied.
-        assertThat(text.lines().filter(line -> !line.contains("--trials")))
+        assertThat(text.lines())
                 .allSatisfy(line -> assertThat(line.length()).as(line).isLessThanOrEqualTo(width));
         assertThat(text).contains("Write latency, p99", "10.0 ms", "18.0 ms", "undecided");
+    }
+
+    private static String text(RunRecord run, LiveComparison comparison, TextStyle style) {
+        Screen screen = new Screen(style);
+        LiveText text = new LiveText(run, comparison);
+        text.addAll(screen);
+        return screen.render() + text.verdict(style);
     }
 
     private static String page(LiveComparison comparison) {

@@ -17,7 +17,9 @@ import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.block.Screen;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
@@ -25,6 +27,8 @@ import dev.drydock.report.text.TextStyle;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a live run concludes about its simulation. */
@@ -34,6 +38,25 @@ class LiveVerdictTest {
             .command("drydock live 'my file.yaml' --trials 2 --seed 3")
             .build();
 
+    private static final RunRecord PASSED = RunRecordBuilder.builder(RUN)
+            .variants(RUN.variants().stream()
+                    .map(v -> new VariantRecord(
+                            v.settings(),
+                            v.traceHash(),
+                            v.trialsDone(),
+                            v.summary(),
+                            v.verdicts(),
+                            v.expectations().stream()
+                                    .filter(each -> each.status() == Verdict.Status.HELD)
+                                    .toList(),
+                            v.trials(),
+                            v.latencies(),
+                            v.known(),
+                            v.durationNanos(),
+                            v.causes(),
+                            v.times()))
+                    .toList())
+            .build();
     private static final Compared CLOSE = compared("write.p99", 1.02, 0.03, Status.INSIDE);
 
     @Test
@@ -130,7 +153,8 @@ class LiveVerdictTest {
                 List.of());
 
         assertThat(summary(RUN, both))
-                .containsSubsequence("\nquick ", "\nslow ", "Live, 1 had the same order (0 significantly).")
+                .containsSubsequence(
+                        "\nquick ", "\nslow ", "puts quick ahead of slow, as does the live run, but not significantly.")
                 .contains("too few to judge the ranking")
                 .doesNotContain("confirmed");
     }
@@ -157,8 +181,48 @@ class LiveVerdictTest {
         assertThat(TextReport.render(RUN, Optional.of(stored), TextStyle.PLAIN)).startsWith(BUSY);
     }
 
+    @Test
+    void aLiveRunHasOneEndingAndFitsAScreen() {
+        List<OfVariant> many = IntStream.range(0, 30)
+                .mapToObj(i -> variant("policy-" + i, compared("all.p99", 1.8, 0.1, Status.OUTSIDE)))
+                .toList();
+        Pair pair = new Pair("policy-0", "policy-1", estimate(-1, 0), estimate(-1, 2), Agreement.LEANS);
+        List<Ranking> rankings = Stream.of("write.mean", "write.p50", "write.p99")
+                .map(measure -> new Ranking(measure, Verdict.Status.UNDECIDED, List.of(pair)))
+                .toList();
+        Optional<LiveComparison> off = Optional.of(new LiveComparison(0.95, many, rankings, List.of(), List.of()));
+        String screen = TextReport.render(PASSED, off, new TextStyle(false, true, 80, 22));
+
+        assertThat(screen.lines()).hasSizeLessThanOrEqualTo(22).allMatch(line -> line.length() <= 80);
+        assertThat(screen.substring(screen.lastIndexOf("\n\n")).replaceAll("\\s+", " "))
+                .containsSubsequence(
+                        "was 1.80 times that of the simulation, in every variant.", "✗ The simulation is off");
+        assertThat(screen).contains("policy-0 ");
+        assertThat(TextReport.render(PASSED, off, new TextStyle(false, true, 300)))
+                .containsOnlyOnce("ahead of")
+                .containsPattern("held\\.[^\\n]*\\n✗ The simulation is off")
+                .doesNotContain("Passed");
+    }
+
+    @Test
+    void tooFewTrialsAreSaidOnceInPlaceOfIntervals() {
+        LiveComparison vague = single(compared("all.p99", 1.55, 1.55, Status.UNDECIDED));
+        assertThat(LiveAnswer.of(PASSED, vague).orElseThrow())
+                .endsWith(" was 1.55 ms live and 1.00 ms in the simulation.");
+        Screen screen = new Screen(new TextStyle(false, true, 300));
+        new LiveText(PASSED, vague).addAll(screen);
+        assertThat(screen.render()).contains("× 1.55").doesNotContain("interval", "Too few");
+        assertThat(TextReport.render(PASSED, Optional.of(vague), screen.style()))
+                .containsOnlyOnce("too few")
+                .doesNotContain("% interval");
+    }
+
     private static String summary(RunRecord run, LiveComparison comparison) {
-        return LiveText.summary(run, comparison, Path.of("runs/my run"), new TextStyle(false, true, 300));
+        Screen screen = new Screen(new TextStyle(false, true, 300));
+        LiveText text = new LiveText(run, comparison);
+        text.addKeyMeasures(screen);
+        LiveText.point(screen, Path.of("runs/my run"));
+        return screen.render() + text.verdict(screen.style());
     }
 
     private static String page(RunRecord run, LiveComparison comparison) {

@@ -1,6 +1,9 @@
 package dev.drydock.report.failure;
 
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.RunRecord;
@@ -115,5 +118,14 @@ final class FailureEvents {
             case MEMBERS -> Optional.of("learned the members " + event.text());
             default -> Optional.empty();
         };
+    }
+
+    /** Returns events as a table. */
+    static Block table(List<Event> events) {
+        return new Block.Table(
+                List.of(Column.number("time"), Column.text("event")),
+                events.stream()
+                        .map(event -> List.of(Cell.of(event.time()), Cell.of(event.text())))
+                        .toList());
     }
 }

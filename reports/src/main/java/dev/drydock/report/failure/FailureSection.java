@@ -1,19 +1,21 @@
 package dev.drydock.report.failure;
 
 import static j2html.TagCreator.b;
+import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
-import static j2html.TagCreator.li;
-import static j2html.TagCreator.ol;
 import static j2html.TagCreator.p;
-import static j2html.TagCreator.span;
+import static j2html.TagCreator.pre;
+import static j2html.TagCreator.summary;
 import static j2html.TagCreator.text;
 
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.answer.FailureAnswer;
+import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.history.ConflictFigure;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
@@ -98,9 +100,7 @@ public final class FailureSection {
                                         .filter(each -> !drawn.contains(each))
                                         .toList(),
                                 this::failure),
-                        ShortStory.of(run)
-                                .map(story -> StorySection.of(run, story))
-                                .orElse(PageFrame.nothing()))
+                        ShortStory.of(run).map(this::story).orElse(PageFrame.nothing()))
                 .withClass("failure")
                 .withId(ID);
     }
@@ -142,8 +142,21 @@ public final class FailureSection {
     }
 
     private static DomContent events(List<FailureEvents.Event> events) {
-        return ol(each(events, event -> li(span(event.time()).withClass("time"), text(" " + event.text()))))
-                .withClass("events");
+        return new BlockHtml().of(List.of(FailureEvents.table(events)));
+    }
+
+    private DomContent story(ShortStory story) {
+        DomContent steps = new BlockHtml().of(StoryText.blocks(story, Integer.MAX_VALUE));
+        String command = PlayerCommand.ofScript(run.command(), "FOLDER/" + RunFolder.FAILURE);
+        return !story.isTold()
+                ? steps
+                : div(
+                                steps,
+                                p(text("Play the story, with the folder of this run: "), PageFrame.command(command)),
+                                details(
+                                        summary("The script, which is a regression test with --check"),
+                                        pre(story.script())))
+                        .withClass("story");
     }
 
     private DomContent repeat(Failure failure) {

@@ -1,9 +1,11 @@
 package dev.drydock.report.failure;
 
+import dev.drydock.record.Block;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.history.OperationDiagram;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.text.TextStyle;
@@ -50,13 +52,10 @@ public final class FailureText {
         StringBuilder text = new StringBuilder();
         Conflict conflict = failure.first().map(TrialRecord::conflict).orElse(null);
         List<FailureEvents.Event> events = failure.isOfInvariant() ? FailureEvents.of(run, failure) : List.of();
-        if (events.isEmpty()) {
-            text.append(wrapped(failure.causeSentence(), ""));
-        }
-        for (FailureEvents.Event event : events) {
-            String time = "%11s  ".formatted(event.time());
-            text.append(time).append(wrapped(event.text(), " ".repeat(time.length())));
-        }
+        text.append(BlockText.of(
+                List.of(events.isEmpty() ? new Block.Sentence(failure.causeSentence()) : FailureEvents.table(events)),
+                "",
+                style));
         if (failure.isOfHistory() && conflict != null) {
             text.append(OperationDiagram.of(conflict, style).text());
         }
@@ -69,9 +68,5 @@ public final class FailureText {
         }
         ShortStory.of(run).ifPresent(story -> text.append('\n').append(StoryText.of(story, play, style)));
         return text.append('\n').toString();
-    }
-
-    private String wrapped(String words, String indent) {
-        return TextStyle.wrap(style.shown(words), style.width() - indent.length(), indent) + "\n";
     }
 }

@@ -1,47 +1,55 @@
 package dev.drydock.report.failure;
 
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.record.ShortStory;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** The short story of a failure, for a terminal. */
+/** Describes the short story of a failure, for terminal and page. */
 public final class StoryText {
-    /** Of a longer story, only this number of last steps is shown. */
+    /** Of a longer story, a terminal shows only this number of last steps. */
     private static final int MOST = 60;
 
     private StoryText() {}
 
     /**
-     * Returns the lines.
+     * Returns the lines for a terminal.
      *
      * @param command plays the story; empty if its script was not saved
      */
     public static String of(ShortStory story, Optional<String> command, TextStyle style) {
-        StringBuilder text = new StringBuilder(wrapped(story.summary(), "", style));
+        return BlockText.of(blocks(story, MOST), "", style)
+                + command.filter(any -> story.isTold())
+                        .map(play -> style.command("Play the story:", play))
+                        .orElse("");
+    }
+
+    /** Returns the summary, at most this many last steps, and what they break. */
+    static List<Block> blocks(ShortStory story, int most) {
         if (!story.isTold()) {
-            return text.toString();
+            return List.of(new Block.Sentence(story.summary()));
         }
-        int first = Math.max(0, story.steps().size() - MOST);
-        if (first > 0) {
-            text.append("  The script has the steps before these:\n");
-        }
-        for (int place = first; place < story.steps().size(); place++) {
-            String number = "%4d  ".formatted(place + 1);
-            text.append(number).append(wrapped(story.steps().get(place).text(), " ".repeat(number.length()), style));
-        }
-        text.append("      ").append(wrapped(ending(story), "      ", style));
-        text.append(wrapped(story.claim(), "", style));
-        command.ifPresent(play -> text.append(style.command("Play the story:", play)));
-        return text.toString();
-    }
-
-    /** Returns what the last step breaks, as a sentence. */
-    static String ending(ShortStory story) {
+        int first = Math.max(0, story.steps().size() - most);
+        List<List<Cell>> rows = IntStream.range(first, story.steps().size())
+                .mapToObj(place -> List.of(
+                        Cell.of(Integer.toString(place + 1)),
+                        Cell.of(story.steps().get(place).text())
+                                .withDetail(story.steps().get(place).command())))
+                .toList();
         boolean thrown = story.violation().matches("(?s)\\S*(Exception|Error):.*");
-        return (thrown ? "The protocol throws " : "This breaks ") + story.violation() + ".";
-    }
-
-    private static String wrapped(String words, String indent, TextStyle style) {
-        return TextStyle.wrap(style.shown(words), style.width() - indent.length(), indent) + "\n";
+        return List.of(
+                new Block.Sentence(story.summary()),
+                new Block.Table(
+                        List.of(
+                                Column.number("step"),
+                                Column.text(first > 0 ? "the script has the steps before these" : "what happens")),
+                        rows),
+                new Block.Sentence((thrown ? "The protocol throws " : "This breaks ") + story.violation() + "."),
+                new Block.Note(story.claim()));
     }
 }

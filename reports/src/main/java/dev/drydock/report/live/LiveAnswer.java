@@ -72,21 +72,28 @@ public final class LiveAnswer {
         String phrase = key.phrase();
         if (all.size() == 1) {
             Compared only = all.getFirst();
-            return phrase + " was " + Quantities.format(only.measured().value(), only.unit()) + where + ", "
-                    + apart(only) + " the " + Quantities.format(only.simulated().value(), only.unit())
-                    + " of the simulation" + interval(only) + ".";
+            String measured =
+                    phrase + " was " + Quantities.format(only.measured().value(), only.unit()) + where;
+            return LiveWords.isVague(only)
+                    ? measured + " and " + Quantities.format(only.simulated().value(), only.unit())
+                            + " in the simulation."
+                    : measured + ", "
+                            + apart(only) + " the "
+                            + Quantities.format(only.simulated().value(), only.unit())
+                            + " of the simulation" + interval(only) + ".";
         }
         DoubleSummaryStatistics apart =
                 all.stream().mapToDouble(each -> each.apart().value()).summaryStatistics();
-        String range = all.getFirst().basis() == Basis.RATIO
-                ? String.format(Locale.ROOT, "%.2f to %.2f times that of", apart.getMin(), apart.getMax())
-                : String.format(
-                                Locale.ROOT,
-                                "%+.1f to %+.1f points from that of",
-                                100 * apart.getMin(),
-                                100 * apart.getMax())
-                        .replace('-', '−');
-        return phrase + where + " was " + range + " the simulation, depending on the variant.";
+        boolean isRatio = all.getFirst().basis() == Basis.RATIO;
+        List<String> ends = Stream.of(apart.getMin(), apart.getMax())
+                .map(end -> isRatio
+                        ? String.format(Locale.ROOT, "%.2f", end)
+                        : String.format(Locale.ROOT, "%+.1f", 100 * end).replace('-', '−'))
+                .distinct()
+                .toList();
+        return phrase + where + " was " + String.join(" to ", ends) + (isRatio ? " times" : " points from")
+                + " that of the simulation"
+                + (ends.size() == 1 ? ", in every variant." : ", depending on the variant.");
     }
 
     /** States the difference, to be followed by the simulated value, such as {@code 4.2 % more than}. */

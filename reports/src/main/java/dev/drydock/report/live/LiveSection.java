@@ -24,6 +24,7 @@ import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.wording.RunOutcome;
 import j2html.tags.DomContent;
@@ -66,7 +67,7 @@ public final class LiveSection {
                                 note -> p(note).withClass("note")),
                         curves(data),
                         each(comparison.variants(), variant -> variant(variant, comparison)),
-                        each(comparison.rankings(), LiveTables::ranking),
+                        each(comparison.rankings(), ranking -> new BlockHtml().of(LiveTables.ranking(ranking))),
                         suggestions(comparison),
                         beside.simulated()
                                 .map(simulated -> courses(run, simulated))
@@ -117,7 +118,7 @@ public final class LiveSection {
 
     private static DomContent variant(OfVariant variant, LiveComparison comparison) {
         boolean open = comparison.variants().size() == 1 || !isInside(variant);
-        DomContent table = LiveTables.measures(variant, comparison.confidence());
+        DomContent table = new BlockHtml().of(LiveTables.measures(variant, comparison.confidence()));
         if (comparison.variants().size() == 1) {
             return div(h3("All measures"), table);
         }
@@ -182,6 +183,8 @@ public final class LiveSection {
     private static Optional<DomContent> sampled(LiveRecord live) {
         return live.sampled().isEmpty()
                 ? Optional.empty()
-                : Optional.of(details(summary("Measured durations"), LiveTables.sampled(live.sampled())));
+                : Optional.of(details(
+                        summary("Measured durations"),
+                        new BlockHtml().of(List.of(LiveTables.sampled(live.sampled())))));
     }
 }

@@ -1,152 +1,160 @@
 package dev.drydock.report.live;
 
-import static j2html.TagCreator.code;
-import static j2html.TagCreator.div;
-import static j2html.TagCreator.each;
-import static j2html.TagCreator.h3;
-import static j2html.TagCreator.iff;
-import static j2html.TagCreator.p;
-import static j2html.TagCreator.span;
-import static j2html.TagCreator.td;
-import static j2html.TagCreator.text;
-import static j2html.TagCreator.th;
-import static j2html.TagCreator.tr;
-
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.OfVariant;
-import dev.drydock.record.LiveComparison.Pair;
 import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveRecord.Sampled;
-import dev.drydock.record.Measure.Unit;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Verdict;
-import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.block.Cells;
+import dev.drydock.report.block.Tables;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Titles;
-import j2html.tags.DomContent;
-import j2html.tags.specialized.TrTag;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/** Tables that compare a live run with its simulation. */
+/** Tables that compare a live run with its simulation, for terminal and page. */
 final class LiveTables {
-    private static final int COLUMNS = 6;
-
     private LiveTables() {}
 
-    static DomContent measures(OfVariant variant, double confidence) {
-        List<TrTag> rows = new ArrayList<>();
-        group(rows, "Measures", variant.measures());
-        group(rows, "After each fault", variant.faults());
-        return div(
-                PageFrame.table(
-                        List.of(
-                                "Measure",
-                                "Simulated",
-                                "Measured",
-                                "Difference, " + Quantities.percent(confidence) + " confidence interval",
-                                "Tolerance",
-                                "Verdict"),
-                        rows),
-                p(distances(variant)).withClass("note"),
-                p(trials(variant) + " " + variant.againstItself().sentence()).withClass("note"));
-    }
-
-    private static void group(List<TrTag> rows, String title, List<Compared> compared) {
-        if (!compared.isEmpty()) {
-            rows.add(tr(th(title).attr("scope", "colgroup").attr("colspan", COLUMNS))
-                    .withClass("group"));
-            compared.forEach(each -> rows.add(row(each)));
+    /** Returns every measure of a variant; those that are 0 in both runs are only named. */
+    static List<Block> measures(OfVariant variant, double confidence) {
+        List<Compared> all = Stream.concat(variant.measures().stream(), variant.faults().stream())
+                .toList();
+        List<Block> blocks = new ArrayList<>();
+        blocks.add(table(
+                "",
+                all.stream()
+                        .filter(each -> !isZero(each))
+                        .map(each -> row(title(each), each))
+                        .toList()));
+        List<String> zero =
+                all.stream().filter(LiveTables::isZero).map(LiveWords::title).toList();
+        if (!zero.isEmpty()) {
+            blocks.add(new Block.Note("0 in both runs: " + String.join("; ", zero) + "."));
         }
+        variant.kinds()
+                .forEach(kind -> blocks.add(new Block.Note(String.format(
+                        Locale.ROOT,
+                        "%s: Kolmogorov-Smirnov distance %.3f",
+                        Titles.ofTime(kind.kind()),
+                        kind.distance()))));
+        // The verdict says when trials are too few.
+        Block steady = new Block.Note(variant.againstItself().sentence());
+        blocks.add(
+                variant.againstItself().status() == Verdict.Status.UNDECIDED
+                        ? new Block.More(List.of(steady))
+                        : steady);
+        List<Block> further =
+                new ArrayList<>(List.of(new Block.Note(CountText.grouped(variant.measuredTrials(), "live trial")
+                        + " and " + Quantities.count(variant.simulatedTrials()) + " simulated. Intervals have "
+                        + Quantities.percent(confidence)
+                        + " confidence; the distance of identical distributions is 0.")));
+        Map<String, List<String>> explained = new LinkedHashMap<>();
+        all.forEach(each -> each.suggestions()
+                .forEach(why ->
+                        explained.computeIfAbsent(why, any -> new ArrayList<>()).add(LiveWords.title(each))));
+        explained.forEach((why, titles) ->
+                further.add(new Block.Note(why + " This may explain: " + String.join("; ", titles) + ".")));
+        blocks.add(new Block.More(further));
+        return blocks;
     }
 
-    private static TrTag row(Compared compared) {
-        return tr(
-                th(
-                                span(LiveWords.title(compared)),
-                                iff(Measures.named(compared.name()).isPresent(), code(compared.name())),
-                                each(compared.suggestions(), why -> span(why).withClass("detail")))
-                        .attr("scope", "row"),
-                td(Quantities.value(compared.simulated(), compared.unit())),
-                td(Quantities.value(compared.measured(), compared.unit())),
-                td(
-                        text(LiveWords.apart(compared)),
-                        span(LiveWords.interval(compared)).withClass("interval")),
-                td(LiveWords.tolerance(compared)),
-                td(sign(LiveWords.verdict(compared.status())), text(" " + LiveWords.word(compared.status()))));
+    private static boolean isZero(Compared compared) {
+        return compared.simulated().value() == 0 && compared.measured().value() == 0;
     }
 
-    private static String trials(OfVariant variant) {
-        return CountText.grouped(variant.measuredTrials(), "live trial") + " and "
-                + Quantities.count(variant.simulatedTrials()) + " simulated.";
+    static Cell title(Compared compared) {
+        return Cell.of(LiveWords.title(compared))
+                .withDetail(Measures.named(compared.name()).isPresent() ? compared.name() : "");
     }
 
-    private static String distances(OfVariant variant) {
-        List<String> parts = variant.kinds().stream()
-                .map(kind -> String.format(
-                        Locale.ROOT, "%s %.3f", Titles.ofTime(kind.kind()).toLowerCase(Locale.ROOT), kind.distance()))
+    /** Returns a table of {@linkplain #row rows}. */
+    static Block table(String heading, List<List<Cell>> rows) {
+        return Tables.withoutEmptyColumns(
+                List.of(
+                        Column.text(heading),
+                        Column.number("simulated"),
+                        Column.number("measured"),
+                        Column.number("difference"),
+                        Column.number("interval").ifItFits(),
+                        Column.number("tolerance").ifItFits(),
+                        Column.number("verdict")),
+                rows);
+    }
+
+    static List<Cell> row(Cell name, Compared compared) {
+        return List.of(
+                name,
+                Cell.of(Quantities.value(compared.simulated(), compared.unit())),
+                Cell.of(Quantities.value(compared.measured(), compared.unit())),
+                Cell.of(LiveWords.apart(compared)),
+                Cell.of(LiveWords.isVague(compared) ? "" : LiveWords.interval(compared)),
+                Cell.of(LiveWords.tolerance(compared)),
+                Cells.judged(LiveWords.verdict(compared.status()), Cell.of(LiveWords.word(compared.status()))));
+    }
+
+    static List<Block> ranking(Ranking ranking) {
+        Measure measure = Measures.named(ranking.measure()).orElseThrow();
+        if (ranking.pairs().isEmpty()) {
+            return List.of(new Block.Sentence(LiveWords.sentence(ranking)));
+        }
+        List<List<Cell>> rows = ranking.pairs().stream()
+                .map(pair -> List.of(
+                        Cell.of(pair.left() + " ahead of " + pair.right()),
+                        Cell.of(Quantities.signed(pair.simulated(), measure.unit())),
+                        Cell.of(Quantities.signed(pair.measured(), measure.unit())),
+                        Cells.judged(
+                                LiveWords.verdict(pair.agreement()), Cell.of(LiveWords.agreement(pair.agreement())))))
                 .toList();
-        return parts.isEmpty()
-                ? ""
-                : "Kolmogorov-Smirnov distance of the distributions (0 if identical): " + String.join(", ", parts)
-                        + ".";
+        return List.of(
+                new Block.Heading("Ranking by the " + measure.phrase()),
+                new Block.Table(
+                        List.of(
+                                Column.text("significant in the simulation"),
+                                Column.number("simulated").ifItFits(),
+                                Column.number("measured").ifItFits(),
+                                Column.number("live order")),
+                        rows),
+                new Block.More(
+                        List.of(new Block.Note("The better variant is first; differences are first minus second."))));
     }
 
-    static DomContent ranking(Ranking ranking) {
-        Unit unit = Measures.named(ranking.measure()).orElseThrow().unit();
-        List<TrTag> rows =
-                ranking.pairs().stream().map(pair -> pair(pair, unit)).toList();
-        return div(
-                h3("Ranking by "
-                        + Measures.named(ranking.measure()).orElseThrow().title()),
-                p(ranking.pairs().isEmpty()
-                                ? "The simulation has no pair with a significant difference."
-                                : "Pairs with a significant difference in the simulation, the better one"
-                                        + " first; differences are first minus second.")
-                        .withClass("note"),
-                rows.isEmpty()
-                        ? PageFrame.nothing()
-                        : PageFrame.table(List.of("Pair", "Simulated", "Measured", "Live result"), rows));
-    }
-
-    private static TrTag pair(Pair pair, Unit unit) {
-        return tr(
-                th(pair.left() + " ahead of " + pair.right()).attr("scope", "row"),
-                td(Quantities.signed(pair.simulated(), unit)),
-                td(Quantities.signed(pair.measured(), unit)),
-                td(sign(LiveWords.verdict(pair.agreement())), text(" " + LiveWords.agreement(pair.agreement()))));
-    }
-
-    static DomContent sampled(List<Sampled> sampled) {
-        List<TrTag> rows = sampled.stream()
-                .filter(each -> !each.quantiles().isEmpty())
-                .map(each -> tr(
-                        th(each.subject() + ": "
-                                        + each.kind()
-                                                .name()
-                                                .toLowerCase(Locale.ROOT)
-                                                .replace('_', ' '))
-                                .attr("scope", "row"),
-                        td(Quantities.count(each.count())),
-                        td(at(each, 0)),
-                        td(at(each, 0.5)),
-                        td(at(each, 0.99)),
-                        td(at(each, 1))))
-                .toList();
-        return PageFrame.table(List.of("Time", "Count", "Shortest", "Median", "99th percentile", "Longest"), rows);
+    static Block sampled(List<Sampled> sampled) {
+        List<Column> columns = new ArrayList<>(List.of(Column.text("time")));
+        Stream.of("count", "shortest", "median", "99th percentile", "longest")
+                .forEach(each -> columns.add(Column.number(each)));
+        return new Block.Table(
+                columns,
+                sampled.stream()
+                        .filter(each -> !each.quantiles().isEmpty())
+                        .map(each -> Stream.of(
+                                        each.subject() + ": "
+                                                + each.kind()
+                                                        .name()
+                                                        .toLowerCase(Locale.ROOT)
+                                                        .replace('_', ' '),
+                                        Quantities.count(each.count()),
+                                        at(each, 0),
+                                        at(each, 0.5),
+                                        at(each, 0.99),
+                                        at(each, 1))
+                                .map(Cell::of)
+                                .toList())
+                        .toList());
     }
 
     private static String at(Sampled sampled, double share) {
         List<Long> quantiles = sampled.quantiles();
         return Quantities.time(quantiles.get((int) Math.round(share * (quantiles.size() - 1))));
-    }
-
-    private static DomContent sign(Verdict.Status status) {
-        return span(RunOutcome.sign(status))
-                .withClass("sign " + RunOutcome.styleClass(status))
-                .attr("aria-hidden", "true");
     }
 }

@@ -23,6 +23,9 @@ final class LiveWords {
 
     private static final int MOST_NAMED = 3;
 
+    /** Times the width of the tolerance from which an interval is not shown. */
+    private static final int VAGUE = 2;
+
     private LiveWords() {}
 
     static String title(Compared compared) {
@@ -61,6 +64,13 @@ final class LiveWords {
             return "–";
         }
         return one(compared, compared.apart().value());
+    }
+
+    /** Returns true if the trials are so few that the interval is far wider than the tolerance, and says nothing. */
+    static boolean isVague(Compared compared) {
+        return compared.status() == Status.UNDECIDED
+                && compared.apart() != null
+                && compared.apart().high() - compared.apart().low() > VAGUE * 2 * compared.tolerance();
     }
 
     /** Interval of that ratio. */
@@ -144,6 +154,9 @@ final class LiveWords {
                 .map(LiveWords::title)
                 .distinct()
                 .toList();
+        if (count == 0) {
+            return "";
+        }
         String opening = CountText.grouped(count, "more measure was", "more measures were") + " compared";
         if (outside.isEmpty()) {
             return opening + ".";
@@ -160,6 +173,16 @@ final class LiveWords {
         int pairs = ranking.pairs().size();
         if (pairs == 0) {
             return opening + " tells no two variants apart.";
+        }
+        if (pairs == 1) {
+            LiveComparison.Pair only = ranking.pairs().getFirst();
+            return opening + " puts " + only.left() + " ahead of " + only.right()
+                    + switch (only.agreement()) {
+                        case AGREES -> ", as does the live run.";
+                        case LEANS -> ", as does the live run, but not significantly.";
+                        case LEANS_AWAY -> "; live it was behind, but not significantly.";
+                        case CONTRADICTS -> "; live it was significantly behind.";
+                    };
         }
         long agree = count(ranking, Agreement.AGREES);
         long contrary = count(ranking, Agreement.CONTRADICTS);

@@ -85,6 +85,7 @@ public record TextStyle(boolean colour, boolean unicode, int width, int height) 
         }
         return safe.replace('–', '-')
                 .replace('µ', 'u')
+                .replace('×', 'x')
                 .replace('★', '*')
                 .replace('≈', '~')
                 .replace('↑', '^')

@@ -27,6 +27,10 @@ final class CommandsPage {
                 `drydock help COMMAND` prints the same in a terminal. Every command also takes `--help`, `--version` and
                 `--full`, which shows everything instead of what fits the terminal. The
                 [exit statuses](results.md#exit-status) are listed here only where a command says more about them.""");
+        page.paragraph("""
+                In a terminal, a result fits the screen and ends with its answer. A pipe or a file gets everything, with lines as long as they are unless
+                `COLUMNS` is set. Output that is data is never shortened: `--json`, `schema`, `completion`, the model of `calibrate`, `validate --print` and the
+                events of `replay`. Nor are errors, the help of a command, sessions of `play`, or the results of `bench`, which appear as they are measured.""");
         page.table(
                 List.of("command", "what it does"),
                 commands.stream()

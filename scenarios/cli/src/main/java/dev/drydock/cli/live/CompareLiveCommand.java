@@ -18,6 +18,8 @@ import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.Reports;
 import dev.drydock.report.TextReport;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
@@ -177,12 +179,17 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         if (json) {
             out.print(text(folder.file(LiveFiles.COMPARISON)));
         } else if (!quiet) {
-            TextStyle style = Console.style();
-            out.print(TextReport.busyNote(measured, Optional.of(comparison), style));
-            LiveAnswer.of(measured, comparison)
-                    .ifPresent(answer -> out.println(TextStyle.wrap(style.shown(answer), style.width(), "") + "\n"));
-            out.print(LiveText.render(measured, comparison, style));
-            out.println("Report: " + folder.file(RunFolder.REPORT));
+            TextStyle style = Console.style(spec.commandLine());
+            Screen screen = new Screen(style);
+            LiveText text = new LiveText(measured, comparison);
+            screen.add(Need.ESSENTIAL, TextReport.busyNote(measured, Optional.of(comparison), style))
+                    .last();
+            screen.say(Need.ESSENTIAL, LiveAnswer.of(measured, comparison).orElse(""))
+                    .last();
+            text.addAll(screen);
+            screen.add(Need.ESSENTIAL, text.verdict(style) + "Report: " + folder.file(RunFolder.REPORT))
+                    .last();
+            out.print(screen.render());
         }
         out.flush();
     }

@@ -12,6 +12,7 @@ import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.CommandLineText;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
@@ -73,6 +74,7 @@ record LiveRun(
                     + " live from the sweep, and start a separate run for each value");
         }
         MonitorOutput.checkFree(place.home());
+        place.trialsAtStake().ifPresent(sentence -> Console.note(results.spec().commandLine(), "drydock: " + sentence));
         LiveMonitor monitor = new LiveMonitor(new MonitorFiles(place.home()), sides.live(), file, results::note);
         LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario(), system), monitor, results::note);
         loaded.variants()
@@ -118,15 +120,25 @@ record LiveRun(
                 .orElse(whole);
         RunRecord record = ended.noting(live.measurements().notes());
         Kept kept = write(record, runner, live.measurements());
-        results.print(record, kept.comparison(), kept.folder());
-        kept.comparison()
-                .ifPresent(both -> results.print(
-                        "\n" + LiveText.summary(record, both, kept.folder().path(), Console.style())));
-        if (!kept.missing().isEmpty()) {
-            throw Records.incomplete(kept.folder(), kept.missing());
-        }
-        junit.write(() -> RunTests.of(record));
-        kept.monitor().report(results, kept.folder());
+        results.withNotes(
+                () -> {
+                    results.print(record, kept.comparison(), kept.folder(), screen -> {
+                        if (kept.comparison().isPresent()) {
+                            LiveText.point(screen, kept.folder().path());
+                        } else {
+                            screen.hint("To see everything: drydock report "
+                                    + CommandLineText.quoted(
+                                            kept.folder().path().toString()) + " --full");
+                        }
+                    });
+                },
+                () -> {
+                    if (!kept.missing().isEmpty()) {
+                        throw Records.incomplete(kept.folder(), kept.missing());
+                    }
+                    junit.write(() -> RunTests.of(record));
+                    kept.monitor().report(results, kept.folder());
+                });
         if (failure.isPresent()) {
             throw failure.get();
         }

@@ -7,6 +7,7 @@ import dev.drydock.record.files.LatestRun;
 import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
+import dev.drydock.record.files.TrialFiles;
 import dev.drydock.scenario.run.RunIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -143,6 +144,16 @@ public final class RunPlace {
                     path.getFileName() + "-" + run.fingerprint().substring(0, digits)));
         }
         return names;
+    }
+
+    /** Warns a run that stores no trials, such as a live one, of those that it would delete; empty if there are none. */
+    public Optional<String> trialsAtStake() {
+        return new TrialFiles(home())
+                .complete().stream()
+                        .findFirst()
+                        .map(
+                                file -> "this run will replace the one in " + home().path()
+                                        + " and delete its stored trials; to keep them, press Ctrl-C now and choose another --out");
     }
 
     /** Starts writing the files of the run. */

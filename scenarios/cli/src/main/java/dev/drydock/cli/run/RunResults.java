@@ -83,7 +83,7 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
     }
 
     /** Prints results and then notes on them; on a short screen the notes first, so that the answer stays last. */
-    void withNotes(Runnable results, Runnable notes) {
+    public void withNotes(Runnable results, Runnable notes) {
         if (!isShort()) {
             results.run();
             notes.run();

@@ -57,6 +57,15 @@ class RunPlaceTest {
     }
 
     @Test
+    void aLiveRunIsWarnedOfTheStoredTrialsThatItWouldDelete() throws IOException {
+        Path mine = keep(PLAIN, runs.resolve("mine"), false, "simulated");
+        assertThat(RunPlace.of(EDITED, mine, runs).trialsAtStake()).isEmpty();
+        Files.writeString(mine.resolve(RunFolder.STORED_TRIALS), "DDT1");
+        assertThat(RunPlace.of(EDITED, mine, runs).trialsAtStake().orElseThrow())
+                .contains(mine.toString(), "delete its stored trials");
+    }
+
+    @Test
     void aStoppedRunNeverReplacesACompleteOne() throws IOException {
         Path complete = keep(PLAIN, null, false, "complete");
         Path stopped = keep(PLAIN, null, true, "stopped");

@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** In a terminal of 80 by 24, the result of every command fits and ends with its answer. */
 @Isolated("the terminal is described by system properties")
-final class OneScreenTest {
+final class EveryScreenTest {
     /** Commands without a case, and why. */
     private static final Map<String, String> EXEMPT = Map.of(
-            "live", "needs real processes; LiveScreenTest has its result",
+            "live", "needs real processes; LiveVerdictTest has its result",
             "calibrate", "prints a model file, or one line",
             "schema", "prints a schema",
             "completion", "prints a script",
@@ -72,6 +72,10 @@ final class OneScreenTest {
             new Case("check @/stale.edn", "Stale read.*: not linearizable .*"),
             new Case("explore raft --random --schedules 3 --jobs 1", ".*No violation in 3 random schedules\\."),
             new Case("compare @/live @/live/simulated", "Undecided: .*"),
+            new Case("run @/group.yaml --out @/run --no-report", ".*held\\..*Record: .*"),
+            new Case("replay @/live/simulated", "Trial 1, .*as recorded Trace: .*"),
+            new Case("compare-live @/live", "The .* live.*(simulation|too few).*Report: .*"),
+            new Case("report @/live --out @/page", "The .* live.*(simulation|too few).*Report: .*"),
             new Case("bench --history @/results.jsonl", "360 results of 30 benchmarks.*Curves: .*"));
 
     private static final String LESSON = "$ group 3\n$ start\n! Elect n2.\n! goal: n2 leader\n";
@@ -155,7 +159,6 @@ final class OneScreenTest {
     void everyCommandHasACaseOrIsExempt() {
         Set<String> known = new TreeSet<>(EXEMPT.keySet());
         CASES.forEach(each -> known.add(each.line().split(" ", 2)[0]));
-        known.addAll(List.of("run", "report", "replay", "compare-live"));
         assertThat(known).containsAll(Commands.NAMES);
     }
 
