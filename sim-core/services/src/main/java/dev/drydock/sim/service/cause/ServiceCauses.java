@@ -200,6 +200,7 @@ public final class ServiceCauses {
         failed.record(of, prefix + Measures.ERRORS, requests, blame -> words(blame, Fate.FAILED), recording);
         unanswered.record(
                 of, prefix + Measures.UNFINISHED, requests, blame -> words(blame, Fate.UNANSWERED), recording);
+        repeated.record(of, prefix + Measures.EXTRA_ATTEMPTS, calls, blame -> words(blame, Fate.REPEATED), recording);
         split.record(
                 of, prefix + Measures.SOJOURN, blame -> DelayWords.of(at(blame)).part(), recording);
     }
