@@ -90,6 +90,7 @@ class MessageCausesTest {
         sojourn | machine-died | heartbeat | 20s / 1s | rabbitmq: { prefetch: 50, heartbeat: $ }, publish: { poisson: 50/s }, consumers: { count: 2, work: 10ms, faults: [ { at: 9s, crash: s1, silent: true } ] }
         redelivered | consumer-crashed | prefetch | 100 / 1 | rabbitmq: { prefetch: $ }, backlog: 3000, consumers: { count: 2, work: 10ms, faults: [ { at: 9s, for: 1s, crash: s1 } ] }
         redelivered | poison | delivery-limit | classic / quorum | rabbitmq: { prefetch: 1, type: $ }, publish: { poisson: 5/s }, poison: { at: [5s] }, consumers: { count: 2, work: 100ms }
+        errors | given-up-poison-crash | prefetch | 50 / 1 | rabbitmq: { type: quorum, delivery-limit: 2, prefetch: $ }, backlog: 3000, poison: { at: [0s], crashFor: 1s }, consumers: { work: 10ms }
         errors | vanished-consumer-crashed | autoAck | true / false | rabbitmq: { autoAck: $ }, backlog: 3000, consumers: { work: 10ms, faults: [ { at: 9s, for: 1s, crash: s1 } ] }
         errors | vanished-broker-down | durable | false / true | rabbitmq: { prefetch: 1, durable: $ }, backlog: 3000, outages: [ { at: 9s, for: 1s } ], consumers: { work: 10ms }
         errors | refused-broker-down | outages | 20s / 1s | rabbitmq: {}, publish: { poisson: 20/s }, outages: [ { at: 9s, for: $ } ], consumers: { work: 10ms }
@@ -104,6 +105,8 @@ class MessageCausesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         redelivered | killed-after-grace | grace | 1s / 30s | grace: $ | rabbitmq: { prefetch: 1 }, backlog: 40, consumers: { containers: worker, work: 10s }
+        sojourn | consumer-stopped | rollout | 4 / 1 | ready: 9s, minReady: 12s, rollout: { maxSurge: 0, maxUnavailable: $ } | rabbitmq: { prefetch: 1 }, publish: { poisson: 9/s }, consumers: { containers: worker, work: 10ms }
+        redelivered | out-of-memory | memoryLimit | 200MiB / 2GiB | memory: 100MiB, leak: 2MiB, memoryLimit: $ | rabbitmq: { prefetch: 9 }, backlog: 900, consumers: { containers: worker, work: 1s }
         sojourn | rebalance | assignor | assignor: range / groupProtocol: consumer, heartbeatInterval: 500ms | minReady: 9s | kafka: { partitions: 12, $ }, publish: { poisson: 50/s }, consumers: { containers: worker, work: 10ms }
         """)
     void aCauseInContainersGoesWithItsKey(

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.queue;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.sim.service.queue.cause.MessageRows;
 import dev.drydock.sim.service.spec.QueueSpec;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Locale;
  * neither the broker nor a consumer holds it.
  */
 @SuppressWarnings("EnumOrdinal") // Places of columns are looked up for every message.
-public final class Messages {
+public final class Messages implements MessageRows {
     /** It has ended for the measures: done, given up, refused or lost. */
     static final int SETTLED = 1;
     /** A handler has finished it successfully. */
@@ -20,9 +21,6 @@ public final class Messages {
     static final int POISONED = 4;
     /** It does not count towards the length of the queue. */
     static final int OUT = 8;
-
-    /** The largest {@linkplain #note note}. */
-    public static final int MOST_NOTE = 63;
 
     /** The time of a first delivery is exact to this many bits. */
     private static final int HELD_BITS = 16;
@@ -139,7 +137,7 @@ public final class Messages {
         }
     }
 
-    /** Returns when a message was published. */
+    @Override
     public long published(int row) {
         return read(row, PUBLISHED);
     }
@@ -148,12 +146,12 @@ public final class Messages {
         return read(row, WORK);
     }
 
-    /** Returns the place of a message in the order of publishing, from 1. */
+    @Override
     public long serial(int row) {
         return read(row, STATE) >>> SERIAL_SHIFT;
     }
 
-    /** Returns how often a message has been delivered, up to 4,095. */
+    @Override
     public int deliveries(int row) {
         return (int) (read(row, STATE) >> DELIVERIES_SHIFT & MOST_DELIVERIES);
     }
@@ -174,32 +172,34 @@ public final class Messages {
         return Float.floatToRawIntBits((float) Math.max(0, now - published(row))) & ~MOST_NOTE;
     }
 
-    /** Returns how much of its age a message that has been delivered has spent since its first delivery. */
+    @Override
     public long held(int row, long age) {
         long held = age - (long) Float.intBitsToFloat(marks[row >> PAGE_BITS][row & (PAGE - 1)] & ~MOST_NOTE);
         return held > age >> HELD_BITS ? held : 0;
     }
 
-    /** Lets the first delivery of a message count from this time, if that is later. */
+    @Override
     public void heldFrom(int row, long time) {
         int[] page = marks[row >> PAGE_BITS];
         page[row & (PAGE - 1)] = Math.max(page[row & (PAGE - 1)], age(row, time) | note(row));
     }
 
-    /** Returns the small number that is noted for a message that has been delivered; at first 0. */
+    @Override
     public int note(int row) {
         return marks[row >> PAGE_BITS][row & (PAGE - 1)] & MOST_NOTE;
     }
 
+    @Override
     public void note(int row, int note) {
         marks[row >> PAGE_BITS][row & (PAGE - 1)] ^= note(row) ^ note;
     }
 
-    /** Returns true if a message is done, given up, refused or lost. */
+    @Override
     public boolean isSettled(int row) {
         return is(row, SETTLED);
     }
 
+    @Override
     public boolean isPoisoned(int row) {
         return is(row, POISONED);
     }

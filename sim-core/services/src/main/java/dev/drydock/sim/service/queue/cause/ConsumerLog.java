@@ -1,7 +1,6 @@
 package dev.drydock.sim.service.queue.cause;
 
 import dev.drydock.record.course.TimeSplit;
-import dev.drydock.sim.service.queue.Messages;
 
 /** What the causes need to know of one consumer: whether it can work, and how the message in its handler has spent its time. */
 public final class ConsumerLog {
@@ -35,10 +34,8 @@ public final class ConsumerLog {
     private long repeated;
     /** Whether another consumer had nothing to do when that wait ended. */
     private boolean othersIdle;
-    /** The delays of the message's lane at that time, and their sum. */
-    private final double[] delays = new double[Reason.COUNT];
-
-    private double delay;
+    /** The part of the time in the queue that the delays of its lane explain. */
+    private final Delays delays = new Delays();
 
     ConsumerLog(MessageCauses causes) {
         this.causes = causes;
@@ -90,7 +87,7 @@ public final class ConsumerLog {
         busy(true);
         started = causes.now();
         frozenBefore = frozen;
-        Messages messages = causes.messages;
+        MessageRows messages = causes.messages;
         if (messages.isSettled(row)) {
             return;
         }
@@ -121,7 +118,7 @@ public final class ConsumerLog {
             queued = wait - travelled - behindFreeze - prefetched;
             lane.serves(published, queued, causes.isPreloaded(row));
         }
-        delay = lane.copyTo(delays);
+        delays.set(lane.delays, (double) queued);
     }
 
     /** A consumer that sits idle while messages wait is waiting for the broker, which delays the whole lane. */
@@ -157,19 +154,22 @@ public final class ConsumerLog {
         TimeSplit split = causes.split;
         Reason queue = othersIdle && crowding != null ? crowding : Reason.LOAD;
         long rest = queued;
-        for (int at = 0; delay > 0 && at < delays.length; at++) {
-            long part = Math.min(rest, Math.round(delays[at] * Math.min(1, (double) queued / delay)));
-            if (at != Reason.BACKLOG.number() || queue == Reason.LOAD) {
-                split.add(at, part);
+        for (int bits = delays.present(); bits != 0; bits &= bits - 1) {
+            Reason why = Delays.first(bits);
+            long part = Math.min(rest, (long) delays.of(why));
+            if (why != Reason.BACKLOG || queue == Reason.LOAD) {
+                split.add(why.number(), part);
                 rest -= part;
             }
         }
         // Rounding leaves a few nanoseconds, which are no wait behind other messages.
-        boolean rounding = rest < delays.length;
+        boolean rounding = rest < Reason.COUNT;
         split.add(queue.number(), rounding ? 0 : rest);
         split.add(Reason.LATENCY.number(), travelled);
         split.add((crowding == null ? Reason.PREFETCH : crowding).number(), prefetched);
-        split.add(causes.blamed(row).number(), repeated);
+        if (repeated > 0) {
+            split.add(causes.blamed(row).number(), repeated);
+        }
         long ran = ran();
         split.add(Reason.FROZEN.number(), behindFreeze + causes.now() - started - ran);
         split.add(Reason.WORK.number(), work + (rounding ? rest : 0));

@@ -8,10 +8,7 @@ import dev.drydock.sim.Simulation;
  */
 public final class Lane {
     private final Simulation simulation;
-    /** Nanoseconds by reason; null until any are lost. */
-    private double[] delays;
-
-    private double total;
+    final Delays delays = new Delays();
     /** Why it stands still; null while it moves. */
     private Reason stall;
 
@@ -44,11 +41,7 @@ public final class Lane {
 
     private void add(Reason why, double nanos) {
         if (nanos > 0) {
-            if (delays == null) {
-                delays = new double[Reason.COUNT];
-            }
-            delays[why.number()] += nanos;
-            total += nanos;
+            delays.add(why, nanos);
             lastLoss = simulation.now();
         }
     }
@@ -67,32 +60,14 @@ public final class Lane {
      */
     void serves(long published, long waited, boolean preloaded) {
         update();
-        if (total > 0) {
-            keep(published > lastStart && published > lastLoss ? 0 : (double) waited);
+        if (delays.total() > 0) {
+            delays.set(delays, published > lastStart && published > lastLoss ? 0 : (double) waited);
         }
         if (preloaded) {
-            add(Reason.BACKLOG, (double) waited - total);
+            add(Reason.BACKLOG, (double) waited - delays.total());
         }
         lastStart = since;
         lastWait = waited;
-    }
-
-    private void keep(double most) {
-        if (total > most) {
-            double share = most / total;
-            for (int at = 0; at < delays.length; at++) {
-                delays[at] *= share;
-            }
-            total = most;
-        }
-    }
-
-    /** Copies the delays, and returns their sum. If that is 0, nothing is copied. */
-    double copyTo(double[] copy) {
-        if (total > 0) {
-            System.arraycopy(delays, 0, copy, 0, delays.length);
-        }
-        return total;
     }
 
     /**
@@ -102,8 +77,8 @@ public final class Lane {
      */
     Reason drops(double saved) {
         update();
-        Reason why = stall != null ? stall : 2 * total > (double) lastWait ? largest() : null;
-        keep(Math.max(0, total - saved));
+        Reason why = stall != null ? stall : 2 * delays.total() > (double) lastWait ? delays.largest(null) : null;
+        delays.set(delays, delays.total() - saved);
         return why;
     }
 
@@ -114,26 +89,15 @@ public final class Lane {
      */
     Reason leaves(long published, double needs) {
         update();
+        double total = delays.total();
         if (total == 0) {
             return null;
         }
-        if (stall != null && 2 * delays[stall.number()] >= (double) (since - published)) {
+        if (stall != null && 2 * delays.of(stall) >= (double) (since - published)) {
             return stall;
         }
-        return needs <= total - delays[Reason.BACKLOG.number()]
-                ? largestBut(Reason.BACKLOG)
+        return needs <= total - delays.of(Reason.BACKLOG)
+                ? delays.largest(Reason.BACKLOG)
                 : needs <= total ? Reason.BACKLOG : null;
-    }
-
-    private Reason largest() {
-        return largestBut(Reason.LOAD);
-    }
-
-    private Reason largestBut(Reason other) {
-        int largest = Reason.LOAD.number();
-        for (int at = 0; at < delays.length; at++) {
-            largest = at != other.number() && delays[at] > delays[largest] ? at : largest;
-        }
-        return Reason.of(largest);
     }
 }

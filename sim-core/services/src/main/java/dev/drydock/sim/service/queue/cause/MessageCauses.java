@@ -9,7 +9,6 @@ import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.TimeSplit;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.service.queue.Messages;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -18,11 +17,11 @@ import java.util.stream.IntStream;
 @SuppressWarnings("EnumOrdinal") // A loss and its reason make one number.
 public final class MessageCauses {
     /** Marks a blame that belongs to the latest delivery of a message, and not to an earlier one. */
-    private static final int FRESH = Messages.MOST_NOTE / 2 + 1;
+    private static final int FRESH = MessageRows.MOST_NOTE / 2 + 1;
     /** A handler that takes this many times the mean is stuck. */
     private static final int STUCK = 20;
 
-    final Messages messages;
+    final MessageRows messages;
     final Attendance attendance;
     final TimeSplit split = new TimeSplit();
     /** The mean time from the broker to a consumer. */
@@ -43,7 +42,7 @@ public final class MessageCauses {
     private final CauseCounter rebalances = new CauseCounter(Fate.HAPPENED);
     private long measured;
 
-    public MessageCauses(Simulation simulation, ServiceSpec spec, Window window, Messages messages) {
+    public MessageCauses(Simulation simulation, ServiceSpec spec, Window window, MessageRows messages) {
         this.simulation = simulation;
         this.spec = spec;
         this.window = window;

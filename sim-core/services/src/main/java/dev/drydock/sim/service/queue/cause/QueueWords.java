@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 
 /** Puts the causes of a queue into words that are true of any broker. A subclass adds the settings of its own. */
 public class QueueWords {
+    /** Consumers that are busy for less of the time keep up on average. */
+    private static final double SATURATED = 0.9;
+
     protected final MessageCauses causes;
     private final ServiceSpec spec;
     private final double busy;
@@ -38,7 +41,7 @@ public class QueueWords {
     /** Returns why messages waited. */
     protected Why waited(Reason reason) {
         return switch (reason) {
-            case LOAD, BACKLOG -> consumers(busy(reason));
+            case LOAD, BACKLOG -> waitsForCalls() ? named(busy(reason), "calls") : consumers(busy(reason));
             case NO_CONSUMERS ->
                 spec.isConsumed() ? consumers(reason.event) : new Why("the queue has no consumers", "consumers");
             case LATENCY ->
@@ -61,9 +64,10 @@ public class QueueWords {
                         "grace");
             case STOPPED ->
                 inContainers()
-                        ? named("consumers were stopped by a scale-down or an update", "update")
+                        ? named("an update or a scale-down stopped consumers before others took over", "rollout")
                         : named(reason.event, faults());
-            case FAILURE, UNACKNOWLEDGED, HUNG, CRASH, MACHINE -> named(reason.event, faults());
+            case CRASH -> named(reason.event, inContainers() ? "exits" : faults());
+ case FAILURE, UNACKNOWLEDGED, HUNG, MACHINE -> named(reason.event, faults());
             default -> new Why(reason.event, "");
         };
     }
@@ -96,17 +100,25 @@ public class QueueWords {
 
     /** Returns how much the consumers had to do, as a clause, for {@link Reason#LOAD} or {@link Reason#BACKLOG}. */
     protected final String busy(Reason reason) {
-        return reason.event
-                + (reason == Reason.LOAD
-                        ? " " + Math.round(100 * busy) + " % of the time"
-                        : " of " + CountText.grouped(spec.contents().backlog()))
+        if (reason == Reason.BACKLOG) {
+            return reason.event + " of " + CountText.grouped(spec.contents().backlog()) + ": " + handler();
+        }
+        long percent = Math.round(100 * busy);
+        return (busy >= SATURATED
+                        ? reason.event + " " + percent + " % of the time"
+                        : "the consumers, " + percent + " % busy on average, fell behind at times")
                 + ": " + handler();
+    }
+
+    /** Returns true if handlers spend most of their time in calls, so that more consumers may only wait longer. */
+    protected final boolean waitsForCalls() {
+        return causes.durations().isMostlyCalls();
     }
 
     /** Returns how long a message takes, as a clause. */
     protected final String handler() {
         return "a " + noun() + " takes " + TimeText.rounded(causes.meanNanos())
-                + (causes.durations().isMostlyCalls() ? ", mostly in calls to " + callees() : "");
+                + (waitsForCalls() ? ", mostly in calls to " + callees() : "");
     }
 
     /** Returns a clause with the key that sets the number of consumers. */
@@ -117,12 +129,17 @@ public class QueueWords {
                             + spec.servers().containers().orElseThrow() + ")",
                     "replicas");
         }
-        return named(clause, servers() + ".count", spec.servers().servers().size());
+        return named(clause, count(), spec.servers().servers().size());
     }
 
     /** Returns the failed calls of handlers, as a noun phrase. */
     protected final String calls() {
         return "failed calls to " + callees();
+    }
+
+    /** Returns the key of the number of consumers that are not containers. */
+    protected final String count() {
+        return servers() + ".count";
     }
 
     protected final boolean inContainers() {
@@ -138,7 +155,7 @@ public class QueueWords {
     }
 
     private String faults() {
-        return inContainers() ? "faults" : servers() + ".faults";
+        return inContainers() ? "machines.faults" : servers() + ".faults";
     }
 
     private String changesOfSpeed() {

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.queue.cause;
 
-/** The root causes of a queue, and the other things on which its messages spend time. A message's note has room for 32. */
+/** The root causes of a queue, and the other things on which its messages spend time. A message's note and
+ * {@link Delays} have room for 32. */
 @SuppressWarnings("EnumOrdinal") // Times and counts are kept in arrays.
 public enum Reason {
     /** A broker took a message back from a consumer that was well. */

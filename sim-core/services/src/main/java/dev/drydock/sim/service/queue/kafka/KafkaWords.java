@@ -23,12 +23,15 @@ final class KafkaWords extends QueueWords {
         int consumers = causes.consumers();
         return switch (reason) {
             case LOAD, BACKLOG -> {
-                if (consumers < spec.allPartitions()) {
+                if (consumers < spec.allPartitions() || waitsForCalls()) {
                     yield super.waited(reason);
                 }
+                String full = busy(reason) + ", and "
+                        + (spec.allPartitions() == 1 ? "the only partition" : "each of " + spec.allPartitions() + " partitions")
+                        + " has one consumer";
                 yield inContainers()
-                        ? named(busy(reason) + ", and more would get no partition", "partitions", spec.partitions())
-                        : consumers(busy(reason) + ", and more would need more partitions");
+                        ? named(full, "partitions")
+                        : new Why(full + " (" + count() + " and partitions)", count());
             }
             case LONG_POLL -> longPoll();
             case BACK_OFF ->

@@ -143,8 +143,8 @@ final class Member {
     /** Returns why it has more to do than other members; null for chance. */
     Reason crowding() {
         if (kafka.stored >= crowdingUntil) {
-            crowdingUntil = kafka.stored + kafka.stored / 16 + 1;
             crowding = findCrowding();
+            crowdingUntil = crowding == Reason.REBALANCE ? 0 : kafka.stored + kafka.stored / 16 + 1;
         }
         return crowding;
     }
@@ -152,6 +152,14 @@ final class Member {
     private Reason findCrowding() {
         int members = Math.max(1, kafka.group.members.size());
         int all = kafka.partitions.size();
+        double fastest = 0;
+        for (int at = 0; at < kafka.group.members.size(); at++) {
+            Member other = kafka.group.members.get(at);
+            if (other.stage != Stage.STABLE || other.owned.size() != other.assigned.size()) {
+                return Reason.REBALANCE;
+            }
+            fastest = Math.max(fastest, other.consumer.server().usual());
+        }
         long messages = 0;
         for (int at = 0; at < owned.size(); at++) {
             messages += owned.get(at).end();
@@ -163,11 +171,8 @@ final class Member {
         if (kafka.spec.hashesKeys() && messages > Math.max(CROWDED * share, share + CHANCE * Math.sqrt(share))) {
             return Reason.HOT_PARTITION;
         }
-        for (int at = 0; at < kafka.group.members.size(); at++) {
-            if (kafka.group.members.get(at).consumer.server().usual()
-                    > CROWDED * consumer.server().usual()) {
-                return Reason.SLOWER;
-            }
+        if (fastest > CROWDED * consumer.server().usual()) {
+            return Reason.SLOWER;
         }
         if (owned.size() * members >= CROWDED * all) {
             return Reason.PARTITIONS;

@@ -98,6 +98,9 @@ final class RabbitMqWords extends QueueWords {
                         "max-length",
                         CountText.grouped(spec.maxLength().orElseThrow()));
             case GIVEN_UP -> {
+                if (reason == Reason.POISON_CRASH && spec.window() > 1) {
+                    yield window("all that it had prefetched reached the delivery-limit too");
+                }
                 boolean rejected =
                         !spec.requeue() && (poison || reason == Reason.FAILURE || reason == Reason.CALL_FAILURE);
                 Why why = rejected
