@@ -6,6 +6,8 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.course.MessageMeasures;
+import dev.drydock.record.course.QueueMeasures;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +28,24 @@ public record Delay(
 
     private static final List<String> OF_OUTAGES = List.of(Measures.OUTAGE, Measures.UNAVAILABILITY, Measures.RECOVERY);
 
+    /** Measures of a queue that grow with the wait of its slowest messages. */
+    private static final List<String> OF_BACKLOGS = List.of(
+            QueueMeasures.LAG_MEAN,
+            QueueMeasures.LAG_MAX,
+            QueueMeasures.LENGTH_MEAN,
+            QueueMeasures.LENGTH_MAX,
+            QueueMeasures.AGE,
+            QueueMeasures.CATCH_UP);
+
     /** A variant with a lower latency, and what its requests spend on the part. */
     public record Relief(VariantRecord variant, double nanos) {}
 
-    /** Returns what explains a latency or an outage; empty for other measures, and if no part stands out. */
+    /** Returns what explains a latency, an outage or a backlog; empty for other measures, and if no part stands out. */
     public static Optional<Delay> of(Measure measure, List<VariantRecord> variants) {
         List<VariantRecord> timed = variants.stream()
-                .filter(variant -> time(measure, variant).isPresent() && !Overload.affects(measure, variant))
+                .filter(variant -> time(measure, variant)
+                        .filter(time -> tells(time, measure, variant))
+                        .isPresent())
                 .filter(variant -> Variants.summary(variant, measure.name()).isPresent())
                 .toList();
         if (timed.isEmpty()) {
@@ -56,6 +69,11 @@ public record Delay(
                         .findFirst());
     }
 
+    /** Without a steady state, only a queue's time says more than that: it tells too few consumers from idle ones. */
+    private static boolean tells(TimeSpent time, Measure measure, VariantRecord variant) {
+        return !Overload.affects(measure, variant) || time.of().noun().equals(MessageMeasures.NOUN);
+    }
+
     /** Returns the requests that show a measure, as values of {@link #slowest}: either may explain a mean. */
     private static List<Boolean> bands(Measure measure) {
         if (measure.is(Traits.Kind.LATENCY) && !LateShare.isOfTail(measure)) {
@@ -66,7 +84,9 @@ public record Delay(
 
     /** Returns the time of the requests that a measure is about: {@code db.wait.p99} is a part of {@code db.sojourn}. */
     private static Optional<TimeSpent> time(Measure measure, VariantRecord variant) {
-        if (!measure.is(Traits.Kind.LATENCY) && !OF_OUTAGES.contains(measure.name())) {
+        if (!measure.is(Traits.Kind.LATENCY)
+                && !OF_OUTAGES.contains(measure.name())
+                && !OF_BACKLOGS.contains(measure.plainName())) {
             return Optional.empty();
         }
         String name = measure.traits().ownable() ? measure.sibling(Measures.SOJOURN) : "all";

@@ -94,7 +94,7 @@ class HeadlineTest {
                 """);
 
         assertThat(stuck.expectations()).allMatch(text -> text.startsWith("BROKEN"));
-        assertThat(stuck.answer()).contains("never answered");
+        assertThat(stuck.answer()).contains("never handled");
         assertThat(idle.expectations()).noneMatch(text -> text.startsWith("HELD"));
     }
 

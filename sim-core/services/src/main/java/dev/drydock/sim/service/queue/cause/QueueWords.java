@@ -67,7 +67,7 @@ public class QueueWords {
                         ? named("an update or a scale-down stopped consumers before others took over", "rollout")
                         : named(reason.event, faults());
             case CRASH -> named(reason.event, inContainers() ? "exits" : faults());
- case FAILURE, UNACKNOWLEDGED, HUNG, MACHINE -> named(reason.event, faults());
+            case FAILURE, UNACKNOWLEDGED, HUNG, MACHINE -> named(reason.event, faults());
             default -> new Why(reason.event, "");
         };
     }

@@ -27,7 +27,9 @@ final class KafkaWords extends QueueWords {
                     yield super.waited(reason);
                 }
                 String full = busy(reason) + ", and "
-                        + (spec.allPartitions() == 1 ? "the only partition" : "each of " + spec.allPartitions() + " partitions")
+                        + (spec.allPartitions() == 1
+                                ? "the only partition"
+                                : "each of " + spec.allPartitions() + " partitions")
                         + " has one consumer";
                 yield inContainers()
                         ? named(full, "partitions")
