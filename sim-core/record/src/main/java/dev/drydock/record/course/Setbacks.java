@@ -121,10 +121,10 @@ public final class Setbacks {
         return condition.lasted(since, now) ? skip(now) : advance(now);
     }
 
-    /** Returns all the time up to a moment, which must be {@linkplain #add added}. */
+    /** Returns all the time up to a moment that is not accounted for, which must be {@linkplain #add added}. */
     public long skip(long until) {
-        long passed = until - since;
-        since = until;
+        long passed = Math.max(0, until - since);
+        since += passed;
         return passed;
     }
 
