@@ -59,7 +59,7 @@ public final class HtmlReport {
             "figures.js");
 
     /** Names of the sections that few people read. */
-    private static final List<String> FOLDED = List.of("theory", "machines", "search-points");
+    private static final List<String> FOLDED = List.of("theory", "places", "machines", "search-points");
 
     /** Ranks of sections; see {@link dev.drydock.record.SectionProvider#rank}. */
     private static final int LIVE_OR_RANKING = 100;

@@ -77,13 +77,7 @@ final class SimulatedRun {
         Optional<BoundarySearch> boundary = search.map(each -> new BoundarySearch(run, each.goal()));
         Loaded loaded = boundary.map(BoundarySearch::loaded).orElse(run.loaded());
         options.store.check(loaded.scenario());
-        // The text of the results has the warnings beside the answer.
-        if (!options.results.quiet()
-                && (options.results.json()
-                        || options.trial != null
-                        || options.store.shard().isPresent())) {
-            Warnings.print(spec.commandLine().getErr(), loaded);
-        }
+        warn(loaded);
         List<String> differences = differences(typed, given, protocols);
         List<String> parts = RunIdentity.parts(run);
         search.ifPresent(each -> {
@@ -134,6 +128,18 @@ final class SimulatedRun {
                 return ending.keep(shard.get(), runner, run.command());
             }
             return runner.done() == 0 ? ending.nothing() : ending.keep(stories.added(run.record(runner)), runner);
+        }
+    }
+
+    /** The text of the results has the warnings beside the answer, so only forecasts come before it; not on a short screen. */
+    private void warn(Loaded loaded) {
+        if (results.quiet()) {
+            return;
+        }
+        if (results.json() || options.trial != null || options.store.shard().isPresent()) {
+            Warnings.print(spec.commandLine().getErr(), loaded);
+        } else if (!results.isShort()) {
+            Warnings.printForecasts(spec.commandLine().getErr(), loaded);
         }
     }
 

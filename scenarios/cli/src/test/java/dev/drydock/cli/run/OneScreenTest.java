@@ -127,6 +127,11 @@ class OneScreenTest {
     }
 
     @Test
+    void scriptsStillGetTheForecastOfAnOverload() throws IOException {
+        assertThat(Done.drydock(line("run", CHAIN)).err()).contains("warning: services.store is overloaded");
+    }
+
+    @Test
     void aLargeSweepKeepsItsBestAndItsFailingVariant() throws IOException {
         assertThat(screen("run", API + "expect: [p99(sojourn) < 1s]\nsweep: { " + MANY_LOADS + " }\n"))
                 .containsPattern("(?m)^✗ poisson = 900/s ")
