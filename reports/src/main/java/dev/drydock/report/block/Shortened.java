@@ -69,6 +69,11 @@ public final class Shortened {
                 table.rows().stream().map(row -> row.subList(0, count)).toList());
     }
 
+    /** Returns the number of characters by which a table is too wide to be shown as it is; negative if it fits. */
+    public static int excess(Block.Table table, TextStyle style) {
+        return new TableText(table, "", style).excess();
+    }
+
     /**
      * Returns a table with this many rows, in their order, and the line that counts the rest.
      *

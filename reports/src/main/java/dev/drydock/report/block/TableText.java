@@ -65,6 +65,11 @@ final class TableText {
         return part(all());
     }
 
+    /** Returns by how much the table is too wide with all columns; negative if it fits. */
+    int excess() {
+        return length(all()) - room;
+    }
+
     /** Returns the number of leading columns that fit side by side once their headings are wrapped; at least two. */
     int fitting() {
         wrapHeadings(all(), NARROWEST_HEADING + GAP);
@@ -87,7 +92,8 @@ final class TableText {
         List<Integer> others = kept.subList(1, kept.size());
         wrapLast(kept, NARROWEST_WRAPPED);
         if (length(kept) > room && others.size() > 1 && others.stream().allMatch(this::isText)) {
-            int each = Math.max(NARROWEST_WORDS, (room - widths[0]) / others.size() - GAP);
+            int parts = Math.ceilDiv(others.size(), Math.max(1, (room - widths[0]) / (NARROWEST_WORDS + GAP)));
+            int each = Math.max(NARROWEST_WORDS, (room - widths[0]) / Math.ceilDiv(others.size(), parts) - GAP);
             others.forEach(column -> widths[column] = Math.min(widths[column], each));
         }
         for (int least = 2 * NARROWEST_HEADING; least >= NARROWEST_HEADING && length(kept) > room; least--) {

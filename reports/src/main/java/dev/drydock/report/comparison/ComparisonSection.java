@@ -96,7 +96,7 @@ public final class ComparisonSection {
         List<Row> rows = contest.rows();
         Bars bars = Bars.of(rows.stream().map(Row::mean).toList());
         return BlockHtml.of(
-                rankings.table(contest, true, true),
+                rankings.table(contest, true, true, Integer.MAX_VALUE),
                 1,
                 bars.logarithmic() ? "Logarithmic scale" : "",
                 row -> td(bar(rows.get(row).mean(), bars))

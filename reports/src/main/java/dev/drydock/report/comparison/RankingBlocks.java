@@ -9,9 +9,11 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.report.block.BlockText;
+import dev.drydock.report.block.Shortened;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.VariantWords;
 import dev.drydock.stats.Comparison.Pair;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Relation;
@@ -28,6 +30,7 @@ public final class RankingBlocks {
     private static final int ROOMY = 96;
 
     private static final int BASELINE = 24;
+    private static final int SHORTEST_NAME = 16;
     private static final int MAX_TIES = 6;
 
     private final RunRecord run;
@@ -92,10 +95,15 @@ public final class RankingBlocks {
                 .toList();
     }
 
-    /** Returns the table of a ranking for a terminal. */
+    /** Returns the table of a ranking for a terminal, in which long names get the room that the numbers leave. */
     public Block.Table table(Contest contest, TextStyle style) {
-        boolean baseline = hasBaseline(contest);
-        return table(contest, style.width() >= ROOMY + (baseline ? BASELINE : 0), false);
+        boolean tested = style.width() >= ROOMY + (hasBaseline(contest) ? BASELINE : 0);
+        int longest =
+                contest.rows().stream().mapToInt(row -> row.name().length()).reduce(0, Math::max);
+        // An ellipsis takes three characters in ASCII.
+        int excess = Shortened.excess(table(contest, tested, false, longest), style);
+        int room = excess <= 0 ? longest : longest - excess - (style.unicode() ? 0 : 2);
+        return table(contest, tested, false, Math.max(SHORTEST_NAME, room));
     }
 
     /**
@@ -104,13 +112,14 @@ public final class RankingBlocks {
      * @param tested true to give relative differences and p-values columns of their own
      * @param stacked true to put the interval below the mean, as a page can
      */
-    Block.Table table(Contest contest, boolean tested, boolean stacked) {
+    Block.Table table(Contest contest, boolean tested, boolean stacked, int nameWidth) {
         Ranking ranking = contest.ranking();
         Measure measure = contest.comparison().orElseThrow().measure();
         Optional<Row> winner = contest.winner();
         List<Described> all = new ArrayList<>();
         all.add(new Described(
-                Column.text(stacked ? "variant" : ""), row -> name(ranking, row, winner.equals(Optional.of(row)))));
+                Column.text(stacked ? "variant" : ""),
+                row -> name(ranking, row, winner.equals(Optional.of(row)), nameWidth)));
         all.add(new Described(
                 Column.number(Contests.measure(contest)),
                 row -> Cell.of(Contests.mark(run, contest, row)
@@ -168,12 +177,13 @@ public final class RankingBlocks {
     }
 
     /** Rank and name, with a sign for those that cannot be distinguished from the best. */
-    private static Cell name(Ranking ranking, Row row, boolean star) {
+    private static Cell name(Ranking ranking, Row row, boolean star, int width) {
+        String text = VariantWords.shortened(row.name(), width);
         if (row.isReference()) {
-            return Cell.of("  –   " + row.name()).withDetail("reference");
+            return Cell.of("  –   " + text).withDetail("reference");
         }
         String sign = row.againstBest().map(pair -> sign(ranking, pair)).orElse("");
-        Cell name = Cell.of(String.format(Locale.ROOT, "%3d %-2s", row.rank(), star ? "★" : sign) + row.name())
+        Cell name = Cell.of(String.format(Locale.ROOT, "%3d %-2s", row.rank(), star ? "★" : sign) + text)
                 .withDetail(row.againstBest().isPresent() ? Contests.tag(ranking, row) : "");
         return star ? name.withMark() : name;
     }

@@ -31,7 +31,10 @@ public final class Warnings {
     }
 
     private static void print(PrintWriter err, String of, List<Remark> remarks) {
-        remarks.forEach(remark -> err.println(Console.wraps() ? TextStyle.wrap("warning: " + of + remark, Console.width(), "") : "warning: " + of + remark));
+        remarks.forEach(remark -> err.println(
+                Console.wraps()
+                        ? TextStyle.wrap("warning: " + of + remark, Console.width(), "")
+                        : "warning: " + of + remark));
         err.flush();
     }
 }
