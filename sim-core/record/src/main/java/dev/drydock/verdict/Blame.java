@@ -51,7 +51,7 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
     /** Returns the largest cause of what clients lost, or else of other losses, if they are notable. */
     public static Optional<Blame> ofLosses(List<VariantRecord> variants) {
         List<String> ofClients = List.of(Measures.ERRORS, Measures.UNFINISHED, Measures.LOST);
-        Predicate<CauseSummary> lost = cause -> cause.fate().isLoss();
+        Predicate<CauseSummary> lost = cause -> cause.fate().isLoss() && cause.share() > 0;
         return largest(variants, lost.and(cause -> ofClients.contains(cause.measure())))
                 .filter(blame -> blame.whole() > NOTABLE_LOSS)
                 .or(() -> largest(variants, lost).filter(blame -> blame.whole() > NOTABLE_LOSS));
