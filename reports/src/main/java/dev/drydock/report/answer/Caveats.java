@@ -101,13 +101,15 @@ final class Caveats {
 
     /**
      * Names the workloads in which probes restarted containers, other services than the first that listed dead
-     * servers, and queues with duplicates, dead letters or refusals, in the variant with the most, unless the answer does
-     * or they are counted under causes.
+     * servers, and queues with duplicates, dead letters or refusals, in the variant with the most, unless the answer names
+     * them or their cause.
      */
     static Stream<String> causes(RunRecord run, String answer) {
         return Variants.measures(run).stream()
                 .filter(measure -> CAUSES.contains(measure.plainName()) && !answer.contains(measure.phrase()))
-                .filter(measure -> Blame.of(measure, run.variants()).isEmpty())
+                .filter(measure -> Blame.of(measure, run.variants())
+                        .filter(blame -> answer.contains(blame.cause().cause().reason()))
+                        .isEmpty())
                 .filter(measure ->
                         !measure.name().equals(DEAD_LISTED) && !measure.name().equals(QueueMeasures.REFUSED))
                 .flatMap(measure -> run.variants().stream()

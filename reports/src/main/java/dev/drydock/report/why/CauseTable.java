@@ -28,10 +28,13 @@ final class CauseTable {
         boolean single = run.variants().size() == 1;
         CauseWords words = new CauseWords(run);
         VariantCells variants = new VariantCells(run);
-        List<Column> columns = new ArrayList<>(
-                List.of(Column.text("cause"), Column.text("outcome").ifItFits()));
+        // Without its outcome, a share of retries would read as a loss.
+        boolean mixed = causes.stream().anyMatch(cause -> !cause.fate().isLoss() && cause.share() > 0);
+        Column outcome = Column.text("outcome");
+        Column key = Column.text("key");
+        List<Column> columns = new ArrayList<>(List.of(Column.text("cause"), mixed ? outcome : outcome.ifItFits()));
         columns.addAll(single ? List.of(Column.number("share"), Column.number("per trial")) : variants.columns());
-        columns.add(Column.text("key"));
+        columns.add(mixed ? key.ifItFits() : key);
         List<List<Cell>> rows = new ArrayList<>();
         for (CauseSummary cause : causes) {
             String owner = words.namesOwner(cause.of()) ? cause.of().owner() + ": " : "";
