@@ -32,6 +32,7 @@ import java.util.TreeMap;
  * @param search the search for a boundary whose points are the variants; null for other runs
  * @param limits of the model that could change the answer, the most important first; empty in live and in older runs
  * @param systems the version of each real system that the model follows in this run, by name
+ * @param figures how its figures are labelled and scaled; null if nothing is set or declared
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -59,7 +60,8 @@ public record RunRecord(
         List<Section> sections,
         SearchRecord search,
         List<ModelLimit> limits,
-        SortedMap<String, String> systems) {
+        SortedMap<String, String> systems,
+        FigureOptions figures) {
     public RunRecord {
         limits = List.copyOf(limits);
         systems = Collections.unmodifiableSortedMap(new TreeMap<>(systems));
@@ -118,7 +120,8 @@ public record RunRecord(
                 sections,
                 search,
                 List.of(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                null);
     }
 
     /** Creates the record of a run that is no search. */

@@ -40,8 +40,18 @@ final class DrydockFiles {
             LiveFiles.BLOCKS,
             LiveFiles.COMPARISON);
 
-    private static final Pattern FIGURE = Pattern.compile(
-            "((course|latency|comparison)(-\\d+)?|distribution-.+|simulated-measured)\\.png|sweep-.+-(over-.+|heat-map(-\\d+)?)\\.svg");
+    private static final String PICTURED = "(course|latency|comparison)(-\\d+)?|distribution-.+|simulated-measured";
+    private static final String SWEPT = "sweep-.+-(over-.+|heat-map(-\\d+)?)";
+    private static final Pattern FIGURE =
+            Pattern.compile("(" + PICTURED + "|latency-all|" + SWEPT + ")\\.(png|svg|pdf|csv|txt)");
+
+    /** The figures that all releases have written. People may have made the other files from these themselves. */
+    private static final Pattern OLD_FIGURE =
+            Pattern.compile("(" + PICTURED + "|latency-all)\\.png|" + SWEPT + "\\.svg");
+
+    /** What the beginning of each of the other files contains. */
+    private static final Pattern OF_FIGURE = Pattern.compile(
+            "\\A(<svg [^>]*class='drydock'|%PDF-1.4\n%Drydock|[a-z.,]+,x.axis,y.axis|.*, Drydock \\S+\\.)");
 
     private static final int BEGINNING = 8 << 10;
 
@@ -75,10 +85,20 @@ final class DrydockFiles {
         };
     }
 
+    /** Returns true for a file of a figure that is left out, rather than in the way, if the user has one of its name. */
+    static boolean givesWay(String name) {
+        String file = name.substring(name.lastIndexOf('/') + 1);
+        return FIGURE.matcher(file).matches() && !OLD_FIGURE.matcher(file).matches();
+    }
+
     /** Returns true if Drydock wrote the file of this name; {@code /} separates folders. */
     boolean isOwn(String name) {
         if (name.startsWith(MonitorFiles.MONITOR + "/")) {
             return isName(name) && isOwnForMonitoring(name.substring(name.indexOf('/') + 1));
+        }
+        if (givesWay(name)) {
+            return isName(name)
+                    && OF_FIGURE.matcher(begins(folder.resolve(name))).find();
         }
         if (name.equals(RunFolder.FAILURE) || name.equals(RunFolder.EXCEPTION)) {
             return begins(folder.resolve(name)).matches("(?s)# title: How [^\n]*\n# regression: .*");

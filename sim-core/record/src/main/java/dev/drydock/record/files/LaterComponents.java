@@ -10,7 +10,7 @@ final class LaterComponents {
 
     /** @throws ClassCastException if the tree is not that of a run */
     static void fill(JsonNode run) {
-        nulls(run, "search", "comparing");
+        nulls(run, "search", "comparing", "figures");
         lists(run, "notes", "answer", "warnings", "sections", "limits");
         if (!run.has("systems")) {
             ((ObjectNode) run).putObject("systems");

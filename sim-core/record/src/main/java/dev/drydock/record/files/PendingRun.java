@@ -127,7 +127,9 @@ public final class PendingRun implements AutoCloseable {
 
     private boolean isObstructed(Path to) throws IOException {
         DrydockFiles own = DrydockFiles.in(to);
-        return filesIn(temporary).stream().anyMatch(name -> own.inTheWay(name).isPresent());
+        return filesIn(temporary).stream()
+                .anyMatch(name ->
+                        !DrydockFiles.givesWay(name) && own.inTheWay(name).isPresent());
     }
 
     /**
@@ -203,6 +205,9 @@ public final class PendingRun implements AutoCloseable {
     private static void moveAll(Path from, Path to) throws IOException {
         for (String name : recordLast(filesIn(from))) {
             Path target = to.resolve(name);
+            if (DrydockFiles.givesWay(name) && Files.exists(target)) {
+                continue;
+            }
             Files.createDirectories(target.getParent());
             Files.move(from.resolve(name), target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }

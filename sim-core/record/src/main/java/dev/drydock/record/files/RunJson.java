@@ -10,6 +10,7 @@ import dev.drydock.record.Conflict;
 import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -95,6 +96,9 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         SearchRecord search();
+
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        FigureOptions figures();
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<ModelLimit> limits();

@@ -69,6 +69,20 @@ class PendingRunTest {
     }
 
     @Test
+    void aFileThatTheUserMadeFromAFigureStaysAndIsNotInTheWay() throws IOException {
+        List<String> figures =
+                List.of("run.json", "figures/course.pdf", "figures/latency.pdf", "figures/latency-2.pdf");
+        commit(figures, "%PDF-1.4\n%Drydock old");
+        fill(temp, List.of("figures/course.pdf"), "%PDF-1.4\nmine");
+
+        assertThat(commit(figures.subList(0, 3), "%PDF-1.4\n%Drydock new")).isTrue();
+
+        assertThat(names()).containsExactly("figures/course.pdf", "figures/latency.pdf", "run.json");
+        assertThat(temp.resolve("figures/course.pdf")).content().endsWith("mine");
+        assertThat(temp.resolve("figures/latency.pdf")).content().endsWith("new");
+    }
+
+    @Test
     void whatIsNotCommittedLeavesTheOldRun() throws IOException {
         commit(LIVE, "old");
         try (PendingRun run = PendingRun.in(new RunFolder(temp))) {
