@@ -1,6 +1,6 @@
 /* Shows and saves the figures of a sweep, which the page holds as finished SVG. */
 
-/** @typedef {{ view: string, file: string, svg: string }} SweepFigure */
+/** @typedef {{ view: string, file: string, svg: string, caption: string }} SweepFigure */
 
 /** @param {HTMLElement} drawing the element that shows a figure */
 function offerSweep(drawing) {
@@ -11,6 +11,7 @@ function offerSweep(drawing) {
   const chosen = () => figures[measure.selectedIndex][view.selectedIndex];
   const showChosen = () => {
     drawing.innerHTML = chosen().svg;
+    document.getElementById('sweep-caption')?.replaceChildren(chosen().caption);
   };
   // Another measure is shown in the same way, if it has such a figure.
   const listViews = () => {

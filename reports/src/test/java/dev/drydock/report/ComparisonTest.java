@@ -9,7 +9,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.Bars;
 import dev.drydock.report.comparison.Contest;
-import dev.drydock.report.curves.CurveFigures;
+import dev.drydock.report.curves.LatencyFigure;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import java.util.List;
@@ -126,7 +126,8 @@ class ComparisonTest {
         String long2 = "{power-of-d: {d: 2, replacement: true, memory: 2}}";
         RunRecord alike = run.withVariants(List.of(named(run, long1), named(run, long2)));
 
-        assertThat(CurveFigures.comparison(alike, Contest.of(alike).get(0))).isPresent();
+        assertThat(new LatencyFigure(alike).of("comparison", Contest.of(alike).get(0)))
+                .isPresent();
     }
 
     @Test

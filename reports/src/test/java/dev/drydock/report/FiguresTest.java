@@ -1,14 +1,22 @@
 package dev.drydock.report;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunRecordBuilder;
+import dev.drydock.record.files.PendingRun;
 import dev.drydock.record.files.RunFolder;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.zip.InflaterInputStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -16,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FiguresTest {
     private static final int LEADER = 0x009e73;
+    private static final FigureOptions WIDE = new FigureOptions(
+            170, Map.of(FigureOptions.TIME, FigureOptions.Axis.FREE.orLabelled("Clock")), Map.of(), Map.of());
 
     @TempDir
     private Path temp;
@@ -52,6 +62,50 @@ class FiguresTest {
 
         assertThat(temp.resolve("figures/course.png")).hasBinaryContent(course);
         assertThat(ImageIO.read(new ByteArrayInputStream(course))).isNotNull();
+    }
+
+    @Test
+    void everyFigureHasItsFilesWhichALaterReportReplaces() throws IOException {
+        RunRecord run = SampleRuns.leaderCrash();
+        write(run);
+        RunFolder folder = RunFolder.create(temp);
+        folder.write(run);
+        try (PendingRun page = PendingRun.in(folder)) {
+            Reports.write(
+                    RunRecordBuilder.builder(run).title("Another").figures(WIDE).build(), page.files());
+            page.commitPage();
+        }
+
+        assertThat(temp.resolve("figures/course.txt")).content().startsWith("Another. Trial 1 over time.");
+        assertThat(temp.resolve("figures/course.svg"))
+                .content()
+                .contains("width='170mm'")
+                .doesNotContain("Another</text>");
+        assertThat(temp.resolve("figures/course.csv")).content().contains(",Clock (s),");
+        assertThat(temp.resolve("figures/course.pdf")).content(ISO_8859_1).contains("/MediaBox [0 0 481.890 ");
+    }
+
+    @Test
+    void aPdfIsAColumnWideNeedsNoFontAndIndexesItsObjects() throws IOException {
+        write(SampleRuns.leaderCrash());
+        String pdf = Files.readString(temp.resolve("figures/latency.pdf"), ISO_8859_1);
+        int index = Integer.parseInt(pdf.lines().toList().reversed().get(1));
+        List<String> entries = pdf.substring(index).lines().toList();
+        byte[] stream = pdf.substring(pdf.indexOf("stream\n") + 7).getBytes(ISO_8859_1);
+        String page = new String(new InflaterInputStream(new ByteArrayInputStream(stream)).readAllBytes(), ISO_8859_1);
+
+        assertThat(pdf).contains("/MediaBox [0 0 240.945 ").doesNotContain("/Font");
+        assertThat(entries).startsWith("xref", "0 6");
+        for (int object = 1; object <= 5; object++) {
+            assertThat(pdf.substring(Integer.parseInt(entries.get(2 + object).substring(0, 10))))
+                    .startsWith(object + " 0 obj");
+        }
+        assertThat(page).contains("0.000 0.447 0.698 RG").doesNotContain("NaN");
+        assertThat(page.lines().filter(line -> line.endsWith(" c")))
+                .as("curves of letters")
+                .hasSizeGreaterThan(200);
+        assertThat(Figures.of(SampleRuns.leaderCrash()).pictures().get("latency.pdf"))
+                .isEqualTo(pdf.getBytes(ISO_8859_1));
     }
 
     private void write(RunRecord run) {

@@ -9,7 +9,6 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.browser.Browser;
-import dev.drydock.report.sweep.SweepFigures;
 import dev.drydock.stats.Summaries;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,11 +110,13 @@ class HtmlReportBrowserTest {
             })\
             """).asString();
 
-        assertThat(saved)
-                .isEqualTo(new SweepFigures(run).files().get("sweep-sojourn.mean-over-throughput-by-load.svg"));
+        assertThat(saved).isEqualTo(SweepFiguresTest.files(run).get("sweep-sojourn.mean-over-throughput-by-load.svg"));
         assertThat(browser.evaluate("document.querySelector('#sweep svg').textContent")
                         .asString())
-                .contains("Sojourn time, mean (ms)", "Goodput (1/s)");
+                .contains("Mean sojourn time (ms)", "Goodput (1/s)");
+        assertThat(browser.evaluate("document.getElementById('sweep-caption').textContent")
+                        .asString())
+                .contains("Mean sojourn time by goodput");
         assertThat(browser.problems()).isEmpty();
     }
 

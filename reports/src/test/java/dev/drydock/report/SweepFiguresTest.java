@@ -5,6 +5,7 @@ import static dev.drydock.report.SampleSweep.LOAD;
 import static dev.drydock.report.SampleSweep.P99;
 import static dev.drydock.report.SampleSweep.POLICY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
@@ -12,6 +13,9 @@ import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.report.figure.Line;
+import dev.drydock.report.figure.LineChart;
+import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.sweep.SweepFigures;
 import dev.drydock.report.text.TextStyle;
 import java.io.ByteArrayInputStream;
@@ -35,11 +39,23 @@ import org.w3c.dom.NodeList;
 
 class SweepFiguresTest {
     private static final String OVER_LOAD = "sweep-sojourn.p99-over-load.svg";
+    private static final String CAPTION = "sweep-sojourn.p99-over-load.txt";
+    private static final String CURVE = "stroke-width='1.8'";
     private static final String BAND = "fill-opacity";
     private static final String HOLLOW = "fill='#ffffff' stroke";
 
     private static SortedMap<String, String> files(SampleSweep sweep) {
-        return new SweepFigures(sweep.run()).files();
+        return files(sweep.run());
+    }
+
+    /** Returns the SVG files and the captions. */
+    static SortedMap<String, String> files(RunRecord run) {
+        SortedMap<String, String> files = new TreeMap<>();
+        for (PaperFigure figure : new SweepFigures(run).inFiles()) {
+            files.put(figure.name() + ".svg", figure.picture().svg());
+            files.put(figure.name() + ".txt", figure.caption());
+        }
+        return files;
     }
 
     /** Returns the texts of a document, which must be well-formed XML. */
@@ -62,6 +78,12 @@ class SweepFiguresTest {
                 .toList();
     }
 
+    /** Returns the left, top, bottom and right of the axes. */
+    private static List<String> frame(String svg) {
+        return List.of(
+                found("d='M([\\d.]+ [\\d.]+V[\\d.]+H[\\d.]+)M", svg).getFirst().split("[ VH]", -1));
+    }
+
     @Test
     void curvesHaveTitlesBandsAndALookOfTheirOwnWithoutColour() throws Exception {
         SortedMap<String, String> files =
@@ -69,9 +91,11 @@ class SweepFiguresTest {
         String svg = files.get(OVER_LOAD);
 
         assertThat(files).containsKeys("sweep-sojourn.mean-over-load.svg", "sweep-goodput-over-load.svg");
-        assertThat(texts(svg)).contains("load (%)", "Sojourn time, p99 (ms)", "policy = a<& b", "policy = jsq");
+        assertThat(texts(svg)).contains("Traffic load (%)", "Sojourn time, p99 (ms)", "a<& b", "jsq");
         assertThat(found("(" + BAND + ")", svg)).hasSize(2);
-        assertThat(found("dasharray='([^']*)'", svg)).hasSize(2).doesNotHaveDuplicates();
+        assertThat(found("d='M[\\d. ]*'[^>]*" + CURVE + "([^>]*)>", svg))
+                .hasSize(2)
+                .doesNotHaveDuplicates();
         assertThat(svg).doesNotContain(HOLLOW);
         assertThat(texts(files.get("sweep-sojourn.p99-over-throughput-by-load.svg")))
                 .contains("Goodput (1/s)");
@@ -83,11 +107,11 @@ class SweepFiguresTest {
         sweep.at(COUNT, "16").p99(1_000).at(COUNT, "1").p99(10).at(COUNT, "4").p99(100);
         String svg = files(sweep).get("sweep-sojourn.p99-over-count.svg");
         List<Double> curve = Stream.of(
-                        found("d='M([^']*)'[^>]*dasharray", svg).getFirst().split(" "))
+                        found("d='M([^']*)'[^>]*" + CURVE, svg).getFirst().split(" "))
                 .map(Double::valueOf)
                 .toList();
 
-        assertThat(svg).contains("servers.count (log scale)", "(ms, log scale)");
+        assertThat(svg).contains("Server count (log scale)", "(ms, log scale)");
         for (int i = 0; i < 3; i++) {
             String x = found(
                             "<text x='([^']*)' y='[^']*'>"
@@ -104,21 +128,21 @@ class SweepFiguresTest {
                     .as("label below its line")
                     .isBetween(4.3, 4.7);
         }
-        assertThat(curve.get(2)).isEqualTo((curve.get(0) + curve.get(4)) / 2);
+        assertThat(curve.get(2)).isCloseTo((curve.get(0) + curve.get(4)) / 2, within(0.1));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        1,2,4                      | x (log scale)
-        1ms,10ms,100ms             | x (ms, log scale)
-        100us,200us,500us,1ms,5ms  | x (µs, log scale)
-        0,1%,10%,100%              | x (%, log scale)
-        1KiB,4KiB,16KiB            | x (KiB, log scale)
-        1,2,3,4,5,6,7,8,9          | x
-        98,99,101                  | x
-        -10s,0s,10s                | x (s)
-        0ppm,-100ppm,-200ppm       | x (ppm)
-        100Mb/s,1Gb/s              | x (Mb/s)
+        1,2,4                      | X (log scale)
+        1ms,10ms,100ms             | X (ms, log scale)
+        100us,200us,500us,1ms,5ms  | X (µs, log scale)
+        0,1%,10%,100%              | X (%, log scale)
+        1KiB,4KiB,16KiB            | X (KiB, log scale)
+        1,2,3,4,5,6,7,8,9          | X
+        98,99,101                  | X
+        -10s,0s,10s                | X (s)
+        0ppm,-100ppm,-200ppm       | X (ppm)
+        100Mb/s,1Gb/s              | X (Mb/s)
         """)
     void anAxisIsLogarithmicIfItsValuesGrowByFactors(String values, String title) throws Exception {
         SampleSweep sweep = new SampleSweep();
@@ -146,7 +170,7 @@ class SweepFiguresTest {
                         "one trial, no interval");
         assertThat(found("text-anchor='end' font-weight='bold'[^>]*>([^<]*)", svg))
                 .containsExactly("↑", "!", "≥", "*", "1");
-        assertThat(svg).contains(HOLLOW).doesNotContain(BAND, "dasharray");
+        assertThat(svg).contains(HOLLOW).doesNotContain(BAND, CURVE);
     }
 
     @Test
@@ -157,9 +181,12 @@ class SweepFiguresTest {
             sweep.at(LOAD, "20%", POLICY, policy).p99(20);
         }
 
-        assertThat(found("x='([^']*)'[^>]*>↑!<", files(sweep).get(OVER_LOAD)))
+        String svg = files(sweep).get(OVER_LOAD);
+
+        assertThat(found("x='([^']*)'[^>]*>↑!<", svg))
                 .singleElement()
-                .satisfies(end -> assertThat(Double.parseDouble(end) - 20).isGreaterThan(76));
+                .satisfies(end -> assertThat(Double.parseDouble(end) - 20)
+                        .isGreaterThan(Double.parseDouble(frame(svg).getFirst())));
     }
 
     @Test
@@ -178,18 +205,21 @@ class SweepFiguresTest {
                 points.get(1).value(), points.get(2).value(), points.get(3).value());
         SearchRecord.Series series = new SearchRecord.Series(
                 new TreeMap<>(), List.of(), SearchRecord.Result.BOUNDARY, List.of(boundary), points);
-        SortedMap<String, String> files = new SweepFigures(RunRecordBuilder.builder(sweep.run())
-                        .search(new SearchRecord(
-                                List.of(P99 + " < 51ms"), List.of(P99), LOAD, "", 0.95, 5, "", List.of(series)))
-                        .build())
-                .files();
+        SortedMap<String, String> files = files(RunRecordBuilder.builder(sweep.run())
+                .search(new SearchRecord(
+                        List.of(P99 + " < 51ms"), List.of(P99), LOAD, "", 0.95, 5, "", List.of(series)))
+                .build());
         String svg = files.get(OVER_LOAD);
-        List<String> markers = found("M([\\d.]+ [\\d.]+)m-4 0a", svg);
+        List<String> markers = found("M([\\d.]+ [\\d.]+)m-4 0c", svg);
         String[] crossing = markers.get(2).split(" ", -1);
 
         assertThat(markers).hasSize(5);
         assertThat(texts(svg)).contains("bound: less than 51 ms", "boundary with its interval");
-        assertThat(svg).contains("M76 " + crossing[1] + "L624", "M" + crossing[0] + " 22L");
+        assertThat(svg)
+                .contains(
+                        "M" + frame(svg).get(0) + " " + crossing[1] + "L"
+                                + frame(svg).get(3),
+                        "M" + crossing[0] + " " + frame(svg).get(1) + "L");
         assertThat(files.get("sweep-sojourn.mean-over-load.svg"))
                 .contains("boundary with")
                 .doesNotContain("bound:");
@@ -199,31 +229,30 @@ class SweepFiguresTest {
     @Test
     void anIntervalThatIsCutOffIsNamed() {
         SampleSweep sweep = SampleSweep.overLoad(10, 20);
-        assertThat(files(sweep).get(OVER_LOAD)).doesNotContain("beyond");
+        assertThat(files(sweep).get(CAPTION)).doesNotContain("beyond");
 
         sweep.trials(2).at(LOAD, "30%").samples(P99, List.of(1e7, 3e7), List.of());
-        assertThat(files(sweep).get(OVER_LOAD)).contains("beyond");
+        assertThat(files(sweep).get(CAPTION)).contains("beyond");
     }
 
     @Test
     void aVariantThatFailedACheckIsMarked() {
-        assertThat(new SweepFigures(SampleRuns.swept()).files().values())
+        assertThat(new SweepFigures(SampleRuns.swept()).inFiles())
                 .isNotEmpty()
-                .allMatch(svg -> svg.contains("a check failed"));
+                .allMatch(figure -> figure.picture().svg().contains("a check failed"));
     }
 
     @Test
     void singleTrialsAndInterruptedRunsSaySo() throws Exception {
         SampleSweep cut = SampleSweep.overLoad(10, 20);
         cut.trials(2).at(LOAD, "30%").p99(30).trials(0).at(LOAD, "40%");
-        String interrupted =
-                new SweepFigures(cut.run().stopped(List.of())).files().get(OVER_LOAD);
+        SortedMap<String, String> interrupted = files(cut.run().stopped(List.of()));
+        SortedMap<String, String> single = files(new SampleSweep().trials(1).curve("", 10, 20, 30));
 
-        assertThat(files(new SampleSweep().trials(1).curve("", 10, 20, 30)).get(OVER_LOAD))
-                .contains("from 1 trial of 20 s, so there are no intervals")
-                .doesNotContain(BAND);
-        assertThat(texts(interrupted)).contains("40", "fewer than 5 trials", "no value");
-        assertThat(interrupted).contains("Interrupted after 12 of 20 trials");
+        assertThat(single.get(CAPTION)).contains("from 1 trial of 20 s, so there are no intervals");
+        assertThat(single.get(OVER_LOAD)).doesNotContain(BAND, "no intervals");
+        assertThat(texts(interrupted.get(OVER_LOAD))).contains("40", "fewer than 5 trials", "no value");
+        assertThat(interrupted.get(CAPTION)).contains("Interrupted after 12 of 20 trials");
     }
 
     @Test
@@ -241,17 +270,24 @@ class SweepFiguresTest {
         String map = files(grid.overloaded()).get("sweep-sojourn.p99-heat-map.svg");
 
         assertThat(texts(map)).containsSubsequence("10.0 ms", "20.0 ms", "30.0 ms", "1.00 ms", "2.00 ms", "3.00 ms ↑");
-        assertThat(found("d='([^']*)' fill='url", map))
-                .singleElement()
-                .asString()
-                .containsOnlyOnce("M");
+        List<Double> hatching = Stream.of(found("d='M([^']*)'[^>]*stroke-width='0.6'", map)
+                        .getFirst()
+                        .split("[ML ]", -1))
+                .map(Double::valueOf)
+                .toList();
+        String[] lastCell =
+                found("x='([^']*' y='[^']*)'[^>]*>3.00 ms ↑", map).getFirst().split("' y='", -1);
+        assertThat(found("(stroke-width='0.6')", map)).hasSize(1);
+        for (int i = 0; i < hatching.size(); i++) {
+            assertThat(hatching.get(i)).isCloseTo(Double.parseDouble(lastCell[i % 2]), within(60.0));
+        }
         assertThat(files(points).keySet()).contains(OVER_LOAD).noneMatch(name -> name.matches(".*(heat|count).*"));
-        assertThat(files(points).get(OVER_LOAD)).contains("Along with load, count changes too.");
+        assertThat(files(points).get(CAPTION)).contains("Along with load, count changes too.");
     }
 
     @Test
     void namesAreNoAxis() {
-        assertThat(new SweepFigures(SampleServices.compared()).files()).isEmpty();
+        assertThat(files(SampleServices.compared())).isEmpty();
         assertThat(HtmlReport.render(SampleRuns.elections(2))).doesNotContain("id=\"sweep\"");
     }
 
@@ -276,7 +312,10 @@ class SweepFiguresTest {
                 new SweepFigures(run).of(Measures.named(P99).orElseThrow());
 
         assertThat(figures.getFirst().view()).isEqualTo("heat map of load and count");
-        assertThat(figures.stream().flatMap(figure -> found(">(count = \\d+)<", figure.svg()).stream()))
+        assertThat(figures.stream()
+                        .flatMap(figure -> figure.paper().chart() instanceof LineChart chart
+                                ? chart.plots().getFirst().lines().stream().map(Line::name)
+                                : Stream.empty()))
                 .hasSize(25)
                 .doesNotHaveDuplicates();
         assertThat(HtmlReport.render(run))

@@ -1,231 +1,181 @@
 package dev.drydock.report.course;
 
+import dev.drydock.record.Estimate;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.FigureOptions;
+import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialRecord;
-import dev.drydock.report.chart.ChartStyle;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.report.chart.Lanes;
-import dev.drydock.report.chart.Panel;
 import dev.drydock.report.chart.Refusals;
+import dev.drydock.report.figure.Labels;
+import dev.drydock.report.figure.Line;
+import dev.drydock.report.figure.LineChart;
+import dev.drydock.report.figure.LineChart.Plot;
+import dev.drydock.report.figure.Look;
+import dev.drydock.report.figure.PaperFigure;
+import dev.drydock.report.figure.Scale;
+import dev.drydock.report.figure.Value;
 import dev.drydock.report.wording.Quantities;
-import java.awt.BasicStroke;
-import java.awt.Color;
-import java.awt.Graphics2D;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.function.IntToDoubleFunction;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
 import java.util.function.ToDoubleFunction;
-import org.apache.commons.math3.util.FastMath;
-import org.knowm.xchart.XYChart;
+import java.util.stream.Collectors;
 
 /**
  * Figure of one trial over time: the states of the nodes, and below them rates and latencies seen by clients, with
  * faults in the background.
  */
 public final class CourseFigure {
-    private static final double SECOND = 1e9;
-    private static final int WIDTH = 1_000;
-    private static final int LANE_HEIGHT = 24;
-    private static final int AXIS_WIDTH = 80;
+    /** Number of faults that a caption names. */
+    private static final int MOST_FAULTS = 5;
 
-    private static final Map<Lanes.State, Color> COLOURS = new EnumMap<>(Map.of(
-            Lanes.State.UP,
-            ChartStyle.MIST,
-            Lanes.State.LEARNER,
-            ChartStyle.SKY,
-            Lanes.State.FOLLOWER,
-            ChartStyle.PALE,
-            Lanes.State.PRE_CANDIDATE,
-            ChartStyle.YELLOW,
-            Lanes.State.CANDIDATE,
-            ChartStyle.ORANGE,
-            Lanes.State.LEADER,
-            ChartStyle.GREEN,
-            Lanes.State.PAUSED,
-            ChartStyle.PURPLE,
-            Lanes.State.STALE,
-            ChartStyle.VERMILION,
-            Lanes.State.UNLISTED,
-            ChartStyle.BLUE));
+    /** The bar of a state. Bars of a similar grey differ in thickness. */
+    private record Bar(Lanes.State state, String name, String colour, double thickness) {}
+
+    private static final List<Bar> BARS = List.of(
+            new Bar(Lanes.State.UP, "Up", "#c5d6b8", 6),
+            new Bar(Lanes.State.LEARNER, "Learner", Look.SKY, 3),
+            new Bar(Lanes.State.FOLLOWER, "Follower", "#c9d3dc", 8),
+            new Bar(Lanes.State.PRE_CANDIDATE, "Pre-candidate", "#f0e442", 13),
+            new Bar(Lanes.State.CANDIDATE, "Candidate", Look.ORANGE, 10),
+            new Bar(Lanes.State.LEADER, "Leader", Look.GREEN, 13),
+            new Bar(Lanes.State.PAUSED, "Paused", Look.PURPLE, 6),
+            new Bar(Lanes.State.STALE, "Dead, but listed", Look.VERMILION, 8),
+            new Bar(Lanes.State.UNLISTED, "Up, but not listed", Look.BLUE, 3));
 
     private final TrialRecord trial;
-    private final double end;
+    private final Labels labels;
+    private final Scale time;
 
-    private CourseFigure(TrialRecord trial) {
+    private CourseFigure(RunRecord run, TrialRecord trial) {
         this.trial = trial;
-        this.end = trial.simulatedNanos() / SECOND;
+        this.labels = new Labels(run);
+        this.time = Scale.upTo(labels.axis(FigureOptions.TIME, "Time"), Measure.Unit.NANOSECONDS, (double)
+                Math.max(1, trial.simulatedNanos()));
     }
 
-    /** Charts from top to bottom, with a common time axis. */
-    public static List<Panel> of(String title, TrialRecord trial) {
-        CourseFigure figure = new CourseFigure(trial);
-        List<Panel> charts = new ArrayList<>();
-        boolean isOfServices = trial.measures().containsKey(Measures.ARRIVALS);
-        String heading = title + ", trial " + trial.number();
-        boolean lanes =
-                trial.series().isEmpty() || !isOfServices || !Lanes.of(trial).isEmpty();
-        if (lanes) {
-            charts.add(figure.lanes(heading));
+    /** Returns the figure of a trial of a variant. */
+    public static PaperFigure of(String name, RunRecord run, VariantRecord variant, TrialRecord trial) {
+        CourseFigure figure = new CourseFigure(run, trial);
+        List<Plot> plots = new ArrayList<>();
+        List<Lanes.Lane> lanes = Lanes.of(trial);
+        if (trial.series().isEmpty() || !lanes.isEmpty()) {
+            plots.add(lanes(lanes));
         }
         if (!trial.series().isEmpty()) {
-            charts.add(Panel.of(figure.rates(lanes ? "" : heading, isOfServices ? "requests/s" : "operations/s")));
-            charts.add(Panel.of(figure.latencies()));
+            plots.add(figure.rates());
+            plots.add(figure.latencies());
         }
-        return charts;
+        List<FaultBand> faults = trial.faults().stream()
+                .filter(fault -> !fault.what().startsWith("operator: "))
+                .toList();
+        List<Estimate> spans = faults.stream()
+                .map(fault -> span(fault.fromNanos(), fault.untilNanos()))
+                .toList();
+        return figure.labels.figure(
+                name,
+                "Trial " + trial.number() + " over time",
+                figure.labels.with(variant.settings()) + named(faults) + "Seed " + run.seed() + ", Drydock "
+                        + run.version() + ".",
+                new LineChart(figure.time, plots, spans));
     }
 
-    private Panel lanes(String title) {
-        List<Lanes.Lane> lanes = Lanes.of(trial);
-        int height = 110 + LANE_HEIGHT * Math.max(2, lanes.size());
-        XYChart chart = timeChart(title, "", height);
-        chart.getStyler().setYAxisMin(-0.6).setYAxisMax(lanes.size() - 0.4);
-        chart.getStyler().setPlotGridHorizontalLinesVisible(false);
-        chart.getStyler().setYAxisTicksVisible(false);
-        bands(chart, -0.6, lanes.size() - 0.4);
-        for (Map.Entry<Lanes.State, Color> state : COLOURS.entrySet()) {
-            bars(chart, lanes, state.getKey(), state.getValue());
-        }
-        return new Panel(chart, graphics -> names(chart, lanes, graphics));
+    private static String named(List<FaultBand> faults) {
+        return faults.isEmpty()
+                ? ""
+                : faults.stream()
+                        .limit(MOST_FAULTS)
+                        .map(fault -> fault.what() + " at " + Quantities.time((double) fault.fromNanos()))
+                        .collect(Collectors.joining(
+                                "; ",
+                                "Faults: ",
+                                faults.size() > MOST_FAULTS ? "; " + (faults.size() - MOST_FAULTS) + " more. " : ". "));
     }
 
-    /**
-     * Draws the node names next to their lanes, the first at the top, because the chart's own ticks do not align with
-     * the lanes.
-     */
-    private static void names(XYChart chart, List<Lanes.Lane> lanes, Graphics2D graphics) {
-        graphics.setFont(chart.getStyler().getAxisTickLabelsFont());
-        graphics.setColor(chart.getStyler().getChartFontColor());
-        int right = (int) chart.getScreenXFromChart(0) - 12;
-        for (int i = 0; i < lanes.size(); i++) {
-            String name = lanes.get(i).node();
-            int middle = (int) chart.getScreenYFromChart(lanes.size() - 1 - i);
-            int width = graphics.getFontMetrics().stringWidth(name);
-            graphics.drawString(
-                    name, right - width, middle + graphics.getFontMetrics().getAscent() / 2 - 1);
-        }
+    private static Estimate span(long from, long until) {
+        return new Estimate((double) from, (double) from, (double) until, 1, 0);
     }
 
-    private void bars(XYChart chart, List<Lanes.Lane> lanes, Lanes.State state, Color colour) {
-        List<double[]> points = new ArrayList<>();
-        double shortest = end / WIDTH;
-        for (int i = 0; i < lanes.size(); i++) {
-            double row = lanes.size() - 1 - i;
-            for (Lanes.Segment segment : lanes.get(i).segments()) {
-                if (segment.state() == state) {
-                    double from = segment.fromNanos() / SECOND;
-                    double until = Math.max(segment.untilNanos() / SECOND, from + shortest);
-                    points.add(new double[] {from, row});
-                    points.add(new double[] {until, row});
-                    points.add(new double[] {until, Double.NaN});
-                }
+    private static Plot lanes(List<Lanes.Lane> lanes) {
+        List<Line> lines = new ArrayList<>();
+        for (Bar bar : BARS) {
+            List<Line.Point> points = new ArrayList<>();
+            for (int row = 0; row < lanes.size(); row++) {
+                Value place = new Value(Optional.of(Value.exact(row)), List.of());
+                lanes.get(row).segments().stream()
+                        .filter(segment -> segment.state() == bar.state)
+                        .forEach(segment -> points.add(
+                                new Line.Point(Optional.of(span(segment.fromNanos(), segment.untilNanos())), place)));
+            }
+            if (!points.isEmpty()) {
+                lines.add(new Line(bar.name, Line.Style.BARS, Look.plain(bar.colour, "", bar.thickness), points));
             }
         }
-        if (!points.isEmpty()) {
-            BasicStroke thick = new BasicStroke(13, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER);
-            String name = state.name().toLowerCase(Locale.ROOT).replace('_', '-');
-            double[] x = points.stream().mapToDouble(point -> point[0]).toArray();
-            double[] y = points.stream().mapToDouble(point -> point[1]).toArray();
-            ChartStyle.line(chart, name, x, y, colour, thick);
-        }
+        List<String> names = lanes.stream().map(Lanes.Lane::node).toList();
+        return new Plot("", Scale.rows(names.isEmpty() ? List.of("") : names), lines);
     }
 
-    private XYChart rates(String title, String unit) {
-        XYChart chart = timeChart(title, unit, title.isEmpty() ? 190 : 220);
-        double interval = interval() / SECOND;
-        double most = trial.series().stream()
-                .mapToDouble(point -> Math.max(point.ok(), Math.max(point.failed(), point.unknown())) / interval)
-                .max()
-                .orElse(1);
-        chart.getStyler().setYAxisMin(0.0).setYAxisMax(1.05 * Math.max(1, most));
-        bands(chart, 0, 1.05 * Math.max(1, most));
+    private Plot rates() {
         List<SeriesPoint> series = trial.series();
         List<Long> refused = Refusals.of(trial);
-        steps(chart, "ok", i -> series.get(i).ok() / interval, ChartStyle.BLUE);
-        steps(chart, "failed", i -> (series.get(i).failed() - refused.get(i)) / interval, ChartStyle.VERMILION);
-        steps(chart, "unknown", i -> series.get(i).unknown() / interval, ChartStyle.PURPLE);
-        if (refused.stream().anyMatch(count -> count > 0)) {
-            steps(chart, "refused CAS", i -> refused.get(i) / interval, ChartStyle.GREY);
+        List<Line> lines = new ArrayList<>();
+        lines.add(steps("Successful", Look.BLUE, "", i -> series.get(i).ok()));
+        lines.add(steps("Failed", Look.VERMILION, "5 2", i -> series.get(i).failed() - refused.get(i)));
+        lines.add(steps("Unknown", Look.PURPLE, "1.5 1.5", i -> series.get(i).unknown()));
+        lines.add(steps("Refused CAS", Look.GREY, "6 2 1.5 2", refused::get));
+        lines.subList(1, lines.size())
+                .removeIf(line -> Line.heights(List.of(line), time).stream().allMatch(rate -> rate.value() == 0));
+        List<Estimate> rates = new ArrayList<>(Line.heights(lines, time));
+        rates.add(Value.exact(0));
+        String what = trial.measures().containsKey(Measures.ARRIVALS) ? "Requests" : "Operations";
+        return new Plot(
+                "", Scale.measured(labels.axis(FigureOptions.RATE, what), Measure.Unit.PER_SECOND, rates), lines);
+    }
+
+    private Line steps(String name, String colour, String dashes, IntToLongFunction count) {
+        List<Line.Point> points = new ArrayList<>();
+        for (int i = 0; i < trial.series().size(); i++) {
+            double from = (double) trial.series().get(i).fromNanos();
+            double rate = count.applyAsLong(i) * 1e9 / interval();
+            points.add(Line.Point.at(from, rate));
+            points.add(Line.Point.at(Math.min((double) trial.simulatedNanos(), from + interval()), rate));
         }
-        return chart;
+        return new Line(name, Line.Style.CURVE, Look.plain(colour, dashes, 1.3), points);
     }
 
-    private void steps(XYChart chart, String name, IntToDoubleFunction value, Color colour) {
-        int count = trial.series().size();
-        double[] x = new double[2 * count];
-        double[] y = new double[2 * count];
-        for (int i = 0; i < count; i++) {
-            SeriesPoint point = trial.series().get(i);
-            x[2 * i] = point.fromNanos() / SECOND;
-            x[2 * i + 1] = Math.min(end, (point.fromNanos() + interval()) / SECOND);
-            y[2 * i] = value.applyAsDouble(i);
-            y[2 * i + 1] = y[2 * i];
-        }
-        ChartStyle.line(chart, name, x, y, colour, ChartStyle.stroke(1.6f));
+    private Plot latencies() {
+        List<Line> lines = List.of(
+                latency("Maximum", Look.plain(Look.GREY, "", 0.7), SeriesPoint::maxNanos),
+                latency("p99", Look.plain(Look.VERMILION, "4 1.5", 1.3), SeriesPoint::p99Nanos),
+                latency("Median", Look.plain(Look.BLUE, "", 1.5), SeriesPoint::p50Nanos));
+        FigureOptions.Axis axis = labels.axis(FigureOptions.LATENCY, "Latency");
+        return new Plot("", Scale.distributed(axis, Measure.Unit.NANOSECONDS, Line.heights(lines, time)), lines);
     }
 
-    private XYChart latencies() {
-        XYChart chart = timeChart("", "latency", 240);
-        double lowest = trial.series().stream()
-                .filter(point -> point.ok() > 0)
-                .mapToDouble(SeriesPoint::p50Nanos)
-                .min()
-                .orElse(1e6);
-        double highest =
-                trial.series().stream().mapToDouble(SeriesPoint::maxNanos).max().orElse(1e9);
-        double bottom = FastMath.pow(10, Math.floor(FastMath.log10(Math.max(1, lowest))));
-        double top = FastMath.pow(10, Math.ceil(FastMath.log10(Math.max(10 * bottom, highest))));
-        chart.getStyler().setYAxisLogarithmic(true).setYAxisMin(bottom).setYAxisMax(top);
-        chart.getStyler().setYAxisLogarithmicDecadeOnly(true);
-        ChartStyle.tickLabels(chart, CourseFigure::seconds, nanos -> Quantities.plainTime(Math.round(nanos)));
-        bands(chart, bottom, top);
-        points(chart, "max", SeriesPoint::maxNanos, ChartStyle.GREY);
-        points(chart, "p99", SeriesPoint::p99Nanos, ChartStyle.BLUE);
-        points(chart, "p50", SeriesPoint::p50Nanos, ChartStyle.SKY);
-        return chart;
+    private Line latency(String name, Look look, ToDoubleFunction<SeriesPoint> value) {
+        return new Line(
+                name,
+                Line.Style.CURVE,
+                look,
+                trial.series().stream()
+                        .map(point -> Line.Point.at(
+                                Math.min((double) trial.simulatedNanos(), point.fromNanos() + interval() / 2),
+                                point.ok() > 0 ? value.applyAsDouble(point) : Double.NaN))
+                        .toList());
     }
 
-    private void points(XYChart chart, String name, ToDoubleFunction<SeriesPoint> value, Color colour) {
-        double[] x = trial.series().stream()
-                .mapToDouble(point -> (point.fromNanos() + interval() / 2.0) / SECOND)
-                .toArray();
-        double[] y = trial.series().stream()
-                .mapToDouble(point -> point.ok() > 0 ? Math.max(1, value.applyAsDouble(point)) : Double.NaN)
-                .toArray();
-        ChartStyle.line(chart, name, x, y, colour, ChartStyle.stroke(1.8f));
-    }
-
-    private XYChart timeChart(String title, String yTitle, int height) {
-        XYChart chart = ChartStyle.chart(title, "", yTitle, WIDTH, height);
-        chart.getStyler().setXAxisMin(0.0).setXAxisMax(end);
-        chart.getStyler().setYAxisLeftWidthHint(AXIS_WIDTH);
-        chart.getStyler().setXAxisTickLabelsFormattingFunction(CourseFigure::seconds);
-        return chart;
-    }
-
-    private void bands(XYChart chart, double bottom, double top) {
-        int number = 0;
-        for (FaultBand fault : trial.faults()) {
-            double from = fault.fromNanos() / SECOND;
-            double until = Math.min(end, Math.max(fault.untilNanos() / SECOND, from + end / WIDTH));
-            number++;
-            boolean operator = fault.what().startsWith("operator: ");
-            if (from < until && !operator) {
-                ChartStyle.band(chart, "fault " + number, from, until, bottom, top);
-            }
-        }
-    }
-
-    private long interval() {
-        return trial.series().size() < 2
-                ? trial.simulatedNanos()
-                : trial.series().get(1).fromNanos() - trial.series().get(0).fromNanos();
-    }
-
-    private static String seconds(double seconds) {
-        return Quantities.plainTime(Math.round(seconds * SECOND));
+    private double interval() {
+        return (double) Math.max(
+                1,
+                trial.series().size() < 2
+                        ? trial.simulatedNanos()
+                        : trial.series().get(1).fromNanos()
+                                - trial.series().get(0).fromNanos());
     }
 }

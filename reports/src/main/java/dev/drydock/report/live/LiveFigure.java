@@ -1,52 +1,64 @@
 package dev.drydock.report.live;
 
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Distribution;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Point;
-import dev.drydock.report.chart.ChartStyle;
-import dev.drydock.report.wording.Quantities;
-import java.awt.BasicStroke;
-import java.awt.Color;
+import dev.drydock.record.Measure;
+import dev.drydock.record.RunRecord;
+import dev.drydock.report.figure.Labels;
+import dev.drydock.report.figure.Line;
+import dev.drydock.report.figure.LineChart;
+import dev.drydock.report.figure.Look;
+import dev.drydock.report.figure.PaperFigure;
+import dev.drydock.report.figure.Scale;
+import dev.drydock.report.figure.Value;
+import dev.drydock.report.wording.Titles;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.knowm.xchart.XYChart;
 
-/** Figure of the latency distributions of a live run and its simulation, for papers and slides. */
+/** Figure of the latency distributions of a live run and its simulation. */
 public final class LiveFigure {
-    private static final int WIDTH = 1_000;
-    private static final int HEIGHT = 440;
-
     private LiveFigure() {}
 
-    /** Draws the first variant; empty if the runs have no kind of operation in common. */
-    public static Optional<XYChart> of(String title, LiveComparison comparison) {
+    /** Shows the first variant, with a plot for each kind of operation; empty if the runs have none in common. */
+    public static Optional<PaperFigure> of(RunRecord run, LiveComparison comparison) {
         OfVariant variant = comparison.variants().getFirst();
-        XYChart chart = ChartStyle.chart(title, "latency", "share of operations", WIDTH, HEIGHT);
-        chart.getStyler().setXAxisLogarithmic(true);
-        chart.getStyler().setXAxisLogarithmicDecadeOnly(true);
-        chart.getStyler().setYAxisMin(0.0);
-        chart.getStyler().setYAxisMax(1.0);
-        ChartStyle.tickLabels(
-                chart, nanos -> Quantities.plainTime(Math.round(nanos)), share -> Quantities.percent(share));
-        int colours = 0;
+        Labels labels = new Labels(run);
+        Scale y = Scale.measured(
+                labels.axis(FigureOptions.SHARE, "Share at or below"),
+                Measure.Unit.SHARE,
+                List.of(Value.exact(0), Value.exact(1)));
+        List<LineChart.Plot> plots = new ArrayList<>();
+        List<Line> all = new ArrayList<>();
         for (Distribution kind : variant.kinds()) {
-            Color colour = ChartStyle.PALETTE.get(colours++ % ChartStyle.PALETTE.size());
-            line(chart, kind.kind() + " measured", kind.measured(), colour, ChartStyle.stroke(2));
-            BasicStroke dashed =
-                    new BasicStroke(2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, new float[] {8, 4}, 0);
-            line(chart, kind.kind() + " simulated", kind.simulated(), colour, dashed);
+            List<Line> lines = List.of(line("Measured", 0, kind.measured()), line("Simulated", 1, kind.simulated()));
+            plots.add(new LineChart.Plot(Titles.ofTime(kind.kind()), y, lines));
+            all.addAll(lines);
         }
-        return colours == 0 ? Optional.empty() : Optional.of(chart);
+        if (plots.isEmpty()) {
+            return Optional.empty();
+        }
+        Scale x = Scale.distributed(
+                labels.axis(FigureOptions.LATENCY, "Latency"), Measure.Unit.NANOSECONDS, Line.places(all));
+        return Optional.of(labels.figure(
+                "simulated-measured",
+                "Distribution of latency, measured and simulated",
+                (variant.settings().isEmpty() ? "" : "With " + variant.settings() + ". ") + "Trials: "
+                        + variant.measuredTrials() + " measured, " + variant.simulatedTrials() + " simulated; seed "
+                        + run.seed() + ", Drydock " + run.version() + ".",
+                new LineChart(x, plots, List.of())));
     }
 
-    private static void line(XYChart chart, String name, List<Point> points, Color colour, BasicStroke stroke) {
-        ChartStyle.line(
-                chart,
+    private static Line line(String name, int index, List<Point> points) {
+        return new Line(
                 name,
-                points.stream().mapToDouble(Point::nanos).toArray(),
-                points.stream().mapToDouble(Point::share).toArray(),
-                colour,
-                stroke);
+                Line.Style.CURVE,
+                Look.of(index),
+                points.stream()
+                        .map(point -> Line.Point.at((double) point.nanos(), point.share()))
+                        .toList());
     }
 }

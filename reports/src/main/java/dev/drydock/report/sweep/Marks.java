@@ -7,8 +7,8 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.report.svg.Mark;
-import dev.drydock.report.svg.Value;
+import dev.drydock.report.figure.Mark;
+import dev.drydock.report.figure.Value;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Means;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds what a figure must say about the means of a run. */
-final class Marks {
+public final class Marks {
     private static final Mark LOWER_BOUND = new Mark("≥", "lower bound");
     private static final Mark OVERLOADED = new Mark(Means.RISING.strip(), "no steady state");
     private static final Mark LOSSES = new Mark(LeftOutWords.SIGN.strip(), "leaves out lost requests");
@@ -33,12 +33,13 @@ final class Marks {
     private final RunRecord run;
     private final boolean onlySingleTrials;
 
-    Marks(RunRecord run) {
+    public Marks(RunRecord run) {
         this.run = run;
         this.onlySingleTrials = run.variants().stream().allMatch(variant -> variant.trialsDone() < 2);
     }
 
-    Value value(VariantRecord variant, Measure measure) {
+    /** Returns the mean of a measure with its marks. */
+    public Value value(VariantRecord variant, Measure measure) {
         Optional<MeasureSummary> found = Variants.summary(variant, measure.name());
         if (found.isEmpty()) {
             return new Value(Optional.empty(), List.of());
@@ -71,15 +72,27 @@ final class Marks {
     }
 
     /** Says what the values of a figure are, and whether the run is incomplete. */
-    String caption(boolean withIntervals) {
-        String interrupted = run.interrupted() ? "Interrupted " + Interrupted.when(run) + ". " : "";
-        String trials = VariantWords.trialsEach(Variants.begun(run)) + " of " + VariantWords.durations(run);
+    public String caption(boolean withIntervals) {
         String what = onlySingleTrials
-                ? "Each value is from " + trials + ", so there are no intervals"
-                : "Means of " + trials
+                ? "Each value is from " + trials() + ", so there are no intervals"
+                : "Means of " + trials()
                         + (withIntervals
                                 ? " with " + Quantities.percent(Variants.confidence(run)) + " confidence intervals"
                                 : "");
+        return sentence(what);
+    }
+
+    /** The same for a figure that has no means. */
+    public String source() {
+        return sentence("From " + trials());
+    }
+
+    private String trials() {
+        return VariantWords.trialsEach(Variants.begun(run)) + " of " + VariantWords.durations(run);
+    }
+
+    private String sentence(String what) {
+        String interrupted = run.interrupted() ? "Interrupted " + Interrupted.when(run) + ". " : "";
         return interrupted + what + "; seed " + run.seed() + ", Drydock " + run.version() + ".";
     }
 }

@@ -1,7 +1,7 @@
 package dev.drydock.report.sweep;
 
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.svg.LineChart;
+import dev.drydock.report.figure.LineChart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,20 +1,26 @@
 package dev.drydock.report.sweep;
 
 import dev.drydock.record.Estimate;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.Traits;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.svg.HeatMap;
-import dev.drydock.report.svg.LineChart;
-import dev.drydock.report.svg.Scale;
-import dev.drydock.report.svg.Value;
+import dev.drydock.report.figure.Chart;
+import dev.drydock.report.figure.HeatMap;
+import dev.drydock.report.figure.Labels;
+import dev.drydock.report.figure.Line;
+import dev.drydock.report.figure.LineChart;
+import dev.drydock.report.figure.Look;
+import dev.drydock.report.figure.PaperFigure;
+import dev.drydock.report.figure.Scale;
+import dev.drydock.report.figure.Value;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
+import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.VariantWords;
 import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Variants;
@@ -24,10 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The figures of a sweep over numbers: curves over a key, heat maps over two, and latency over throughput. */
@@ -45,23 +48,27 @@ public final class SweepFigures {
     private final List<SweptAxis> axes;
     private final Marks marks;
     private final List<View> views = new ArrayList<>();
-    private final Map<String, String> names = new TreeMap<>();
+    private final Labels labels;
 
     /**
      * A figure of one measure.
      *
      * @param view what distinguishes it from the measure's other figures, such as {@code over load}
      */
-    public record Figure(String view, String file, String svg) {}
+    public record Figure(String view, PaperFigure paper) {}
 
     /** A way to show measures; it draws none for a measure that it does not suit. */
-    private record View(String name, String file, BiFunction<Measure, String, Optional<String>> draw) {}
+    private record View(String name, String file, Function<Measure, Optional<Shown>> draw) {}
+
+    /** A chart, what its horizontal axis or its cells show, and the rest of its caption. */
+    private record Shown(Chart chart, String over, String details) {}
 
     /** Prepares the figures of a run, including its variants without a trial. */
     public SweepFigures(RunRecord run) {
         this.run = run;
         this.axes = SweptAxis.of(run);
         this.marks = new Marks(run);
+        this.labels = new Labels(run);
         boolean mapsFirst = axes.size() > 1 && axes.get(1).values().size() >= MANY_VALUES;
         if (mapsFirst) {
             addHeatMaps(axes.get(0), axes.get(1));
@@ -76,25 +83,30 @@ public final class SweepFigures {
         }
     }
 
-    /** Returns the figures of the main measures by the names of their files; none if no number is swept. */
-    public SortedMap<String, String> files() {
-        SortedMap<String, String> files = new TreeMap<>();
-        for (Measure measure : views.isEmpty() ? List.<Measure>of() : SweepMeasures.inFiles(Variants.begun(run))) {
-            of(measure).stream().limit(MOST_FILES).forEach(figure -> files.put(figure.file(), figure.svg()));
-        }
-        return files;
+    /** Returns the figures of the main measures; none if no number is swept. */
+    public List<PaperFigure> inFiles() {
+        return (views.isEmpty() ? List.<Measure>of() : SweepMeasures.inFiles(Variants.begun(run)))
+                .stream()
+                        .flatMap(measure -> of(measure).stream().limit(MOST_FILES))
+                        .map(Figure::paper)
+                        .toList();
     }
 
     /** Returns the figures of a measure, the most informative first. */
     public List<Figure> of(Measure measure) {
-        return views.stream()
-                .flatMap(view -> view
-                        .draw()
-                        .apply(measure, run.title() + ". " + measure.title() + ": " + view.name())
-                        .map(svg ->
-                                new Figure(view.name(), "sweep-" + plain(measure.name()) + view.file() + ".svg", svg))
-                        .stream())
-                .toList();
+        List<Figure> figures = new ArrayList<>();
+        for (View view : views) {
+            view.draw()
+                    .apply(measure)
+                    .ifPresent(shown -> figures.add(new Figure(
+                            view.name(),
+                            labels.figure(
+                                    "sweep-" + plain(measure.name()) + view.file(),
+                                    labels.axis(measure).label().orElseThrow() + " by " + shown.over(),
+                                    shown.details(),
+                                    shown.chart()))));
+        }
+        return figures;
     }
 
     private static String plain(String name) {
@@ -102,7 +114,7 @@ public final class SweepFigures {
     }
 
     private void addCurves(SweptAxis axis) {
-        List<Panel> panels = Panel.of(axis, this::named);
+        List<Panel> panels = Panel.of(axis, labels::of);
         for (int i = 0; i < panels.size(); i++) {
             Panel panel = panels.get(i);
             String number = panels.size() == 1 ? "" : "-" + (i + 1);
@@ -110,29 +122,37 @@ public final class SweepFigures {
             views.add(new View(
                     "over " + axis.name() + which,
                     "-over-" + plain(axis.name()) + number,
-                    (measure, title) -> overKey(axis, panel, measure, title)));
+                    measure -> overKey(axis, panel, measure)));
             if (axis.isLoad()) {
                 views.add(new View(
                         "over throughput as " + axis.name() + " changes" + which,
                         "-over-throughput-by-" + plain(axis.name()) + number,
-                        (measure, title) -> overThroughput(axis, panel, measure, title)));
+                        measure -> overThroughput(axis, panel, measure)));
             }
         }
     }
 
-    private Optional<String> overKey(SweptAxis axis, Panel panel, Measure measure, String title) {
-        List<LineChart.Line> lines = lines(
-                panel, measure, variant -> Optional.of(exact(axis.at(variant))), curve -> boundaries(axis, curve));
-        return chart(Scale.swept(axis.title(), axis.unit(), axis.values()), measure, lines)
-                .map(chart -> chart.svg(title, caption(panel.shared(), axis) + marks.caption(true)));
+    private Optional<Shown> overKey(SweptAxis axis, Panel panel, Measure measure) {
+        List<Line> lines = lines(
+                panel,
+                measure,
+                variant -> Optional.of(Value.exact(axis.at(variant))),
+                curve -> boundaries(axis, curve));
+        return chart(axis.scale(labels), measure, lines)
+                .map(chart -> new Shown(chart, words(axis.options(labels)), details(axis, panel, measure)));
     }
 
-    /** Returns a number that comes from no sample and has no interval. */
-    private static Estimate exact(double value) {
-        return new Estimate(value, value, value, 1, 0);
+    private static String words(FigureOptions.Axis axis) {
+        return Titles.lower(axis.label().orElseThrow());
     }
 
-    private Optional<String> overThroughput(SweptAxis axis, Panel panel, Measure latency, String title) {
+    private String details(SweptAxis axis, Panel panel, Measure measure) {
+        List<VariantRecord> variants =
+                panel.curves().values().stream().flatMap(List::stream).toList();
+        return caption(panel.shared(), axis) + TheoryLines.models(variants, measure) + marks.caption(true);
+    }
+
+    private Optional<Shown> overThroughput(SweptAxis axis, Panel panel, Measure latency) {
         if (!latency.is(Traits.Kind.LATENCY)) {
             return Optional.empty();
         }
@@ -146,7 +166,7 @@ public final class SweepFigures {
         }
         Measure rate = rates.getFirst().measure();
         Scale x = Scale.measured(
-                rate.title(),
+                labels.axis(rate),
                 rate.unit(),
                 rates.stream().map(MeasureSummary::mean).toList());
         return chart(
@@ -157,25 +177,29 @@ public final class SweepFigures {
                                 latency,
                                 variant -> Variants.summary(variant, name).map(MeasureSummary::mean),
                                 curve -> List.of()))
-                .map(chart -> chart.svg(
-                        title,
-                        "One point for each value of " + axis.name() + ". " + caption(panel.shared(), axis)
-                                + marks.caption(true)));
+                .map(chart -> new Shown(
+                        chart,
+                        words(labels.axis(rate)),
+                        "One point for each value of " + axis.name() + ". " + details(axis, panel, latency)));
     }
 
-    private List<LineChart.Line> lines(
+    private List<Line> lines(
             Panel panel,
             Measure measure,
             Function<VariantRecord, Optional<Estimate>> x,
             Function<List<VariantRecord>, List<Estimate>> boundaries) {
-        return panel.curves().entrySet().stream()
-                .map(curve -> new LineChart.Line(
-                        curve.getKey(),
-                        curve.getValue().stream()
-                                .map(variant -> new LineChart.Point(x.apply(variant), marks.value(variant, measure)))
-                                .toList(),
-                        boundaries.apply(curve.getValue())))
-                .toList();
+        List<Line> lines = new ArrayList<>();
+        int index = 0;
+        for (Map.Entry<String, List<VariantRecord>> curve : panel.curves().entrySet()) {
+            List<VariantRecord> variants = curve.getValue();
+            List<Line.Point> points = variants.stream()
+                    .map(variant -> new Line.Point(x.apply(variant), marks.value(variant, measure)))
+                    .toList();
+            Line simulated =
+                    new Line(curve.getKey(), Line.Style.MEANS, Look.of(index++), points, boundaries.apply(variants));
+            lines.addAll(TheoryLines.with(simulated, variants, measure));
+        }
+        return lines;
     }
 
     /** Returns what a search found along a curve; nothing unless the axis is that of the searched key. */
@@ -210,20 +234,17 @@ public final class SweepFigures {
                 .toList();
     }
 
-    private Optional<LineChart> chart(Scale x, Measure measure, List<LineChart.Line> lines) {
-        List<Estimate> means = lines.stream()
+    private Optional<LineChart> chart(Scale x, Measure measure, List<Line> lines) {
+        if (lines.stream()
                 .flatMap(line -> line.points().stream())
-                .flatMap(point -> point.y().mean().stream())
-                .toList();
-        List<LineChart.Level> bounds = means.isEmpty() ? List.of() : bounds(measure);
-        return scale(measure, Stream.concat(means.stream(), bounds.stream().map(bound -> exact(bound.y()))))
-                .map(y -> new LineChart(x, y, lines, bounds));
-    }
-
-    private static Optional<Scale> scale(Measure measure, Stream<Estimate> means) {
-        return Optional.of(means.toList())
-                .filter(all -> !all.isEmpty())
-                .map(all -> Scale.measured(measure.title(), measure.unit(), all));
+                .allMatch(point -> point.y().mean().isEmpty())) {
+            return Optional.empty();
+        }
+        List<LineChart.Level> bounds = bounds(measure);
+        List<Estimate> heights = new ArrayList<>(Line.heights(lines, x));
+        bounds.forEach(bound -> heights.add(Value.exact(bound.y())));
+        Scale y = Scale.measured(labels.axis(measure), measure.unit(), heights);
+        return Optional.of(new LineChart(x, new LineChart.Plot("", y, lines, bounds)));
     }
 
     /** Adds a map for each combination of the other keys in which these two form a whole grid. */
@@ -243,12 +264,15 @@ public final class SweepFigures {
             number++;
             if (places == cells.size()
                     && places == (long) x.values().size() * y.values().size()) {
-                String label = named(grid.getKey());
+                String label = labels.of(grid.getKey());
                 views.add(new View(
                         "heat map of " + x.name() + " and " + y.name() + (label.isEmpty() ? "" : ", " + label),
                         "-heat-map" + (grids.size() == 1 ? "" : "-" + number),
-                        (measure, title) -> heatMap(x, y, cells, measure)
-                                .map(map -> map.svg(title, caption(label, x, y) + marks.caption(false)))));
+                        measure -> heatMap(x, y, cells, measure)
+                                .map(map -> new Shown(
+                                        map,
+                                        words(x.options(labels)) + " and " + words(y.options(labels)),
+                                        caption(label, x, y) + marks.caption(false)))));
             }
         }
     }
@@ -257,33 +281,28 @@ public final class SweepFigures {
     private Optional<HeatMap> heatMap(SweptAxis x, SweptAxis y, List<VariantRecord> cells, Measure measure) {
         List<Value> values =
                 cells.stream().map(cell -> marks.value(cell, measure)).toList();
-        return scale(
-                        measure,
-                        run.variants().stream()
-                                .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
-                                .map(summary -> exact(summary.mean().value())))
-                .map(colour -> new HeatMap(side(x), side(y), colour, measure.unit(), values));
+        List<Estimate> means = run.variants().stream()
+                .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
+                .map(summary -> Value.exact(summary.mean().value()))
+                .toList();
+        Scale colour = Scale.measured(labels.axis(measure), measure.unit(), means);
+        return means.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new HeatMap(side(x), side(y), colour, measure.unit(), values));
     }
 
-    private static HeatMap.Side side(SweptAxis axis) {
-        return new HeatMap.Side(axis.title(), axis.unit(), axis.values());
+    private HeatMap.Side side(SweptAxis axis) {
+        return new HeatMap.Side(axis.options(labels), axis.unit(), axis.values());
     }
 
     /** Names the settings that all of a figure shares, and the keys that change with its axes. */
     private String caption(String shared, SweptAxis... shown) {
-        StringBuilder caption = new StringBuilder(shared.isEmpty() ? "" : "With " + shared + ". ");
+        StringBuilder caption = new StringBuilder(shared.isEmpty() ? "" : shared + ". ");
         for (SweptAxis axis : shown) {
             caption.append(axis.together(run)
                     .map(words -> RunOutcome.capital(words) + ". ")
                     .orElse(""));
         }
         return caption.toString();
-    }
-
-    private String named(SortedMap<String, String> settings) {
-        return settings.entrySet().stream()
-                .map(each -> names.computeIfAbsent(each.getKey(), key -> VariantNames.shortKey(run, key) + " = ")
-                        + VariantNames.shown(each.getValue()))
-                .collect(Collectors.joining(", "));
     }
 }

@@ -16,6 +16,7 @@ import static j2html.TagCreator.text;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
+import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.verdict.Variants;
@@ -35,8 +36,10 @@ public final class SweepSection {
     /** Characters of all figures together, after which no further measure is drawn. */
     private static final int MOST_CHARACTERS = 4_000_000;
 
-    private final Map<Measure, List<SweepFigures.Figure>> figures = new LinkedHashMap<>();
+    private final Map<Measure, List<Drawn>> figures = new LinkedHashMap<>();
     private int leftOut;
+
+    private record Drawn(String view, String file, String svg, String caption) {}
 
     private SweepSection() {}
 
@@ -59,10 +62,13 @@ public final class SweepSection {
                 continue;
             }
             for (SweepFigures.Figure figure : all.of(measure)) {
+                PaperFigure paper = figure.paper();
+                Drawn drawn = new Drawn(
+                        figure.view(), paper.name() + ".svg", paper.picture().svg(), paper.caption());
                 section.figures
                         .computeIfAbsent(measure, some -> new ArrayList<>())
-                        .add(figure);
-                characters += figure.svg().length();
+                        .add(drawn);
+                characters += drawn.svg().length();
             }
         }
         return section.figures.isEmpty() ? Optional.empty() : Optional.of(section);
@@ -72,7 +78,15 @@ public final class SweepSection {
     public String json() {
         return JsonText.inScript(figures.values().stream()
                 .map(some -> some.stream()
-                        .map(figure -> JsonMap.of("view", figure.view(), "file", figure.file(), "svg", figure.svg()))
+                        .map(figure -> JsonMap.of(
+                                "view",
+                                figure.view(),
+                                "file",
+                                figure.file(),
+                                "svg",
+                                figure.svg(),
+                                "caption",
+                                figure.caption()))
                         .toList())
                 .toList());
     }
@@ -94,6 +108,9 @@ public final class SweepSection {
                         .withId("sweep")
                         .withClass("drawing")
                         .attr("tabindex", "0"),
+                p(figures.get(measures.getFirst()).getFirst().caption())
+                        .withId("sweep-caption")
+                        .withClass("note"),
                 iff(
                         leftOut > 0,
                         p("To keep this page small, it has no figures of "

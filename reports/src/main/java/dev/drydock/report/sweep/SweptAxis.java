@@ -1,10 +1,13 @@
 package dev.drydock.report.sweep;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.figure.Labels;
+import dev.drydock.report.figure.Scale;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Variants;
@@ -32,9 +35,6 @@ public record SweptAxis(
         NumericKey key, String name, List<Double> values, List<String> along, List<String> rest, List<Line> lines) {
     /** Number of values from which on there is a curve to speak of. */
     private static final int CURVED = 3;
-
-    private static final List<String> VAGUE =
-            List.of("count", "at", "for", "every", "interval", "most", "poisson", "constant", "exponential");
 
     /**
      * The variants of one curve.
@@ -138,10 +138,21 @@ public record SweptAxis(
         return some;
     }
 
-    /** Returns the name for a figure, which is read without the scenario: {@code servers.count} for {@code count}. */
-    String title() {
-        String[] parts = key.key().split("\\.", -1);
-        return parts.length > 1 && VAGUE.contains(name) ? parts[parts.length - 2] + "." + name : name;
+    /** Returns its label and what else is set for it. */
+    FigureOptions.Axis options(Labels labels) {
+        return labels.ofKey(key.key(), key.inner());
+    }
+
+    /** Returns it as the axis of a chart. */
+    public Scale scale(Labels labels) {
+        return Scale.swept(options(labels), unit(), values);
+    }
+
+    /** Returns what a legend calls a variant's number, such as {@code Traffic load: 50 %}. */
+    public String named(Labels labels, VariantRecord variant) {
+        return key.inner().isEmpty()
+                ? labels.of(Map.of(key.key(), written(variant)))
+                : options(labels).label().orElseThrow() + ": " + Labels.plain(written(variant));
     }
 
     boolean isCurved() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code drydock compare-live}, {@code calibrate} and {@code report} of a record that a live run could have left. */
 class LiveRecordCommandsTest {
     /** A machine without fonts says that it drew no figures. */
-    private static final String NOTHING_BUT_FIGURES = "(drydock: no figures were drawn, .*\\n)?";
+    private static final String NOTHING_BUT_FIGURES = "(drydock: no figures were drawn as PDF or PNG, .*\\n)?";
 
     private static final String SCENARIO = """
             scenario: A leader is killed

@@ -1,4 +1,4 @@
-package dev.drydock.report.svg;
+package dev.drydock.report.figure;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class Signs {
         markers.add(new Marker(x, y, signs, colour));
     }
 
-    void draw(Svg svg) {
+    void draw(Picture picture) {
         List<Box> taken = new ArrayList<>();
         markers.forEach(at -> taken.add(new Box(at.x - MARKER, at.y - MARKER, at.x + MARKER, at.y + MARKER)));
         List<Marker> signed = new ArrayList<>();
@@ -54,11 +54,8 @@ final class Signs {
                     .filter(box -> taken.stream().noneMatch(box::overlaps))
                     .findFirst()
                     .orElse(places.getFirst());
-            svg.text(
-                    place.right,
-                    place.bottom - 1,
-                    marker.signs,
-                    "text-anchor='end' font-weight='bold' fill='" + marker.colour + "'");
+            picture.text(new Picture.Text(
+                    place.right, place.bottom - 1, marker.signs, Picture.SMALL, 1, marker.colour, true, false));
             taken.add(place);
             signed.add(marker);
         }

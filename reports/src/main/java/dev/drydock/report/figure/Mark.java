@@ -1,4 +1,4 @@
-package dev.drydock.report.svg;
+package dev.drydock.report.figure;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,22 +16,17 @@ public record Mark(String sign, String meaning) {
     }
 
     /** Explains the marks that a chart has, and the cross if it lacks a value. */
-    static void explain(Svg svg, List<Value> values, String appearance) {
-        svg.endLine();
-        List<Mark> marks = values.stream()
+    static void explain(Picture picture, Legend legend, List<Value> values) {
+        values.stream()
                 .flatMap(value -> value.marks().stream())
                 .distinct()
-                .toList();
-        if (!marks.isEmpty()) {
-            svg.entry(appearance, 0, Svg.SMALL);
-        }
-        for (Mark mark : marks) {
-            double x = svg.entry(mark.meaning, 15, Svg.SMALL);
-            svg.text(x + 6, svg.entryMiddle() + 4, mark.sign, "font-weight='bold'");
-        }
+                .forEach(mark -> legend.add(
+                        mark.meaning,
+                        15,
+                        (x, y) -> picture.text(new Picture.Text(
+                                x + 6, y + 4.5, mark.sign, Picture.SMALL, 0.5, Picture.INK, true, false))));
         if (values.stream().anyMatch(value -> value.mean().isEmpty())) {
-            double x = svg.entry("no value", 15, Svg.SMALL);
-            svg.stroke(Svg.cross(x + 5, svg.entryMiddle()), Svg.INK, 1.5);
+            legend.add("no value", 15, (x, y) -> picture.stroke(Paths.cross(x + 5, y), Picture.INK, 1.5));
         }
     }
 }

@@ -1,0 +1,150 @@
+package dev.drydock.report.figure;
+
+import dev.drydock.record.FigureOptions;
+import dev.drydock.record.FigureOptions.Axis;
+import dev.drydock.record.Measure;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
+import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.Titles;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The words of a run's figures, which are read without the scenario. What the user has set comes first, then what the code
+ * declares, and last the name of a key in plain words.
+ */
+public final class Labels {
+    /** The end of the keys whose values are policies. */
+    public static final String POLICY = ".balancer.policy";
+
+    private final RunRecord run;
+    private final FigureOptions options;
+    private final List<String> keys;
+    private final List<String> owners;
+
+    public Labels(RunRecord run) {
+        this.run = run;
+        this.options = run.figures() == null ? FigureOptions.DEFAULTS : run.figures();
+        this.keys = VariantNames.keys(run);
+        this.owners = run.variants().stream()
+                .limit(1)
+                .flatMap(variant -> variant.summary().stream())
+                .map(summary -> summary.measure().owner())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a figure of the run. */
+    public PaperFigure figure(String name, String title, String details, Chart chart) {
+        return new PaperFigure(name, run.title() + ". " + title, details, chart, options.millimetres());
+    }
+
+    /** Returns what is set for an axis, with a label. */
+    public Axis axis(String name, String usualLabel) {
+        return options.axes().getOrDefault(name, Axis.FREE).orLabelled(usualLabel);
+    }
+
+    /** Returns the axis of a measure: {@code Mean write latency} for the title {@code Write latency, mean}. */
+    public Axis axis(Measure measure) {
+        String title = measure.traits().title();
+        int comma = title.lastIndexOf(", ");
+        String kind = measure.traits().quantile() == 0.5
+                ? "median"
+                : title.substring(comma + 1).strip();
+        if (comma > 0 && kind.matches("[a-z]+")) {
+            title = RunOutcome.capital(kind) + " " + Titles.lower(title.substring(0, comma));
+        }
+        return axis(measure.name(), (measure.owner().isEmpty() ? "" : measure.owner() + ": ") + title);
+    }
+
+    /**
+     * Returns the axis of a swept number.
+     *
+     * @param inner the name of the number in the key's map; empty if the key's values are numbers
+     */
+    public Axis ofKey(String key, String inner) {
+        return ofKey(key, inner, true);
+    }
+
+    private Axis ofKey(String key, String inner, boolean withParent) {
+        String label = label(key, inner, withParent);
+        boolean twin =
+                keys.stream().anyMatch(other -> !other.equals(key) && label.equals(label(other, "", withParent)));
+        return axis(key, twin ? label + " (" + key + ")" : label);
+    }
+
+    /** As with measures, the keys of all services but the first begin with its name. */
+    private String label(String key, String inner, boolean withParent) {
+        String[] parts = key.split("\\.", -1);
+        String owner = parts.length > 3 && owners.contains(parts[1]) ? parts[1] + ": " : "";
+        return owner
+                + declared(key).orElseGet(() -> KeyWords.of(key + (inner.isEmpty() ? "" : "." + inner), withParent));
+    }
+
+    private Optional<String> declared(String what) {
+        return Optional.ofNullable(options.declared().get(what));
+    }
+
+    /** Returns the name of variants with these settings, such as {@code Raft, cores: 4}; empty if there are none. */
+    public String of(Map<String, String> settings) {
+        List<String> implied = settings.containsKey(VariantNames.POINT) ? VariantNames.impliedByPoint(run) : List.of();
+        boolean led = settings.keySet().stream()
+                .anyMatch(key -> ownName(key, settings.get(key)).isPresent());
+        return settings.keySet().stream()
+                .filter(key -> !implied.contains(key))
+                .sorted(Comparator.comparing(
+                                (String key) -> ownName(key, settings.get(key)).isEmpty())
+                        .thenComparing(Comparator.naturalOrder()))
+                .map(key -> ownName(key, settings.get(key)).orElseGet(() -> withKey(key, settings.get(key), led)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns a sentence that names settings, with a space after it; empty if there are none. */
+    public String with(Map<String, String> settings) {
+        return settings.isEmpty() ? "" : of(settings) + ". ";
+    }
+
+    /** Returns the name of a value that needs no key. */
+    private Optional<String> ownName(String key, String value) {
+        String shown = VariantNames.shown(value);
+        int brace = shown.indexOf(" {");
+        String name = brace < 0 ? shown : shown.substring(0, brace);
+        String with = brace < 0
+                ? ""
+                : " (" + shown.substring(brace + 2, shown.length() - 1).replace(": ", " = ") + ")";
+        boolean alone = key.equals(VariantNames.POINT) || key.endsWith(POLICY);
+        return Optional.ofNullable(
+                        options.names().getOrDefault(value, options.names().get(shown)))
+                .or(() -> Optional.ofNullable(options.names().get(name))
+                        .or(() -> declared(key + "=" + name))
+                        .map(title -> title + with))
+                .or(() -> Optional.of(shown).filter(some -> alone));
+    }
+
+    /** After the name of a protocol or policy, a word needs no key: {@code Raft, lease}. */
+    private String withKey(String key, String value, boolean led) {
+        if (led && value.matches("(?!true$|false$|none$)[a-zA-Z][\\w ,-]*")) {
+            return value;
+        }
+        return ofKey(key, "", isNumber(value)).label().orElseThrow() + ": " + plain(value);
+    }
+
+    private static boolean isNumber(String value) {
+        return value.matches("[-+.]?\\d.*");
+    }
+
+    /** Returns a value as a sentence would have it: {@code 100 µs} for {@code 100us}. */
+    public static String plain(String value) {
+        if (isNumber(value)) {
+            return value.replaceAll("(\\d)us\\b", "$1µs")
+                    .replaceAll("(\\d)([%µa-df-zA-DF-Z])", "$1 $2")
+                    .replaceFirst("^([\\d.]+) ([^. ]+)\\.\\.([\\d.]+ \\2)$", "$1–$3")
+                    .replace("..", " to ");
+        }
+        return value.equals("true") ? "on" : value.equals("false") ? "off" : VariantNames.shown(value);
+    }
+}

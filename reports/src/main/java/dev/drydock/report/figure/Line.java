@@ -1,0 +1,80 @@
+package dev.drydock.report.figure;
+
+import dev.drydock.record.Estimate;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A series of a chart. The legend has one entry for all lines of a name, and none for an empty name.
+ *
+ * @param boundaries the values of x at which a search found its conditions to stop holding
+ */
+public record Line(String name, Style style, Look look, List<Point> points, List<Estimate> boundaries) {
+    /** Creates a line without boundaries. */
+    public Line(String name, Style style, Look look, List<Point> points) {
+        this(name, style, look, points, List.of());
+    }
+
+    /** What is drawn of the points. Those with marks have hollow markers. */
+    public enum Style {
+        /** Markers. Sound points are joined by a curve in the band of their intervals, others by a thin line. */
+        MEANS,
+        /** Markers with whiskers. */
+        POINTS,
+        /** Only the curve, which has a gap where a point has no value. */
+        CURVE,
+        /** The interval of each x, as a bar as thick as the line. */
+        BARS;
+
+        boolean hasMarkers() {
+            return this == MEANS || this == POINTS;
+        }
+    }
+
+    /**
+     * A point of a line.
+     *
+     * @param x with an interval if it was measured; empty if that failed
+     */
+    public record Point(Optional<Estimate> x, Value y) {
+        /** Returns a point without intervals; it has no value if y is not a number. */
+        public static Point at(double x, double y) {
+            return at(x, new Value(Double.isNaN(y) ? Optional.empty() : Optional.of(Value.exact(y)), List.of()));
+        }
+
+        /** Returns a point whose x has no interval. */
+        public static Point at(double x, Value y) {
+            return new Point(Optional.of(Value.exact(x)), y);
+        }
+
+        boolean isDrawn() {
+            return x.isPresent() && y.mean().isPresent();
+        }
+
+        boolean isSound() {
+            return x.isPresent() && y.isSound();
+        }
+    }
+
+    /** Returns the x of some lines' points, for the axis that is to show them. */
+    public static List<Estimate> places(List<Line> lines) {
+        return lines.stream()
+                .flatMap(line -> line.points.stream())
+                .flatMap(point -> point.x.stream())
+                .toList();
+    }
+
+    /** Returns the y of those of their points that a horizontal axis has. */
+    public static List<Estimate> heights(List<Line> lines, Scale x) {
+        return lines.stream()
+                .flatMap(line -> line.points.stream())
+                .filter(point -> point.isDrawn() && x.has(point.x.orElseThrow().value()))
+                .flatMap(point -> point.y.mean().stream())
+                .toList();
+    }
+
+    /** Returns its entry in the legend. */
+    String legend() {
+        return look.legend().isEmpty() ? name : look.legend();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.drydock.report.sweep;
+
+import dev.drydock.record.KnownValue;
+import dev.drydock.record.Measure;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.figure.Line;
+import dev.drydock.report.figure.Look;
+import dev.drydock.report.figure.Value;
+import dev.drydock.report.wording.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds to the lines of a figure what queueing theory knows about them. */
+public final class TheoryLines {
+    private TheoryLines() {}
+
+    /** Returns what theory knows of a variant's measure. */
+    public static Optional<KnownValue> known(VariantRecord variant, Measure measure) {
+        return variant.known().stream()
+                .filter(known -> known.measure().equals(measure.name()))
+                .findFirst();
+    }
+
+    /**
+     * Returns a simulated line and its theory. Where theory is exact for all of its sound points, these are only markers,
+     * so that the one line is the theory's.
+     *
+     * @param variants one for each point
+     */
+    static List<Line> with(Line simulated, List<VariantRecord> variants, Measure measure) {
+        List<Line> lines = new ArrayList<>();
+        boolean covered = false;
+        for (boolean limit : List.of(false, true)) {
+            List<Line.Point> points = new ArrayList<>();
+            boolean whole = true;
+            for (int i = 0; i < variants.size(); i++) {
+                Line.Point point = simulated.points().get(i);
+                Optional<Double> exact = known(variants.get(i), measure)
+                        .filter(known -> known.limit() == limit && Double.isFinite(known.exact()))
+                        .map(KnownValue::exact);
+                whole &= exact.isPresent() || !point.y().isSound();
+                points.add(new Line.Point(
+                        point.x().map(x -> Value.exact(x.value())), new Value(exact.map(Value::exact), List.of())));
+            }
+            long count = points.stream().filter(point -> point.y().isSound()).count();
+            if (count > 1) {
+                lines.add(new Line(simulated.name(), Line.Style.CURVE, limit ? Look.LIMIT : Look.EXACT, points));
+                covered |= whole && !limit;
+            } else if (count == 1) {
+                lines.add(new Line(
+                        simulated.name(),
+                        Line.Style.POINTS,
+                        limit ? Look.LIMIT : Look.EXACT,
+                        points.stream().filter(point -> point.y().isSound()).toList()));
+            }
+        }
+        lines.addFirst(new Line(
+                simulated.name().isEmpty() && !lines.isEmpty() ? "Simulation" : simulated.name(),
+                covered ? Line.Style.POINTS : simulated.style(),
+                simulated.look(),
+                simulated.points(),
+                simulated.boundaries()));
+        return lines;
+    }
+
+    /** Returns a sentence that names the models of some variants, with a space after it; empty if there are none. */
+    static String models(List<VariantRecord> variants, Measure measure) {
+        List<String> models = variants.stream()
+                .flatMap(variant -> known(variant, measure).stream())
+                .map(KnownValue::model)
+                .distinct()
+                .toList();
+        return models.isEmpty()
+                ? ""
+                : "Theory is that of " + Words.listed(models, "and") + ", computed at the simulated points. ";
+    }
+}
