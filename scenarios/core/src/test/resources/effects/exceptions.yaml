@@ -96,3 +96,5 @@
   keys: [nodes.containers.web.image.name]
 - reason: They choose what is written after the trials, which MonitorTest checks.
   keys: [monitor.scrape_interval, monitor.startTime, monitor.trials, monitor.write]
+- reason: They only change figures, which FigureKeysTest checks.
+  keys: [figures.width, figures.axes.*.label, figures.axes.*.from, figures.axes.*.to, figures.axes.*.scale, figures.names.*]

@@ -4,6 +4,7 @@
     - answer: -> linearizable
     - live: { cpu: -> 1, memory: -> 1GiB }
     - monitor: { scrape_interval: -> 15s, startTime: '-> 2026-01-01T00:00:00Z', trials: -> 2, write: -> openmetrics }
+    - figures: { width: -> 17cm, axes: { time: { label: -> Clock, from: -> 1s, to: -> 2s, scale: -> log } }, names: { raft: -> Ours } }
     - measure: { warmup: -> 1s, trials: -> 3, interval: -> 1s, confidence: -> 90%, until: -> leader, maxTrials: -> 50 }
     - measure.start: cold -> running
     - measure.precision: '-> { errors: 1% }'

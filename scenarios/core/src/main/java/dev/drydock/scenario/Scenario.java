@@ -2,6 +2,7 @@ package dev.drydock.scenario;
 
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.monitor.Monitoring;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
@@ -42,6 +43,7 @@ import java.util.TreeMap;
  * @param answer names of the measures and checks that answer its question; empty for the usual ones
  * @param parts the options of further kinds of parts, by their keys
  * @param monitor what is written for Prometheus and Grafana; empty if the scenario does not say
+ * @param figures how figures are labelled and scaled; empty if the scenario does not say
  */
 public record Scenario(
         String title,
@@ -61,7 +63,50 @@ public record Scenario(
         Map<String, Object> sweep,
         List<String> answer,
         Map<String, Record> parts,
-        Optional<Monitoring> monitor) {
+        Optional<Monitoring> monitor,
+        Optional<FigureOptions> figures) {
+    /** Creates a scenario with the usual figures. */
+    public Scenario(
+            String title,
+            String about,
+            long seed,
+            long durationNanos,
+            NetworkSpec network,
+            Optional<MachinesSpec> machines,
+            Optional<Nodes> nodes,
+            List<ServiceSpec> services,
+            Optional<WorkloadSpec> workload,
+            List<FaultSpec> faults,
+            List<OperatorSpec> operator,
+            Measuring measure,
+            List<Expect> expect,
+            Optional<ContainerLimits> live,
+            Map<String, Object> sweep,
+            List<String> answer,
+            Map<String, Record> parts,
+            Optional<Monitoring> monitor) {
+        this(
+                title,
+                about,
+                seed,
+                durationNanos,
+                network,
+                machines,
+                nodes,
+                services,
+                workload,
+                faults,
+                operator,
+                measure,
+                expect,
+                live,
+                sweep,
+                answer,
+                parts,
+                monitor,
+                Optional.empty());
+    }
+
     /** Creates a scenario that does not say what is monitored. */
     public Scenario(
             String title,
@@ -220,7 +265,8 @@ public record Scenario(
                 sweep,
                 answer,
                 parts,
-                monitor);
+                monitor,
+                figures);
     }
 
     private ClusterSpec cluster(NodeGroup group, Nodes nodes, Protocols protocols, MeasureSpec measures) {

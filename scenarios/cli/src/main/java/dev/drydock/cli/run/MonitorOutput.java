@@ -42,14 +42,13 @@ public final class MonitorOutput {
     /**
      * Returns the settings of a stored run. Only its block {@code monitor} is read, so its plug-ins and data files are not needed.
      *
-     * @param changes each {@code monitor.KEY=VALUE}
+     * @param settings of keys under {@code monitor}
      */
-    static Monitoring stored(RunRecord record, RunFolder folder, List<String> changes) {
-        List<Setting> settings = changes.stream().map(Setting::parse).toList();
+    static Monitoring stored(RunRecord record, RunFolder folder, List<Setting> settings) {
         for (Setting setting : settings) {
             if (!(setting.path() + ".").startsWith(MonitorKeys.KEY + ".")) {
-                throw new InputException("--set of a stored run must be a key under monitor, not " + setting.path()
-                        + "; to change others, use drydock run");
+                throw new InputException("--set of a stored run must be a key under monitor or figures, not "
+                        + setting.path() + "; to change others, use drydock run");
             }
         }
         String block = record.scenario()

@@ -13,13 +13,17 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
 import dev.drydock.report.Reports;
 import dev.drydock.report.live.LiveResults;
+import dev.drydock.scenario.run.RunFigures;
+import dev.drydock.scenario.text.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -38,6 +42,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "  drydock report runs/leader-crash-five-regions-42",
             "  drydock report runs/leader-crash-five-regions-42 --out /tmp/page",
+            "  # with figures across two columns of a paper",
+            "  drydock report runs/latest --set figures.width=17cm",
             "  # for Prometheus and Grafana, with a sample every 15 s",
             "  drydock report runs/latest --monitor --set monitor.scrape_interval=15s",
             "  # to publish it beside the folder dist/lab",
@@ -66,7 +72,7 @@ public final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Change a key under monitor; implies --monitor, and may be repeated.")
+            description = "Change a key under figures, or under monitor, which implies --monitor; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the results as JSON instead of a table.")
@@ -87,7 +93,9 @@ public final class ReportCommand implements Callable<Integer> {
                     "--lab must be a relative address or begin with http:// or https://, without #, not '" + lab + "'");
         }
         RunFolder from = GivenRun.folder(record);
-        RunRecord run = from.read();
+        Map<Boolean, List<Setting>> ofFigures =
+                settings.stream().map(Setting::parse).collect(Collectors.partitioningBy(RunFigures::isOfFigures));
+        RunRecord run = RunFigures.changed(from.read(), ofFigures.get(true));
         RunFolder to = out == null ? from : RunFolder.open(out);
         RunFolders.checkFree(to);
         if (!to.path().equals(from.path()) && isOther(from, to)) {
@@ -96,8 +104,8 @@ public final class ReportCommand implements Callable<Integer> {
         }
         Optional<LiveResults> live = LiveResults.in(from);
         Optional<MonitorOutput> output = Optional.empty();
-        if (monitor || !settings.isEmpty()) {
-            output = Optional.of(new MonitorOutput(run, live, MonitorOutput.stored(run, from, settings)));
+        if (monitor || !ofFigures.get(false).isEmpty()) {
+            output = Optional.of(new MonitorOutput(run, live, MonitorOutput.stored(run, from, ofFigures.get(false))));
             output.get().checkSize();
             MonitorOutput.checkFree(to);
         }

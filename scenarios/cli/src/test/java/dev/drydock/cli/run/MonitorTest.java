@@ -260,6 +260,17 @@ class MonitorTest {
         assertThat(drydock("report", out(), "--set", "monitor.trial=1").err()).contains("did you mean 'trials'");
     }
 
+    @Test
+    void aSettingOfFiguresChangesThemAndWritesNothingForPrometheus() throws IOException {
+        run(SERVICE);
+
+        assertThat(drydock("report", out(), "--set", "figures.axes.time.label=Clock")
+                        .status())
+                .isZero();
+        assertThat(file("").resolveSibling("figures/course.svg")).content().contains(">Clock (s)<");
+        assertThat(file("")).doesNotExist();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             monitor.scrape_interval=1ms                | from 100ms to 24h

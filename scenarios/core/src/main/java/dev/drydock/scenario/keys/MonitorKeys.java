@@ -13,7 +13,6 @@ import dev.drydock.scenario.form.ScalarForm;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -76,16 +75,6 @@ public final class MonitorKeys {
                     + " only applies to openmetrics: add that to write, or remove the key");
         }
         return monitoring;
-    }
-
-    /** Refuses a sweep over these keys: all variants are in the same files. */
-    static void checkNotSwept(Collection<String> paths) {
-        for (String path : paths) {
-            if ((path + ".").startsWith(KEY + ".")) {
-                throw new InputException("all variants must have the same " + KEY
-                        + ", because they share its files: remove " + path + " from the sweep");
-            }
-        }
     }
 
     private static Optional<Long> boxed(OptionalLong value) {

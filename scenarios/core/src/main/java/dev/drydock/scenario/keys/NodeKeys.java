@@ -122,7 +122,7 @@ final class NodeKeys {
                 .optional(
                         "count",
                         count(1),
-                        "Number of nodes. Default: the number of places, or 3.",
+                        "Number of nodes in the group. Default: the number of places, or 3.",
                         "5",
                         group -> Optional.of(group.count()))
                 .key(

@@ -6,6 +6,7 @@ import static dev.drydock.scenario.form.Forms.TEXT;
 import static dev.drydock.scenario.form.Forms.count;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.VariantNames;
 import dev.drydock.scenario.ContainerLimits;
@@ -257,6 +258,12 @@ public final class ScenarioKeys {
                         "Writes the run for Prometheus and Grafana; changes no result. Default: only live runs are written.",
                         "{ scrape_interval: 15s }",
                         Scenario::monitor)
+                .optional(
+                        FigureKeys.KEY,
+                        FigureKeys.FORM,
+                        "Labels, ranges and width of the figures; changes no result. Default: they follow from the run.",
+                        "{ width: 17cm }",
+                        Scenario::figures)
                 .key(
                         "sweep",
                         new SweepForm(),
@@ -287,7 +294,7 @@ public final class ScenarioKeys {
     private static Scenario scenario(MapOf map, Protocols protocols) {
         Map<String, Record> parts = new LinkedHashMap<>();
         protocols.parts().keySet().forEach(key -> map.<Record>maybe(key).ifPresent(options -> parts.put(key, options)));
-        MonitorKeys.checkNotSwept(map.<Map<String, Object>>the("sweep").keySet());
+        SweepForm.checkSweepable(map.<Map<String, Object>>the("sweep").keySet());
         long duration = map.the("duration");
         Measuring measure = map.the("measure");
         List<ServiceSpec> services = ServiceKeys.together(
@@ -314,7 +321,8 @@ public final class ScenarioKeys {
                         .map(entry::plain)
                         .toList(),
                 parts,
-                map.maybe(MonitorKeys.KEY));
+                map.maybe(MonitorKeys.KEY),
+                map.<FigureOptions>maybe(FigureKeys.KEY).map(figures -> FigureKeys.renamed(figures, entry::plain)));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.drydock.scenario.form.SchemaDefinitions;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.YamlValue;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +50,23 @@ public record SweepForm() implements Form<Map<String, Object>> {
             return Optional.empty();
         }
         try {
-            MonitorKeys.checkNotSwept(keysOfPoints(value));
+            checkSweepable(keysOfPoints(value));
         } catch (InputException e) {
             return points.orElseThrow().mistake(String.valueOf(e.getMessage()));
         }
         return KEYS.read(value);
+    }
+
+    /** Refuses a sweep over the keys of files that have all variants in them. */
+    static void checkSweepable(Collection<String> paths) {
+        for (String path : paths) {
+            for (String key : List.of(MonitorKeys.KEY, FigureKeys.KEY)) {
+                if ((path + ".").startsWith(key + ".")) {
+                    throw new InputException("all variants must have the same " + key
+                            + ", because they share its files: remove " + path + " from the sweep");
+                }
+            }
+        }
     }
 
     private static boolean areValid(YamlValue all, List<YamlValue> points) {

@@ -44,7 +44,8 @@ final class SameTraffic {
                 modelled.sweep(),
                 modelled.answer(),
                 modelled.parts(),
-                modelled.monitor());
+                modelled.monitor(),
+                modelled.figures());
     }
 
     private static ServiceSpec of(ServiceSpec service, ServiceSpec plain) {

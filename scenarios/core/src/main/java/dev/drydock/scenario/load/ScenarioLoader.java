@@ -2,6 +2,8 @@ package dev.drydock.scenario.load;
 
 import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.record.FigureOptions;
+import dev.drydock.record.Measure;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.MeasuredPlaces;
@@ -13,6 +15,7 @@ import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.SeriesInterval;
 import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.form.KeyLabels;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.keys.ScenarioKeys;
 import dev.drydock.scenario.keys.SweepForm;
@@ -93,6 +96,7 @@ public final class ScenarioLoader {
         List<Variant> variants = variants(text, settings, document, scenario, composing, found);
         found.complain();
         checkPlaces(scenario, variants, document);
+        scenario.figures().ifPresent(figures -> checkFigures(figures, variants, settings, document));
         List<Remark> remarks = new ArrayList<>(found.all(document, variants));
         if (document.isModelled() && scenario.equals(read(text.unmodelled(settings), text, settings))) {
             remarks.add(Remark.withoutEffect(
@@ -127,6 +131,24 @@ public final class ScenarioLoader {
             keys.forEach((name, key) -> places.problem(name).ifPresent(document.at(key)::mistake));
             document.complain();
         }
+    }
+
+    /** Accepts what compare and --find can add to the sweep, and values that a setting has taken out of it. */
+    private void checkFigures(FigureOptions figures, List<Variant> variants, List<Setting> settings, Document document)
+            throws Mistakes {
+        boolean resweeps = settings.stream().anyMatch(setting -> (setting.path() + ".").startsWith("sweep."));
+        new FigureCheck(
+                        protocols.measures().all().stream().map(Measure::name).toList(),
+                        protocols.measures()::named,
+                        variants.stream().map(Variant::settings).toList())
+                .check(
+                        figures,
+                        document,
+                        name -> KeyLabels.about(form, name).isPresent() || resweeps,
+                        value -> resweeps
+                                || protocols.policies().containsKey(value)
+                                || protocols.byName().containsKey(value));
+        document.complain();
     }
 
     /** Finds settings of keys whose values come from the sweep. */

@@ -21,7 +21,7 @@ import java.util.Map;
 record RunPrint(String version, String code, String scenario) {
     /** Keys that no trial depends on. Every other key counts, also one that is added later. */
     private static final List<String> OF_THE_RUN =
-            List.of("scenario", "about", "sweep", "expect", "answer", "live", "monitor");
+            List.of("scenario", "about", "sweep", "expect", "answer", "live", "monitor", "figures");
 
     private static final List<String> OF_THE_STATISTICS = List.of("trials", "precision", "maxTrials", "confidence");
 

@@ -300,8 +300,10 @@ public final class ScenarioRun {
 
     /** Like the other method, for a host that describes its machine itself. */
     public RunRecord record(Run run, Machine machine) {
+        RunRecord record = new RunRecords(this).of(run, machine);
         return ProvidedSections.added(
-                new RunRecords(this).of(run, machine), protocols.sections().values());
+                RunFigures.added(record, loaded.scenario().figures(), protocols),
+                protocols.sections().values());
     }
 
     /** Returns the scenario, its variants, and the warnings about it. */

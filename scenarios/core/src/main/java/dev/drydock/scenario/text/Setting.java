@@ -25,6 +25,8 @@ public record Setting(String path, YamlValue value, String yaml) {
 
     private static final String SWEPT = "sweep.";
     private static final Pattern POINT = Pattern.compile("sweep\\.points(?:(\\[\\d+])|\\.([^.]+))(?:\\.(.+))?");
+    private static final Pattern AXIS = Pattern.compile("figures\\.axes\\.(.+?)(?:\\.(label|from|to|scale))?");
+    private static final String NAMES = "figures.names.";
 
     /** Parses a setting of the command line, {@code key=value}. The value is YAML. */
     public static Setting parse(String text) throws Mistakes {
@@ -77,7 +79,7 @@ public record Setting(String path, YamlValue value, String yaml) {
 
     /**
      * The keys on the path; the rest after {@code sweep} is a single key, which is itself a path, and so is the rest after
-     * one of its points.
+     * one of its points. Under {@code figures}, the names of axes and of values contain dots too.
      */
     private List<String> steps() {
         Matcher point = POINT.matcher(path);
@@ -88,6 +90,15 @@ public record Setting(String path, YamlValue value, String yaml) {
                 steps.add(point.group(3));
             }
             return steps;
+        }
+        Matcher axis = AXIS.matcher(path);
+        if (axis.matches()) {
+            return axis.group(2) == null
+                    ? List.of("figures", "axes", axis.group(1))
+                    : List.of("figures", "axes", axis.group(1), axis.group(2));
+        }
+        if (path.startsWith(NAMES)) {
+            return List.of("figures", "names", path.substring(NAMES.length()));
         }
         if (path.startsWith(SWEPT)) {
             return List.of(SWEPT.substring(0, SWEPT.length() - 1), path.substring(SWEPT.length()));
