@@ -1,5 +1,8 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.record.Cause;
+import java.util.Optional;
+import dev.drydock.record.course.Window;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
@@ -40,6 +43,9 @@ final class DeploymentCourse implements Course, MachineObserver {
 
     private final SortedMap<String, Rollouts> rollouts = new TreeMap<>();
 
+    private final Window window;
+    private final SortedMap<String, ScalingMeter> scalings = new TreeMap<>();
+
     private Consumer<String> killed = workload -> {};
 
     /** The updates of one workload. */
@@ -51,7 +57,8 @@ final class DeploymentCourse implements Course, MachineObserver {
         private long changed = -1;
     }
 
-    DeploymentCourse(Simulation simulation, Machines machines, ProbeMeter probes, Consumer<Decision> decisions) {
+    DeploymentCourse(Simulation simulation, Machines machines, Window window, ProbeMeter probes, Consumer<Decision> decisions) {
+        this.window = window;
         this.probes = probes;
         this.simulation = simulation;
         this.machines = machines;
@@ -69,6 +76,21 @@ final class DeploymentCourse implements Course, MachineObserver {
         if (event == ProbeEvent.KILLED) {
             killed.accept(workload);
         }
+    }
+
+    @Override
+    public void autoscaled(String workload, int replicas, Cause why) {
+        scaling(workload).scaled(replicas, why);
+    }
+
+    @Override
+    public void evaluated(String workload, Optional<Cause> obstacle) {
+        scaling(workload).evaluated(obstacle);
+    }
+
+    /** Returns what the autoscaler of a workload has done, if it has one. */
+    ScalingMeter scaling(String workload) {
+        return scalings.computeIfAbsent(workload, name -> new ScalingMeter(simulation, window));
     }
 
     /** Sets what learns the workload of each container that is stopped because of failed checks. */

@@ -92,7 +92,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         Simulation own = spec.measure().startsRunning() ? simulation.prelude() : simulation;
         engine = new Docker(own, machines, spec.machines().registry());
         probes = new ProbeMeter(simulation, spec.measure().window());
-        course = new DeploymentCourse(simulation, machines, probes, decisions);
+        course = new DeploymentCourse(simulation, machines, spec.measure().window(), probes, decisions);
         machines.observe(course);
         world = new World(own, machines, engine, course);
         faults = new MachineFaults(
@@ -366,6 +366,9 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
     @Override
     public void record(Recording recording) {
         probes.record(recording);
+        spec.workloads().stream()
+                .map(WorkloadSpec::name)
+                .forEach(name -> course.scaling(name).record(name, prefix(name) + Measures.REPLICAS, recording));
     }
 
     private boolean updates(String workload) {

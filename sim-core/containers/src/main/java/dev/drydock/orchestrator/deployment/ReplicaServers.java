@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.spec.SpeedChanges;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.machine.Machines;
@@ -28,6 +30,11 @@ abstract class ReplicaServers implements Serving.Tenant {
         final int number;
         boolean up = true;
         private final LoadWindow window = new LoadWindow();
+        /** The core-nanoseconds that it would have saved if it had been warm, and all that it had worked at the last sample. */
+        private double wasted;
+
+        private double worked;
+        private final LoadWindow cold = new LoadWindow();
 
         private Server(Container container, int number) {
             this.container = container;
@@ -86,8 +93,28 @@ abstract class ReplicaServers implements Serving.Tenant {
     /** Samples the load of each server. */
     void sample(long now) {
         for (Server server : servers.values()) {
-            server.window.add(now, pool.busyNanos(server.number), pool.departed(server.number));
+            double busy = pool.busyNanos(server.number);
+            server.window.add(now, busy, pool.departed(server.number));
+            server.wasted += (busy - server.worked) * (1 - warmth(server));
+            server.worked = busy;
+            server.cold.add(now, server.wasted, 0);
         }
+    }
+
+    /** Returns the share of its usual speed that a server has reached; 1 unless it is warming up. */
+    private double warmth(Server server) {
+        SimServer warming = pool.server(server.number);
+        SpeedChanges changes = warming.spec().changes();
+        boolean varies = changes.noise().isPresent() || !changes.drift().isEmpty();
+        boolean warms = changes.warmup().isPresent()
+                && (!varies || warming.upNanos() < changes.warmup().get().overNanos());
+        return warms && warming.rate() > 0 ? Math.min(1, warming.rate() / warming.usual()) : 1;
+    }
+
+    /** Returns the part of {@link #cpuMillis} that is due to its warm-up. */
+    double warmUpMillis(Container container) {
+        Server server = servers.get(container.id());
+        return server == null ? 0 : server.cold.busyCores() * perCore(container) * MILLIS;
     }
 
     /** Returns the container's recent processor use in thousandths of a core, without its idle use. */

@@ -149,6 +149,11 @@ final class Serving extends Entity {
         }
 
         @Override
+        public double warmUpMillis(Container container) {
+            return served.stream().mapToDouble(each -> each.warmUpMillis(container)).sum();
+        }
+
+        @Override
         public long memoryBytes(Container container) {
             if (container.state() != Container.State.RUNNING) {
                 return 0;

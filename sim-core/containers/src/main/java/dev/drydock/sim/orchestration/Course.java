@@ -1,5 +1,8 @@
 package dev.drydock.sim.orchestration;
 
+import dev.drydock.record.Cause;
+import java.util.Optional;
+
 /** Receives events of orchestration, for timelines, tables and measures. */
 public interface Course {
 
@@ -11,6 +14,12 @@ public interface Course {
 
     /** Probes or health checks have affected a container of a workload. */
     default void probed(String workload, ProbeEvent event) {}
+
+    /** An autoscaler has added or removed this number of replicas, at least 1; the cause says which. */
+    default void autoscaled(String workload, int replicas, Cause why) {}
+
+    /** An autoscaler has evaluated its metrics; the obstacle is what kept it from the number of replicas that they call for. */
+    default void evaluated(String workload, Optional<Cause> obstacle) {}
 
     /** The orchestrator's view of a machine has changed: down, up, drained or active. */
     default void machine(int machine, String text) {}

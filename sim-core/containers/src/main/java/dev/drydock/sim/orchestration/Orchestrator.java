@@ -80,6 +80,11 @@ public interface Orchestrator {
         /** Returns the CPU use of a container, in thousandths of a core. */
         double cpuMillis(Container container);
 
+        /** Returns the part of that use which it would not need if it had warmed up. */
+        default double warmUpMillis(Container container) {
+            return 0;
+        }
+
         /** Returns the memory in use, in bytes. */
         long memoryBytes(Container container);
 

@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.kube.autoscaling;
 
+import dev.drydock.record.Cause;
+import dev.drydock.orchestrator.kube.autoscaling.PodMetrics.Sample;
 import dev.drydock.orchestrator.kube.api.ApiServer;
 import dev.drydock.orchestrator.kube.api.ClusterPart;
 import dev.drydock.orchestrator.kube.api.Pod;
@@ -87,13 +89,38 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
                 workload.name(), name -> new Normalisation(autoscaler, current, api.now()));
         if (!isWithinBounds(current, autoscaler)) {
             int bounded = Math.max(autoscaler.min(), Math.min(autoscaler.max(), current));
+            course.autoscaled(workload.name(), Math.abs(bounded - current), ScalingCauses.bounds(autoscaler, bounded > current));
             scale(workload, normalisation, bounded, "its bounds");
             return;
         }
-        Optional<Recommended> recommended = recommend(workload, autoscaler, current);
-        if (recommended.isPresent()) {
-            Outcome outcome = normalisation.normalise(current, recommended.get().replicas(), api.now());
-            scale(workload, normalisation, outcome.replicas(), recommended.get().why());
+        List<Opinion> opinions = opinions(workload, autoscaler, current);
+        Optional<Cause> blind = opinions.stream().flatMap(each -> each.blind().stream()).findFirst();
+        Optional<Opinion> recommended = recommend(workload, opinions, current);
+        if (recommended.isEmpty()) {
+            course.evaluated(workload.name(), blind.or(() -> Optional.of(ScalingCauses.noMetric(silent.get(workload.name())))));
+            return;
+        }
+        Opinion decisive = recommended.get();
+        Outcome outcome = normalisation.normalise(current, decisive.replicas(), api.now());
+        boolean mayGrow = decisive.replicas() <= current && current < autoscaler.max();
+        course.evaluated(
+                workload.name(),
+                blind.filter(any -> mayGrow).or(() -> ScalingCauses.limit(autoscaler, decisive.replicas(), outcome)));
+        explain(workload, autoscaler, opinions, decisive, outcome.replicas());
+        scale(workload, normalisation, outcome.replicas(), decisive.why());
+    }
+
+    /** Reports the causes of a change. Replicas beyond those that warm pods would need are due to the warm-up. */
+    private void explain(Workload workload, Autoscaler autoscaler, List<Opinion> opinions, Opinion decisive, int to) {
+        int current = workload.replicas();
+        int warm = opinions.stream().mapToInt(Opinion::warm).max().orElseThrow();
+        int more = to - current;
+        int forWarmUp = warm < decisive.replicas() ? Math.max(0, to - Math.max(current, warm)) : 0;
+        if (forWarmUp > 0) {
+            course.autoscaled(workload.name(), forWarmUp, ScalingCauses.warmUp(autoscaler));
+        }
+        if (more != forWarmUp) {
+            course.autoscaled(workload.name(), Math.abs(more - forWarmUp), decisive.metric().moves(more > 0));
         }
     }
 
@@ -101,37 +128,25 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         return replicas >= autoscaler.min() && replicas <= autoscaler.max();
     }
 
-    private record Recommended(int replicas, String why) {}
-
-    /** Returns the largest number of replicas that a metric calls for; empty if it cannot be computed. */
-    private Optional<Recommended> recommend(Workload workload, Autoscaler autoscaler, int current) {
-        int most = -1;
-        String why = "";
-        boolean some = false;
+    /** Returns the metric that calls for the largest number of replicas; empty if that cannot be computed. */
+    private Optional<Opinion> recommend(Workload workload, List<Opinion> opinions, int current) {
+        Opinion most = null;
         String reason = "";
-        for (Opinion opinion : opinions(workload, autoscaler, current)) {
-            ReplicaProposal proposal = opinion.proposal();
-            if (proposal.replicas().isEmpty()) {
-                some = true;
-                reason = proposal.reason();
-            } else if (proposal.replicas().getAsInt() > most) {
-                most = proposal.replicas().getAsInt();
-                why = opinion.why();
+        for (Opinion opinion : opinions) {
+            if (opinion.replicas() < 0) {
+                reason = opinion.proposal().reason();
+            } else if (most == null || opinion.replicas() > most.replicas()) {
+                most = opinion;
             }
         }
         report(workload, reason);
-        if (most < 0 || (some && most < current)) {
-            return Optional.empty();
-        }
-        return Optional.of(new Recommended(most, why));
+        return most == null || (!reason.isEmpty() && most.replicas() < current) ? Optional.empty() : Optional.of(most);
     }
 
     private List<Opinion> opinions(Workload workload, Autoscaler autoscaler, int current) {
         List<Opinion> all = new ArrayList<>();
         for (Target target : autoscaler.targets()) {
-            ReplicaProposal proposal = propose(workload, target, current);
-            all.add(new Opinion(
-                    proposal, target.metric() + " is " + proposal.usage() + " for a target of " + target.value()));
+            all.add(opinion(workload, target, current));
         }
         for (QueueTarget target : autoscaler.queueTargets()) {
             all.addAll(new QueueMetrics(calculator, api.pods(workload.name()), current)
@@ -148,18 +163,39 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         }
     }
 
-    private ReplicaProposal propose(Workload workload, Target target, int current) {
+    private Opinion opinion(Workload workload, Target target, int current) {
+        ScalingCauses.Metric metric = ScalingCauses.Metric.of(target);
         List<PodMetrics> pods = new ArrayList<>();
+        List<PodMetrics> warm = new ArrayList<>();
         for (Pod pod : api.pods(workload.name())) {
             RequestedResource request = RequestedResource.of(pod.template(), target);
             if (!request.missingIn().isEmpty()) {
-                return ReplicaProposal.none("missing request for " + request.resource() + " in container "
-                        + request.missingIn() + " of Pod " + pod.name());
+                return Opinion.none("missing request for " + request.resource() + " in container "
+                        + request.missingIn() + " of Pod " + pod.name(), metric);
             }
-            pods.add(metrics(pod, target, request.amount()));
+            Optional<Sample> sample = metrics.sample(pod, target);
+            pods.add(metrics(pod, sample, request.amount()));
+            warm.add(metrics(pod, sample.map(measured -> metrics.warm(pod, measured)), request.amount()));
         }
         boolean cpu = target.metric() == Metric.CPU_UTILISATION || target.metric() == Metric.CPU_MILLIS;
-        PodGroups groups = PodGroups.of(pods, cpu, starting, api.now());
+        ReplicaProposal proposal = propose(target, current, pods, cpu);
+        String why = target.metric() + " is " + proposal.usage() + " for a target of " + target.value();
+        if (!cpu) {
+            return new Opinion(proposal, why, metric, Optional.empty());
+        }
+        boolean blind = proposal.replicas().orElse(0) <= current
+                && propose(target, current, warm, false).replicas().orElse(0) > current;
+        return new Opinion(
+                proposal,
+                why,
+                metric,
+                propose(target, current, warm, true).replicas().orElse(0),
+                blind ? Optional.of(ScalingCauses.UNREADY) : Optional.empty());
+    }
+
+    /** @param wary true to leave out pods that may still be starting up */
+    private ReplicaProposal propose(Target target, int current, List<PodMetrics> pods, boolean wary) {
+        PodGroups groups = PodGroups.of(pods, wary, starting, api.now());
         return switch (target.metric()) {
             case CPU_UTILISATION, MEMORY_UTILISATION ->
                 calculator.utilisation(current, (int) target.value(), pods, groups);
@@ -167,7 +203,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         };
     }
 
-    private PodMetrics metrics(Pod pod, Target target, long request) {
+    private static PodMetrics metrics(Pod pod, Optional<Sample> sample, long request) {
         Optional<Long> started = pod.startedNanos() < 0 ? Optional.empty() : Optional.of(pod.startedNanos());
         Optional<Readiness> ready = pod.status().readySince() < 0
                 ? Optional.empty()
@@ -177,7 +213,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
             case RUNNING -> Phase.RUNNING;
             case SUCCEEDED -> Phase.SUCCEEDED;
         };
-        return new PodMetrics(pod.isEnding(), phase, started, ready, metrics.sample(pod, target), request);
+        return new PodMetrics(pod.isEnding(), phase, started, ready, sample, request);
     }
 
     private void scale(Workload workload, Normalisation normalisation, int to, String why) {

@@ -28,6 +28,8 @@ public final class MetricsServer extends ClusterPart {
     private final long resolution;
     private final SortedMap<String, Usage> usages = new TreeMap<>();
     private SortedMap<Long, SortedMap<String, Map<Metric, Sample>>> samples = new TreeMap<>();
+    /** By pod: the share of its last CPU use that was due to warming up. */
+    private final SortedMap<Long, Double> cold = new TreeMap<>();
 
     /** Creates a server that measures nothing yet. */
     public MetricsServer(ApiServer api) {
@@ -55,6 +57,12 @@ public final class MetricsServer extends ClusterPart {
                 .map(metrics -> metrics.get(target.metric()));
     }
 
+    /** Returns a measurement of CPU use without the part that was due to the pod's warm-up, which no real server can know. */
+    Sample warm(Pod pod, Sample sample) {
+        long value = Math.round(sample.value() * (1 - cold.getOrDefault(pod.uid(), 0.0)));
+        return new Sample(value, sample.timeNanos(), sample.windowNanos());
+    }
+
     /** Asks the brokers about the queues that a workload consumes; KEDA does so whenever an autoscaler asks it. */
     List<QueueStatus> queues(String workload) {
         return usages.containsKey(workload) ? usages.get(workload).queues() : List.of();
@@ -64,6 +72,7 @@ public final class MetricsServer extends ClusterPart {
     protected void handle(int kind, long argument, Object payload) {
         simulation.schedule(this, resolution, SCRAPE, 0);
         SortedMap<Long, SortedMap<String, Map<Metric, Sample>>> now = new TreeMap<>();
+        cold.clear();
         for (var entry : usages.entrySet()) {
             for (Pod pod : api.pods(entry.getKey())) {
                 if (pod.isPlaced() && world.machines().isReachable(pod.machine()) && runs(pod)) {
@@ -88,14 +97,19 @@ public final class MetricsServer extends ClusterPart {
         double cpu = 0;
         long memory = 0;
         double requests = 0;
+        double warmUp = 0;
         for (Container container : pod.status().containers()) {
             double ownCpu = usage.cpuMillis(container);
             long ownMemory = usage.memoryBytes(container);
             double ownRequests = usage.requestsPerSecond(container);
             measured.put(container.spec().name(), samples(ownCpu, ownMemory, ownRequests));
             cpu += ownCpu;
+            warmUp += usage.warmUpMillis(container);
             memory += ownMemory;
             requests += ownRequests;
+        }
+        if (warmUp > 0) {
+            cold.put(pod.uid(), Math.min(1, warmUp / cpu));
         }
         measured.put("", samples(cpu, memory, requests));
         return measured;

@@ -12,6 +12,9 @@ import java.util.List;
  * it scales down (normalizeDesiredReplicas, convertDesiredReplicasWithRules).
  */
 public final class Normalisation {
+    static final String UP_LIMIT = "ScaleUpLimit";
+    static final String DOWN_LIMIT = "ScaleDownLimit";
+
     private final Autoscaler autoscaler;
     private final Recommendations recommendations = new Recommendations();
     private final ScaleEvents events = new ScaleEvents();
@@ -69,13 +72,13 @@ public final class Normalisation {
             int limit = events.upLimit(current, autoscaler.up(), nowNanos);
             int most = Math.min(autoscaler.max(), limit);
             if (desired > most) {
-                return new Outcome(most, autoscaler.max() > limit ? "ScaleUpLimit" : "TooManyReplicas");
+                return new Outcome(most, autoscaler.max() > limit ? UP_LIMIT : "TooManyReplicas");
             }
         } else if (desired < current) {
             int limit = events.downLimit(current, autoscaler.down(), nowNanos);
             int least = Math.max(autoscaler.min(), limit);
             if (desired < least) {
-                return new Outcome(least, autoscaler.min() < limit ? "ScaleDownLimit" : "TooFewReplicas");
+                return new Outcome(least, autoscaler.min() < limit ? DOWN_LIMIT : "TooFewReplicas");
             }
         }
         return new Outcome(desired, "DesiredWithinRange");
@@ -89,7 +92,7 @@ public final class Normalisation {
         }
         if (desired > Math.min(autoscaler.max(), limit)) {
             return autoscaler.max() > limit
-                    ? new Outcome(limit, "ScaleUpLimit")
+                    ? new Outcome(limit, UP_LIMIT)
                     : new Outcome(autoscaler.max(), "TooManyReplicas");
         }
         return new Outcome(desired, "DesiredWithinRange");

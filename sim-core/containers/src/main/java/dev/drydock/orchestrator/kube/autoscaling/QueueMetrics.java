@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.kube.autoscaling;
 
+import dev.drydock.record.Cause;
+import java.util.Optional;
 import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.sim.orchestration.QueueStatus;
 import dev.drydock.sim.orchestration.QueueTarget;
@@ -23,13 +25,14 @@ record QueueMetrics(ReplicaCalculator calculator, List<Pod> pods, int current) {
                 .toList();
         return opinions.isEmpty()
                 ? List.of(Opinion.none(
-                        "its pods consume no queue of " + (target.count().isLag() ? "Kafka" : "RabbitMQ")))
+                        "its pods consume no queue of " + (target.count().isLag() ? "Kafka" : "RabbitMQ"), ScalingCauses.Metric.of(target)))
                 : opinions;
     }
 
     private Opinion opinion(QueueTarget target, QueueStatus queue) {
+        ScalingCauses.Metric metric = ScalingCauses.Metric.of(target);
         if (!queue.up()) {
-            return Opinion.none("the broker of " + queue.name() + " is down");
+            return Opinion.none("the broker of " + queue.name() + " is down", metric);
         }
         long counted = target.count() == QueueTarget.Count.READY_MESSAGES ? queue.ready() : queue.held();
         long reported =
@@ -39,17 +42,19 @@ record QueueMetrics(ReplicaCalculator calculator, List<Pod> pods, int current) {
         String why = "the " + (target.count().isLag() ? "lag" : "length") + " of " + queue.name() + " is " + counted
                 + (reported < counted ? ", of which " + reported + " count," : "")
                 + " for a target of " + target.messages();
+        Optional<Cause> blind =
+ reported < counted && current >= queue.partitions() ? Optional.of(ScalingCauses.PARTITIONS) : Optional.empty();
         return switch (target.type()) {
             case AVERAGE_VALUE ->
                 new Opinion(
                         calculator.averageValue(count(Pod::isActive), reported, target.messages()),
-                        why + " per replica");
+                        why + " per replica", metric, blind);
             case VALUE ->
                 pods.isEmpty()
-                        ? Opinion.none("there are no pods")
+                        ? Opinion.none("there are no pods", metric)
                         : new Opinion(
                                 calculator.value(current, count(QueueMetrics::isReady), reported, target.messages()),
-                                why);
+why, metric, blind);
         };
     }
 

@@ -1,0 +1,105 @@
+package dev.drydock.scenario;
+
+import static dev.drydock.scenario.InlineTrials.trial;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.record.CauseCount;
+import dev.drydock.record.Fate;
+import dev.drydock.record.TrialRecord;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Why autoscalers add and remove replicas, and what holds them back. */
+class ScalingCausesTest {
+    private static final String SERVICE =
+            "services: { api: { traffic: { arrivals: %s }, work: 50ms, caller: { timeout: 5s, tell: false }, servers: { containers: web%s } } }";
+
+    private static TrialRecord run(String workload, String changes, String load) {
+        return trial("""
+                duration: 5m
+                machines: { count: 6 }
+                nodes:
+                  orchestrator: kubernetes
+                  containers: { web: { cpu: 1, cpuLimit: 1, %s } }
+                  changes: [ %s ]
+                %s
+                """.formatted(workload, changes, load));
+    }
+
+    private static List<CauseCount> causes(TrialRecord trial, String noun) {
+        return trial.causes().stream()
+                .filter(count -> count.of().noun().equals(noun))
+                .sorted(Comparator.comparingLong(count -> -count.count()))
+                .toList();
+    }
+
+    private static long count(TrialRecord trial, String name) {
+        return trial.causes().stream()
+                .filter(count -> count.cause().name().equals(name))
+                .mapToLong(CauseCount::count)
+                .sum();
+    }
+
+    @Test
+    void theReplicasThatAreAddedAndRemovedAddUp() {
+        TrialRecord trial = run(
+                "replicas: 1, autoscale: { min: 1, max: 4, cpu: 50%, stabiliseDown: 30s }",
+                "",
+                SERVICE.formatted("{ spike: { rate: 2/s, peak: 50/s, at: 20s, for: 2m } }", ""));
+
+        assertThat(causes(trial, "replica"))
+                .allMatch(count -> count.fate() == Fate.HAPPENED && count.measure().equals("web.replicas"))
+                .extracting(count -> count.count() + ": " + count.cause().reason())
+                .containsExactly(
+                        "3: CPU use was above its target (autoscale.cpu is 50 %)",
+                        "3: CPU use was below its target (autoscale.cpu is 50 %)");
+    }
+
+    @Test
+    void podsThatWarmUpAddReplicasUnlessTheAutoscalerWaits() {
+        String workload = "replicas: 2, autoscale: { min: 2, max: 9, cpu: 50%%, stabiliseUp: %s }";
+        String load = SERVICE.formatted("{ poisson: 8/s }", ", warmup: { from: 20%, over: 4m }");
+
+        TrialRecord eager = run(workload.formatted("0s"), "{ at: 1s, update: web }", load);
+        TrialRecord patient = run(workload.formatted("3m"), "{ at: 1s, update: web }", load);
+
+        assertThat(causes(eager, "replica").getFirst().cause().key()).isEqualTo("autoscale.stabiliseUp");
+        assertThat(count(eager, "high-cpu")).isZero();
+        assertThat(count(patient, "warm-up")).isZero();
+        assertThat(count(patient, "held-by-stabilise-up")).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        held-by-max            | autoscale.max           | 3 / 9        | 60 | replicas: 2, autoscale: { min: 2, max: $, cpu: 50% }
+        held-by-min            | autoscale.min           | 4 / 1        | 5  | replicas: 4, autoscale: { min: $, max: 9, cpu: 50%, stabiliseDown: 0s }
+        held-by-stabilise-down | autoscale.stabiliseDown | 5m / 0s      | 5  | replicas: 4, autoscale: { min: 1, max: 9, cpu: 50%, stabiliseDown: $ }
+        held-by-unready-pods   | probes.readiness        | true / false | 90 | replicas: 2, autoscale: { min: 2, max: 12, cpu: 60% }, probes: { readiness: { period: 2s, failureThreshold: 1, queued: $ } }
+        """)
+    void anObstacleGoesWithItsKey(String name, String key, String values, int rate, String workload) {
+        String[] both = values.split(" / ", -1);
+        String load = SERVICE.formatted("{ poisson: " + rate + "/s }", "");
+
+        CauseCount largest = causes(run(workload.replace("$", both[0]), "", load), "evaluation").getFirst();
+        TrialRecord cured = run(workload.replace("$", both[1]), "", load);
+
+        assertThat(largest.cause().name()).isEqualTo(name);
+        assertThat(largest.cause().key()).isEqualTo(key);
+        assertThat(largest.among()).isEqualTo(20);
+        assertThat(count(cured, name)).isLessThan(largest.count() / 2);
+    }
+
+    @Test
+    void theLagAddsReplicasUpToThePartitions() {
+        TrialRecord trial = run(
+                "replicas: 1, autoscale: { min: 1, max: 9, lagThreshold: 20 }",
+                "",
+                "queues: { jobs: { kafka: { partitions: 3 }, publish: { poisson: 9/s }, consumers: { containers: web, work: 500ms } } }");
+
+        assertThat(count(trial, "high-lag")).isEqualTo(2);
+        assertThat(causes(trial, "evaluation").getFirst().cause().key()).isEqualTo("partitions");
+    }
+}

@@ -1,0 +1,69 @@
+package dev.drydock.orchestrator.deployment;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.CauseCount;
+import dev.drydock.record.Fate;
+import dev.drydock.record.Population;
+import dev.drydock.record.course.Recording;
+import dev.drydock.record.course.Window;
+import dev.drydock.sim.Simulation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Counts by cause the replicas that the autoscaler of one workload adds and removes, and the evaluations in which it is held back. */
+final class ScalingMeter {
+    private final Simulation simulation;
+    private final Window window;
+    private final List<Event> changes = new ArrayList<>();
+    private final List<Event> obstacles = new ArrayList<>();
+    private long evaluations;
+
+    /** The first time of a cause, and its count so far. */
+    private record Event(Cause cause, long count, long nanos) {}
+
+    ScalingMeter(Simulation simulation, Window window) {
+        this.simulation = simulation;
+        this.window = window;
+    }
+
+    /** Like the mean number of replicas, the counts include the warm-up. */
+    private boolean isMeasuring() {
+        return !simulation.inPrelude() && simulation.now() < window.endNanos();
+    }
+
+    void scaled(int replicas, Cause why) {
+        if (isMeasuring()) {
+            add(changes, why, replicas);
+        }
+    }
+
+    void evaluated(Optional<Cause> obstacle) {
+        if (isMeasuring()) {
+            evaluations++;
+            obstacle.ifPresent(why -> add(obstacles, why, 1));
+        }
+    }
+
+    private void add(List<Event> events, Cause why, long count) {
+        for (int at = 0; at < events.size(); at++) {
+            Event first = events.get(at);
+            if (first.cause().name().equals(why.name())) {
+                events.set(at, new Event(first.cause(), first.count() + count, first.nanos()));
+                return;
+            }
+        }
+        events.add(new Event(why, count, simulation.now()));
+    }
+
+    /** Adds the counts, which explain this measure. */
+    void record(String workload, String measure, Recording recording) {
+        changes.forEach(each -> recording.add(count(each, new Population(workload, "replica"), measure, 0)));
+        obstacles.forEach(
+                each -> recording.add(count(each, new Population(workload, "evaluation"), measure, evaluations)));
+    }
+
+    private static CauseCount count(Event event, Population of, String measure, long among) {
+        return new CauseCount(of, Fate.HAPPENED, measure, event.cause(), event.count(), among, event.nanos());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.drydock.orchestrator.kube.autoscaling;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Cause;
+import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
+import dev.drydock.sim.orchestration.KubeTerms.Target;
+import dev.drydock.sim.orchestration.QueueTarget;
+import java.util.Optional;
+
+/** Says why an autoscaler changed the number of replicas, or did not although it should have. */
+final class ScalingCauses {
+    static final Cause UNREADY = held(
+            "unready-pods",
+            "unready pods",
+            "the autoscaler left out the CPU use of pods that were unready, or had only just become ready (probes.readiness)",
+            "probes.readiness");
+
+    static final Cause PARTITIONS = held(
+            "partitions",
+            "partitions",
+            "the lag called for more replicas than there are partitions, and those would get nothing to do",
+            "partitions");
+
+    private ScalingCauses() {}
+
+    /**
+     * What a metric is called.
+     *
+     * @param key of its target, under {@code autoscale}; empty if only manifests can set it
+     */
+    record Metric(String name, String words, String key, String target) {
+        static Metric of(Target target) {
+            return switch (target.metric()) {
+                case CPU_UTILISATION -> new Metric("cpu", "CPU use", "cpu", target.value() + " %");
+                case CPU_MILLIS -> new Metric("cpu", "CPU use", "", target.value() + "m");
+                case MEMORY_UTILISATION -> new Metric("memory", "memory use", "", target.value() + " %");
+                case REQUESTS ->
+                    new Metric(
+                            "requests",
+                            "the request rate",
+                            "requests",
+                            (target.value() % 1000 == 0 ? target.value() / 1000 + "" : target.value() / 1e3 + "") + "/s");
+            };
+        }
+
+        static Metric of(QueueTarget target) {
+            String messages = CountText.grouped(target.messages());
+            return target.count().isLag()
+                    ? new Metric("lag", "the lag", "lagThreshold", messages)
+                    : new Metric("queue-length", "the queue's length", "queueLength", messages);
+        }
+
+        /** Returns the cause of replicas that are added because of it, or removed. */
+        Cause moves(boolean up) {
+            String path = key.isEmpty() ? "" : "autoscale." + key;
+            return new Cause(
+                    (up ? "high-" : "low-") + name,
+                    "replicas " + (up ? "added" : "removed") + " for " + words,
+                    words + " was " + (up ? "above" : "below") + " its target ("
+                            + (key.isEmpty() ? "" : path + " is ") + target + ")",
+                    path);
+        }
+    }
+
+    static Cause warmUp(Autoscaler autoscaler) {
+        return new Cause(
+                "warm-up",
+                "replicas added for warming pods",
+                "new pods used more CPU while they warmed up (servers.warmup), and the autoscaler did not wait for that:"
+                        + " stabiliseUp is " + TimeText.seconds(autoscaler.up().stabilisationNanos()),
+                "autoscale.stabiliseUp");
+    }
+
+    static Cause bounds(Autoscaler autoscaler, boolean up) {
+        String key = up ? "autoscale.min" : "autoscale.max";
+        return new Cause(
+                up ? "below-min" : "above-max",
+                up ? "replicas added up to the minimum" : "replicas removed down to the maximum",
+                "there were " + (up ? "fewer" : "more") + " replicas than " + key + " ("
+                        + (up ? autoscaler.min() : autoscaler.max()) + ")",
+                key);
+    }
+
+    static Cause noMetric(String reason) {
+        return held("no-metric", "missing metrics", "the autoscaler had no value: " + reason, "");
+    }
+
+    /** Returns what kept the autoscaler from the number that its metrics called for; empty if it got that. */
+    static Optional<Cause> limit(Autoscaler autoscaler, int wanted, Normalisation.Outcome outcome) {
+        if (wanted == outcome.replicas()) {
+            return Optional.empty();
+        }
+        boolean up = wanted > outcome.replicas();
+        String begins = "the autoscaler wanted " + (up ? "more" : "fewer") + " replicas, but ";
+        int bound = up ? autoscaler.max() : autoscaler.min();
+        if (outcome.replicas() == bound) {
+            String key = up ? "max" : "min";
+            return Optional.of(held(key, "autoscale." + key, begins + "autoscale." + key + " is " + bound, "autoscale." + key));
+        }
+        if (outcome.condition().equals(up ? Normalisation.UP_LIMIT : Normalisation.DOWN_LIMIT)) {
+            return Optional.of(held("rate", "the rate limit", begins + "may change only a few at a time (behavior)", ""));
+        }
+        String key = up ? "stabiliseUp" : "stabiliseDown";
+        long window = (up ? autoscaler.up() : autoscaler.down()).stabilisationNanos();
+        return Optional.of(held(
+                up ? "stabilise-up" : "stabilise-down",
+                key,
+                begins + "waits for autoscale." + key + " (" + TimeText.seconds(window) + ")",
+                "autoscale." + key));
+    }
+
+    private static Cause held(String name, String by, String reason, String key) {
+        return new Cause("held-by-" + name, "evaluations held back by " + by, reason, key);
+    }
+}
