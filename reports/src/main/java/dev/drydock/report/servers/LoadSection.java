@@ -4,11 +4,14 @@ import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.record.Measure.Unit;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.record.VariantNames;
 import dev.drydock.report.matrix.Matrix;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +66,8 @@ public final class LoadSection implements SectionProvider {
             drawn.add(bars(run, lines));
             shares(run, lines).ifPresent(table -> {
                 String of = byService.size() == 1 ? "" : " of " + service;
-                shares.addAll(List.of(new Block.Heading("Requests accepted by server" + of + ", in %"), table));
+                shares.addAll(List.of(
+                        new Block.Heading(things(run, service) + " accepted by server" + of + ", in %"), table));
             });
         });
         List<Block> blocks = new ArrayList<>(List.of(new Block.More(drawn)));
@@ -183,5 +187,13 @@ public final class LoadSection implements SectionProvider {
             cells.add(all == 0 ? Cell.of("–") : part * means.size() > UNEVEN * all ? share.withMark() : share);
         }
         return cells;
+    }
+
+    /** Returns {@code Requests} or {@code Messages}. The measures of the first service have no prefix. */
+    private static String things(RunRecord run, String service) {
+        String noun = Variants.summary(run.variants().getFirst(), service + "." + Measures.ARRIVALS)
+                .map(summary -> summary.measure().noun())
+                .orElse(Variants.isOfServices(run) ? Variants.noun(run) : "request");
+        return RunOutcome.capital(noun) + "s";
     }
 }

@@ -47,11 +47,11 @@ class ScalingCausesTest {
     void theReplicasThatAreAddedAndRemovedAddUp() {
         TrialRecord trial = run(
                 "replicas: 1, autoscale: { min: 1, max: 4, cpu: 50%, stabiliseDown: 30s }",
-                "",
-                SERVICE.formatted("{ spike: { rate: 2/s, peak: 50/s, at: 20s, for: 2m } }", ""));
+                "", SERVICE.formatted("{ spike: { rate: 2/s, peak: 50/s, at: 20s, for: 2m } }", ""));
 
         assertThat(causes(trial, "replica"))
-                .allMatch(count -> count.fate() == Fate.HAPPENED && count.measure().equals("web.replicas"))
+                .allMatch(count ->
+                        count.fate() == Fate.HAPPENED && count.measure().equals("web.replicas"))
                 .extracting(count -> count.count() + ": " + count.cause().reason())
                 .containsExactly(
                         "3: CPU use was above its target (autoscale.cpu is 50 %)",
@@ -83,7 +83,8 @@ class ScalingCausesTest {
         String[] both = values.split(" / ", -1);
         String load = SERVICE.formatted("{ poisson: " + rate + "/s }", "");
 
-        CauseCount largest = causes(run(workload.replace("$", both[0]), "", load), "evaluation").getFirst();
+        CauseCount largest = causes(run(workload.replace("$", both[0]), "", load), "evaluation")
+                .getFirst();
         TrialRecord cured = run(workload.replace("$", both[1]), "", load);
 
         assertThat(largest.cause().name()).isEqualTo(name);

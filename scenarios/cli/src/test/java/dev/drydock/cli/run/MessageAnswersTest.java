@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers about queues speak of messages, and name causes that the cures of the ready-made scenarios remove. */
 class MessageAnswersTest {
-    private static final String STUCK = "kafka: {}, consumers: {}, poison: { at: [5s] }";
+    private static final String STUCK = "kafka: {}, consumers: { count: 2 }, poison: { at: [5s] }";
 
     @TempDir
     private Path folder;
@@ -35,7 +35,8 @@ class MessageAnswersTest {
         assertThat(run.answer())
                 .contains("counting the messages that were never handled", "maxAttempts")
                 .doesNotContain("request");
-        assertThat(run.text()).contains("Never handled");
+        assertThat(run.text()).contains("Never handled").doesNotContain("Requests");
+        assertThat(run.page()).contains("Messages in flight");
         assertThat(run.run().variants().getFirst().summary())
                 .extracting(MeasureSummary::measure)
                 .noneMatch(measure -> (measure.about() + measure.traits()).matches("(?i).*request.*"));

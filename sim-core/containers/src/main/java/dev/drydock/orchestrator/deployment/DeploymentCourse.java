@@ -1,11 +1,10 @@
 package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.record.Cause;
-import java.util.Optional;
-import dev.drydock.record.course.Window;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
+import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.machine.MachineObserver;
 import dev.drydock.sim.machine.Machines;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -57,7 +57,8 @@ final class DeploymentCourse implements Course, MachineObserver {
         private long changed = -1;
     }
 
-    DeploymentCourse(Simulation simulation, Machines machines, Window window, ProbeMeter probes, Consumer<Decision> decisions) {
+    DeploymentCourse(
+            Simulation simulation, Machines machines, Window window, ProbeMeter probes, Consumer<Decision> decisions) {
         this.window = window;
         this.probes = probes;
         this.simulation = simulation;

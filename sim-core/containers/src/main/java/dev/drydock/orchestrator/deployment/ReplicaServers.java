@@ -1,11 +1,11 @@
 package dev.drydock.orchestrator.deployment;
 
-import dev.drydock.sim.service.server.SimServer;
-import dev.drydock.sim.service.spec.SpeedChanges;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.service.ServerPool;
+import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.spec.SpeedChanges;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

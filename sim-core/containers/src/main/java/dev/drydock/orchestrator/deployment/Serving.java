@@ -150,7 +150,9 @@ final class Serving extends Entity {
 
         @Override
         public double warmUpMillis(Container container) {
-            return served.stream().mapToDouble(each -> each.warmUpMillis(container)).sum();
+            return served.stream()
+                    .mapToDouble(each -> each.warmUpMillis(container))
+                    .sum();
         }
 
         @Override

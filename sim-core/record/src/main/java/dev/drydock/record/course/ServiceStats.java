@@ -34,6 +34,7 @@ public final class ServiceStats {
     private final Unanswered unanswered = new Unanswered();
     private final long lastPart;
     private LongSupplier atServers = () -> 0;
+    private String inFlightTitle = "Requests in flight";
     private long failedLate;
     private long offeredLast;
     private long okLast;
@@ -63,6 +64,11 @@ public final class ServiceStats {
         this.inFlight = new IntervalMeans(0, interval, end);
         this.backlog = new Backlog(end);
         this.lastPart = end - end / LAST;
+    }
+
+    /** Notes that its requests are the messages of a queue. */
+    public void countsMessages() {
+        inFlightTitle = "Messages in flight";
     }
 
     /** Records the arrival of a request. */
@@ -290,7 +296,7 @@ public final class ServiceStats {
         List<Double> rounded = inFlight.means().stream()
                 .map(mean -> Math.round(mean * 1e3) / 1e3)
                 .toList();
-        recording.add(new Track("inFlight", "Requests in flight", Measure.Unit.COUNT, service, interval, rounded));
+        recording.add(new Track("inFlight", inFlightTitle, Measure.Unit.COUNT, service, interval, rounded));
         unanswered.figures(prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, sojourn, recording.withUnanswered());
         long overdue = unanswered.overdue(sojourn);
         if (overdue > 0) {

@@ -71,6 +71,7 @@ final class QueuedService extends Service implements InProgress {
                 ? new ServerPool(simulation, spec.servers().servers().getFirst(), servers, ServerPool.Users.NONE)
                 : null;
         servers.observer(consumers);
+        spec.queue().ifPresent(queue -> stats.countsMessages());
         if (spec.contents().backlog() > 0) {
             parts.ledger().stats().beginsBehind();
         }

@@ -1,7 +1,5 @@
 package dev.drydock.orchestrator.kube.autoscaling;
 
-import dev.drydock.record.Cause;
-import dev.drydock.orchestrator.kube.autoscaling.PodMetrics.Sample;
 import dev.drydock.orchestrator.kube.api.ApiServer;
 import dev.drydock.orchestrator.kube.api.ClusterPart;
 import dev.drydock.orchestrator.kube.api.Pod;
@@ -10,6 +8,8 @@ import dev.drydock.orchestrator.kube.autoscaling.Normalisation.Outcome;
 import dev.drydock.orchestrator.kube.autoscaling.PodGroups.Starting;
 import dev.drydock.orchestrator.kube.autoscaling.PodMetrics.Phase;
 import dev.drydock.orchestrator.kube.autoscaling.PodMetrics.Readiness;
+import dev.drydock.orchestrator.kube.autoscaling.PodMetrics.Sample;
+import dev.drydock.record.Cause;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
 import dev.drydock.sim.orchestration.KubeTerms.Metric;
 import dev.drydock.sim.orchestration.KubeTerms.Target;
@@ -89,15 +89,18 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
                 workload.name(), name -> new Normalisation(autoscaler, current, api.now()));
         if (!isWithinBounds(current, autoscaler)) {
             int bounded = Math.max(autoscaler.min(), Math.min(autoscaler.max(), current));
-            course.autoscaled(workload.name(), Math.abs(bounded - current), ScalingCauses.bounds(autoscaler, bounded > current));
+            course.autoscaled(
+                    workload.name(), Math.abs(bounded - current), ScalingCauses.bounds(autoscaler, bounded > current));
             scale(workload, normalisation, bounded, "its bounds");
             return;
         }
         List<Opinion> opinions = opinions(workload, autoscaler, current);
-        Optional<Cause> blind = opinions.stream().flatMap(each -> each.blind().stream()).findFirst();
+        Optional<Cause> blind =
+                opinions.stream().flatMap(each -> each.blind().stream()).findFirst();
         Optional<Opinion> recommended = recommend(workload, opinions, current);
         if (recommended.isEmpty()) {
-            course.evaluated(workload.name(), blind.or(() -> Optional.of(ScalingCauses.noMetric(silent.get(workload.name())))));
+            course.evaluated(
+                    workload.name(), blind.or(() -> Optional.of(ScalingCauses.noMetric(silent.get(workload.name())))));
             return;
         }
         Opinion decisive = recommended.get();
@@ -120,7 +123,10 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
             course.autoscaled(workload.name(), forWarmUp, ScalingCauses.warmUp(autoscaler));
         }
         if (more != forWarmUp) {
-            course.autoscaled(workload.name(), Math.abs(more - forWarmUp), decisive.metric().moves(more > 0));
+            course.autoscaled(
+                    workload.name(),
+                    Math.abs(more - forWarmUp),
+                    decisive.metric().moves(more > 0));
         }
     }
 
@@ -170,8 +176,10 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         for (Pod pod : api.pods(workload.name())) {
             RequestedResource request = RequestedResource.of(pod.template(), target);
             if (!request.missingIn().isEmpty()) {
-                return Opinion.none("missing request for " + request.resource() + " in container "
-                        + request.missingIn() + " of Pod " + pod.name(), metric);
+                return Opinion.none(
+                        "missing request for " + request.resource() + " in container " + request.missingIn()
+                                + " of Pod " + pod.name(),
+                        metric);
             }
             Optional<Sample> sample = metrics.sample(pod, target);
             pods.add(metrics(pod, sample, request.amount()));

@@ -1,11 +1,11 @@
 package dev.drydock.orchestrator.kube.autoscaling;
 
-import dev.drydock.record.Cause;
-import java.util.Optional;
 import dev.drydock.orchestrator.kube.api.Pod;
+import dev.drydock.record.Cause;
 import dev.drydock.sim.orchestration.QueueStatus;
 import dev.drydock.sim.orchestration.QueueTarget;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -25,7 +25,8 @@ record QueueMetrics(ReplicaCalculator calculator, List<Pod> pods, int current) {
                 .toList();
         return opinions.isEmpty()
                 ? List.of(Opinion.none(
-                        "its pods consume no queue of " + (target.count().isLag() ? "Kafka" : "RabbitMQ"), ScalingCauses.Metric.of(target)))
+                        "its pods consume no queue of " + (target.count().isLag() ? "Kafka" : "RabbitMQ"),
+                        ScalingCauses.Metric.of(target)))
                 : opinions;
     }
 
@@ -42,19 +43,24 @@ record QueueMetrics(ReplicaCalculator calculator, List<Pod> pods, int current) {
         String why = "the " + (target.count().isLag() ? "lag" : "length") + " of " + queue.name() + " is " + counted
                 + (reported < counted ? ", of which " + reported + " count," : "")
                 + " for a target of " + target.messages();
-        Optional<Cause> blind =
- reported < counted && current >= queue.partitions() ? Optional.of(ScalingCauses.PARTITIONS) : Optional.empty();
+        Optional<Cause> blind = reported < counted && current >= queue.partitions()
+                ? Optional.of(ScalingCauses.PARTITIONS)
+                : Optional.empty();
         return switch (target.type()) {
             case AVERAGE_VALUE ->
                 new Opinion(
                         calculator.averageValue(count(Pod::isActive), reported, target.messages()),
-                        why + " per replica", metric, blind);
+                        why + " per replica",
+                        metric,
+                        blind);
             case VALUE ->
                 pods.isEmpty()
                         ? Opinion.none("there are no pods", metric)
                         : new Opinion(
                                 calculator.value(current, count(QueueMetrics::isReady), reported, target.messages()),
-why, metric, blind);
+                                why,
+                                metric,
+                                blind);
         };
     }
 

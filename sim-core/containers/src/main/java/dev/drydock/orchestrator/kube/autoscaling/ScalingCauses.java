@@ -40,7 +40,8 @@ final class ScalingCauses {
                             "requests",
                             "the request rate",
                             "requests",
-                            (target.value() % 1000 == 0 ? target.value() / 1000 + "" : target.value() / 1e3 + "") + "/s");
+                            (target.value() % 1000 == 0 ? target.value() / 1000 + "" : target.value() / 1e3 + "")
+                                    + "/s");
             };
         }
 
@@ -57,8 +58,8 @@ final class ScalingCauses {
             return new Cause(
                     (up ? "high-" : "low-") + name,
                     "replicas " + (up ? "added" : "removed") + " for " + words,
-                    words + " was " + (up ? "above" : "below") + " its target ("
-                            + (key.isEmpty() ? "" : path + " is ") + target + ")",
+                    words + " was " + (up ? "above" : "below") + " its target (" + (key.isEmpty() ? "" : path + " is ")
+                            + target + ")",
                     path);
         }
     }
@@ -96,10 +97,12 @@ final class ScalingCauses {
         int bound = up ? autoscaler.max() : autoscaler.min();
         if (outcome.replicas() == bound) {
             String key = up ? "max" : "min";
-            return Optional.of(held(key, "autoscale." + key, begins + "autoscale." + key + " is " + bound, "autoscale." + key));
+            return Optional.of(
+                    held(key, "autoscale." + key, begins + "autoscale." + key + " is " + bound, "autoscale." + key));
         }
         if (outcome.condition().equals(up ? Normalisation.UP_LIMIT : Normalisation.DOWN_LIMIT)) {
-            return Optional.of(held("rate", "the rate limit", begins + "may change only a few at a time (behavior)", ""));
+            return Optional.of(
+                    held("rate", "the rate limit", begins + "may change only a few at a time (behavior)", ""));
         }
         String key = up ? "stabiliseUp" : "stabiliseDown";
         long window = (up ? autoscaler.up() : autoscaler.down()).stabilisationNanos();

@@ -45,8 +45,8 @@ final class KafkaWords extends QueueWords {
                 new Why(
                         "the assignor " + spec.strategy().key() + " gives "
                                 + Math.round(spec.busiestShare(Math.max(1, consumers)) * spec.allPartitions()) + " of "
-                                + spec.allPartitions() + " partitions to one of " + consumers + " consumers; "
-                                + spec.evenAssignor().key() + " spreads them",
+                                + spec.allPartitions() + " partitions to one of " + consumers + " consumers ("
+                                + spec.evenAssignor().key() + " would spread them)",
                         "assignor");
             case PARTITIONS ->
                 named(
