@@ -6,7 +6,7 @@ import dev.drydock.record.Track;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.sim.service.load.Excess;
 import dev.drydock.sim.service.load.LoadModel;
-import dev.drydock.sim.service.load.Observed;
+import dev.drydock.sim.service.load.TrialFindings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -78,7 +78,7 @@ class GeneratedLoadTest {
                         .trial(InlineTrials.PROTOCOLS)
                         .services()
                         .orElseThrow(),
-                Observed.NOTHING);
+                TrialFindings.NOTHING);
 
         List<String> growing = IntStream.range(0, tiers.size())
                 .filter(i -> grows(slow, tiers.get(i).name(), rates[i]))

@@ -5,7 +5,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.CallerFactory;
 import dev.drydock.sim.service.load.Excess;
 import dev.drydock.sim.service.load.LoadModel;
-import dev.drydock.sim.service.load.Observed;
+import dev.drydock.sim.service.load.TrialFindings;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
@@ -57,7 +57,7 @@ final class CertainOverloads {
 
     private static List<Excess> excesses(ServicesSpec services) {
         try {
-            return new LoadModel(services, Observed.NOTHING).excesses();
+            return new LoadModel(services, TrialFindings.NOTHING).excesses();
         } catch (InputException noRate) {
             // No rate gives the load that the scenario asks for, which its first trial reports.
             return List.of();

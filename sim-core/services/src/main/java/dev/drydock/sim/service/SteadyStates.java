@@ -5,7 +5,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.sim.service.load.Disturbances;
 import dev.drydock.sim.service.load.Excess;
 import dev.drydock.sim.service.load.LoadModel;
-import dev.drydock.sim.service.load.Observed;
+import dev.drydock.sim.service.load.TrialFindings;
 import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
@@ -101,7 +101,7 @@ final class SteadyStates {
         return fits.get(service.name());
     }
 
-    private final class Seen implements Observed {
+    private final class Seen implements TrialFindings {
         @Override
         public double callsMade(ServiceSpec caller, String callee) {
             Service service = of(caller);

@@ -40,7 +40,7 @@ final class Capacities {
     private record Server(int number, int cores, double speed, double weight) {}
 
     /** @param callees those of all services that it calls, by name */
-    Capacities(ServiceSpec service, Map<String, Capacities> callees, long end, Observed observed) {
+    Capacities(ServiceSpec service, Map<String, Capacities> callees, long end, TrialFindings findings) {
         this.service = service;
         this.disturbances = new Disturbances(service, end);
         this.work = service.work().mean();
@@ -51,7 +51,7 @@ final class Capacities {
         this.callNanos = service.calls().callOrder() == CallsSpec.Order.IN_TURN
                 ? calls.sum()
                 : calls.max().orElse(0);
-        Optional<List<Double>> left = disturbances.settle() ? observed.speeds(service) : Optional.empty();
+        Optional<List<Double>> left = disturbances.settle() ? findings.speeds(service) : Optional.empty();
         List<ServerSpec> specs = service.servers().servers();
         for (int i = 0; i < specs.size(); i++) {
             ServerSpec spec = specs.get(i);

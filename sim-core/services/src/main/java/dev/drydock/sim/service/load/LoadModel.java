@@ -35,7 +35,7 @@ public final class LoadModel {
     private final Map<String, ServiceSpec> byName = new LinkedHashMap<>();
     private final Map<String, Capacities> capacities = new TreeMap<>();
     private final long end;
-    private final Observed observed;
+    private final TrialFindings findings;
     private final List<Excess> excesses = new ArrayList<>();
     /** The services whose requests pile up because of the excesses found so far. */
     private final Set<String> piling = new TreeSet<>();
@@ -61,10 +61,10 @@ public final class LoadModel {
         }
     }
 
-    /** Computes the loads, with what a trial has shown or with {@link Observed#NOTHING}. */
-    public LoadModel(ServicesSpec services, Observed observed) {
+    /** Computes the loads, with what a trial has shown or with {@link TrialFindings#NOTHING}. */
+    public LoadModel(ServicesSpec services, TrialFindings findings) {
         this.end = services.measure().durationNanos();
-        this.observed = observed;
+        this.findings = findings;
         services.services().forEach(service -> byName.put(service.name(), service));
         services.services().reversed().forEach(this::visit);
         // What an excess holds up does not load other tiers, so the worst is settled first.
@@ -77,7 +77,7 @@ public final class LoadModel {
     private void visit(ServiceSpec service) {
         if (!capacities.containsKey(service.name())) {
             service.targets().forEach(target -> visit(byName.get(target)));
-            capacities.put(service.name(), new Capacities(service, capacities, end, observed));
+            capacities.put(service.name(), new Capacities(service, capacities, end, findings));
             order.addFirst(service);
         }
     }
@@ -92,7 +92,7 @@ public final class LoadModel {
         Tier tier = tiers.get(service.name());
         boolean exact =
                 tier.capacity().exact() && tier.flows().stream().allMatch(flow -> flow.precision() == Precision.EXACT);
-        return exact && !observed.repeats(service) && !tier.exceeds(flow -> true)
+        return exact && !findings.repeats(service) && !tier.exceeds(flow -> true)
                 ? Optional.of(tier.offered(flow -> true))
                 : Optional.empty();
     }
@@ -214,11 +214,11 @@ public final class LoadModel {
     /** Returns the requests that one flow at a tier causes by one of the tier's calls. */
     private Flow onward(Tier tier, Flow flow, CallSpec call) {
         ServiceSpec caller = tier.spec();
-        double made = observed.callsMade(caller, call.service());
+        double made = findings.callsMade(caller, call.service());
         Precision precision = flow.precision();
         if (tier.load() > 1 && !tier.capacity().exact()) {
             precision = Precision.ASKED;
-        } else if (precision == Precision.EXACT && (tier.load() > 1 || made < 1 || observed.repeats(caller))) {
+        } else if (precision == Precision.EXACT && (tier.load() > 1 || made < 1 || findings.repeats(caller))) {
             precision = Precision.AT_LEAST;
         }
         String gate = byName.get(call.service()).queue().isPresent()

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a trial adds to the arithmetic. The defaults apply before the run. */
-public interface Observed {
+public interface TrialFindings {
     /** Nothing is lost or repeated, and no fault has happened. */
-    Observed NOTHING = new Observed() {};
+    TrialFindings NOTHING = new TrialFindings() {};
 
     /** Returns the calls that a service made to another as a share of those that it declares: fewer with losses, more with retries. */
     default double callsMade(ServiceSpec caller, String callee) {
