@@ -1,6 +1,16 @@
 package dev.drydock.scenario;
 
+import java.util.stream.Collectors;
+import java.util.Map;
+import dev.drydock.trial.Trials;
+import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.text.ScenarioText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseCount;
@@ -94,5 +104,62 @@ class RequestCausesTest {
         assertThat(cured)
                 .as("%s, cured of %s", example, sick.getFirst())
                 .noneMatch(size -> size.cause.name().equals(example.name) && size.amount > sick.getFirst().amount / 2);
+    }
+
+    /** In each of these ready-made scenarios, a later variant cures the largest cause of an earlier one. */
+    @ParameterizedTest
+    @CsvSource({
+        "sinkhole, 0, 1, FAILED, failing-server",
+        "black-hole, 0, 2, FAILED, silent-server",
+        "retry-storm, 1, 3, FAILED, timeout-api-queue",
+        "registry-without-a-leader, 0, 1, FAILED, crashed-server",
+        "liveness-makes-overload-worse, 0, 2, FAILED, .*restarted-by-probe",
+        "scaling-out-does-nothing, 0, 1, TIME, api-queue"
+    })
+    void theCureOfAReadyMadeScenarioRemovesTheCause(String name, int sick, int cured, String about, String cause) throws IOException {
+        Path file;
+        try (Stream<Path> files = Files.walk(Path.of("../library"))) {
+            file = files.filter(each -> each.endsWith(name + ".yaml")).findFirst().orElseThrow();
+        }
+        List<Variant> variants = new ScenarioLoader(InlineTrials.PROTOCOLS).load(ScenarioText.read(file), List.of()).variants();
+        Case example = new Case(about, cause, "", "", "");
+
+        Size largest = example.sizes(trial(variants.get(sick))).getFirst();
+
+        assertThat(largest.cause.name()).matches(cause);
+        assertThat(example.sizes(trial(variants.get(cured))))
+                .noneMatch(size -> size.cause.name().matches(cause) && size.amount > largest.amount / 2);
+    }
+
+    private static TrialRecord trial(Variant variant) {
+        return Trials.run(variant.scenario().trial(InlineTrials.PROTOCOLS), 1, 1).record();
+    }
+
+    /** The slowest wait 100 ms at a black hole and 7 ms to retry, then call cart and db at once, and wait for db. */
+    @Test
+    void thePartsOfTheTimeAreExact() {
+        TrialRecord trial = InlineTrials.trial("""
+                duration: 10s
+                services:
+                  api:
+                    traffic: { arrivals: { poisson: 5/s } }
+                    work: 2ms
+                    servers: { count: 2, cores: 9, faults: [ { blackHole: s1 } ] }
+                    caller: { timeout: 100ms, retries: { most: 1, backoff: { base: 7ms, jitter: none } } }
+                    balancer: { policy: round-robin, latency: 1ms }
+                    calls: [ { service: cart }, { service: db } ]
+                  cart: { work: 1ms, servers: { cores: 9 }, balancer: { policy: random } }
+                  db:
+                    work: 5ms
+                    servers: { cores: 9, faults: [ { slow: s1, factor: 3 } ] }
+                    balancer: { policy: random, latency: 3ms }
+                """);
+
+        Map<String, Long> micros = trial.times().getFirst().parts().stream()
+                .collect(Collectors.toMap(part -> part.cause().name(), part -> Math.round(part.slowestNanos() / 1e3)));
+
+        assertThat(micros).isEqualTo(Map.of("api-failed-attempts", 100_000L, "api-backoff", 7_000L, "api-network", 2_000L, "api-work", 2_000L,
+                "db-network", 6_000L, "db-work", 5_000L, "db-slowed", 10_000L));
+        assertThat(trial.measures().get("sojourn.max")).isCloseTo(132e6, withinPercentage(0.2));
     }
 }

@@ -125,7 +125,7 @@ final class OutageWords {
                 pods
                         ? new Clause("hanging", "had stopped answering" + readiness(container), "probes.readiness")
                         : new Clause("hanging", "had stopped answering" + health(container), "health");
-            case MACHINE_DOWN -> unnoticed("lost", "were on a machine that was down");
+            case MACHINE_DOWN -> unnoticed("dead", "were on a machine that was down");
             case CUT_OFF -> unnoticed("unreachable", "were on a machine that was cut off");
             case PROBES_QUEUED -> {
                 String probe = pods ? "probes.readiness" : "health";

@@ -1,5 +1,6 @@
 package dev.drydock.sim.registry;
 
+import java.util.OptionalLong;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.sim.Simulation;
@@ -38,6 +39,11 @@ public interface DiscoverySpec {
 
     /** Returns how the registry comes to remove a server in this condition; empty if it never does. */
     Optional<Expiry> expiry(Condition server);
+
+    /** Returns the age at which a balancer drops a list that was not renewed; empty for never. */
+    default OptionalLong dropAfterNanos() {
+        return OptionalLong.empty();
+    }
 
     /** Returns the name of the registry in sentences, such as {@code ZooKeeper}. */
     String system();

@@ -152,7 +152,7 @@ public final class RequestDiagnosis implements Inquiry {
     void repeatsAt(SimRequest request, int server) {
         Setbacks setbacks = request.setbacks();
         if (request.latest() == null && setbacks.blame != null) {
-            setbacks.blame.retried(server >= 0 && server == setbacks.failedServer && all.servers.count() > 1);
+            setbacks.blame.retried(request.avoid() < 0 && server >= 0 && server == setbacks.failedServer && all.servers.count() > 1);
         }
     }
 

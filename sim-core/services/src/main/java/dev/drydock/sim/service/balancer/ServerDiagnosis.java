@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.balancer;
 
+import java.util.OptionalLong;
 import dev.drydock.engine.balance.Roster;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
@@ -125,7 +126,7 @@ final class ServerDiagnosis {
         if (offered.length == 0) {
             return replicas != null
                     ? causes.of(replicas.absence())
-                    : causes.of(directory != null && anyWorks() ? Failure.UNLISTED : Failure.ALL_DOWN);
+                    : causes.of(directory != null && anyWorks() ? unlisted() : Failure.ALL_DOWN);
         }
         for (int i = 0; i < Math.min(offered.length, SAMPLE); i++) {
             if (works(offered[i])) {
@@ -133,6 +134,14 @@ final class ServerDiagnosis {
             }
         }
         return replicas != null ? causes.of(replicas.outage(offered[0], false)) : causes.of(Failure.ALL_DOWN);
+    }
+
+    /** A registry that has removed fewer servers than there are still lists some. */
+    private Failure unlisted() {
+        OptionalLong dropAfter = all.spec.balancer().discovery().orElseThrow().dropAfterNanos();
+        return dropAfter.isPresent() && all.simulation.now() >= dropAfter.getAsLong() && directory.expired(all.spec.name()) < all.servers.count()
+                ? Failure.LIST_DROPPED
+                : Failure.UNLISTED;
     }
 
     /** Returns why a balancer does not use a server that works, and that discovery offers. */

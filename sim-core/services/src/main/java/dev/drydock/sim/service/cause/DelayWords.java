@@ -47,7 +47,7 @@ record DelayWords(String name, String title, String place, String reason, String
         ServiceSpec spec = blame.owner.spec;
         String service = spec.name();
         return switch (delay) {
-            case WORK -> keyed(blame, "work at " + service, "on their own work at " + service, "work");
+            case WORK -> new DelayWords(Wording.id(service + "-" + delay), "work at " + service, "during work at " + service, "on their own work at " + service + " (work)", "work");
             case SLOWEST_LEG ->
                 words(
                         blame,
@@ -181,7 +181,10 @@ record DelayWords(String name, String title, String place, String reason, String
                 yield new Clause(was + "frozen" + used.text(), used.key());
             }
             case PAUSES -> new Clause(", during and after pauses (servers.pauses, caller.hedge)", "servers.pauses");
-            case FAULT -> new Clause(", which a fault had slowed (" + policy + ")", policy);
+            case FAULT -> {
+                        String key = Wording.hitsAll(blame) ? "servers.faults" : policy;
+                        yield new Clause(", which a fault had slowed (" + key + ")", key);
+                    }
             case WARMUP -> new Clause(was + "warming up (servers.warmup, health.slowStart)", "servers.warmup");
             case VARYING -> new Clause(", whose speed varies (servers.noise, servers.drift)", policy);
             case THROTTLED -> new Clause(was + "short of processor time (cpuLimit, or their machines)", "cpuLimit");

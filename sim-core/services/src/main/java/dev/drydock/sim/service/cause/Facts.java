@@ -8,7 +8,8 @@ package dev.drydock.sim.service.cause;
  * @param offered work of one attempt for each request, as a share of the declared capacity; not finite if that is not known
  * @param wasted share of the work that was spent on attempts that were given up
  * @param repeats whether there were retries or hedges
+ * @param ejects whether balancers ejected servers
  * @param countKey the key that sets the number of its servers
  */
 public record Facts(
-        double utilisation, double busiest, double offered, double wasted, boolean repeats, String countKey) {}
+        double utilisation, double busiest, double offered, double wasted, boolean repeats, boolean ejects, String countKey) {}

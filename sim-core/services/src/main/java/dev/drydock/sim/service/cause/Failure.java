@@ -14,6 +14,8 @@ public enum Failure {
     ALL_DOWN,
     /** The registry does not list the servers that could answer. */
     UNLISTED,
+    /** The balancer has dropped its list, because the registry did not renew it. */
+    LIST_DROPPED,
     /** The balancer has taken out all servers, although some could answer. */
     ALL_UNHEALTHY,
     /** The policy chose none of the servers. */

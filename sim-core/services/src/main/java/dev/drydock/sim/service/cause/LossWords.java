@@ -46,14 +46,22 @@ final class LossWords {
             String callee = blame.inner.owner.spec.name();
             return new Cause(
                     Wording.id(callee) + "-" + inner.name(),
-                    inner.title().endsWith(" " + callee) ? inner.title() : inner.title() + " of " + callee,
+                    inner.title().endsWith(" " + callee) ? inner.title() : inner.title() + " (" + callee + ")",
                     "calls to " + callee + " did not succeed: " + inner.reason(),
                     inner.key());
         }
         if (blame.what instanceof Cause given) {
             return given;
         }
-        return blame.what instanceof Limit limit ? limited(blame, limit) : failure(blame, (Failure) blame.what);
+        if (!(blame.what instanceof Limit limit)) {
+            return failure(blame, (Failure) blame.what);
+        }
+        Cause cause = limited(blame, limit);
+        boolean rejects = limit == Limit.QUEUE || limit == Limit.ADMISSION;
+        // Servers that are mostly idle do not need others beside them.
+        return rejects && blame.inner.what == Delay.QUEUE && blame.owner.facts.utilisation() < 0.5
+                ? new Cause(cause.name(), cause.title(), cause.reason(), limit == Limit.QUEUE ? "servers.queue" : "servers.admission")
+                : cause;
     }
 
     private static Cause limited(Blame blame, Limit limit) {
@@ -61,7 +69,9 @@ final class LossWords {
         String time = Wording.time(blame.limitNanos);
         String name = Wording.id(limit) + "-" + delay.name();
         return switch (limit) {
-            case TIMEOUT -> limited(name, "timeouts", "caller.timeout (" + time + ") ran out", delay);
+            case TIMEOUT -> blame.inner.what == Delay.WORK
+                    ? new Cause(name, "timeouts " + delay.place(), "their own work at " + blame.inner.owner.spec.name() + " took too long for caller.timeout (" + time + ")", "caller.timeout")
+                    : limited(name, "timeouts", "caller.timeout (" + time + ") ran out", delay);
             case DEADLINE -> limited(name, "deadlines", "caller.deadline (" + time + ") ran out", delay);
             case CONNECT -> limited(name, "failures to connect", "connections.connectTimeout ran out", delay);
             case KEEPALIVE -> limited(name, "broken connections", "connections.keepalive gave up", delay);
@@ -99,6 +109,8 @@ final class LossWords {
             case ALL_DOWN ->
                 keyed(failure, "requests with all servers down", "no server was left that worked", "servers.count");
             case UNLISTED -> unlisted(spec);
+            case LIST_DROPPED -> keyed(failure, "requests with no list of servers", "balancers had dropped their lists, which the registry had not renewed for "
+                + Wording.time(spec.balancer().discovery().orElseThrow().dropAfterNanos().orElseThrow()), "dropAfter");
             case ALL_UNHEALTHY ->
                 keyed(
                         failure,
@@ -118,8 +130,7 @@ final class LossWords {
                 new Cause(
                         Wording.id(failure),
                         "requests without a connection",
-                        "clients had failed to connect, or were backing off after that (connections.connectTimeout,"
-                                + " caller.retries)",
+                        "clients had failed to connect, or were backing off after that (caller.retries)",
                         "caller.retries");
             case NOT_PUBLISHED ->
                 new Cause(
@@ -155,7 +166,7 @@ final class LossWords {
         return keyed(
                 Failure.UNLISTED,
                 "requests with no server listed",
-                "balancers had no server from " + system + ", although some could answer",
+                system + " had removed the servers that could answer, or had not listed them yet",
                 "balancer.discovery");
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.cause;
 
+import java.util.Arrays;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.registry.DiscoverySpec;
 import dev.drydock.sim.service.spec.ServerSpec;
@@ -49,6 +50,11 @@ final class Wording {
                 : count + " servers";
     }
 
+    /** Returns true if a blame is on every server of its service, so that no choice among them helps. */
+    static boolean hitsAll(Blame blame) {
+        return Arrays.stream(blame.servers).filter(weight -> weight > 0).count() == blame.owner.spec.servers().servers().size();
+    }
+
     /** Returns the most frequent of a range of circumstances; null if none occurred. */
     static Circumstance usual(Blame blame, Circumstance from, Circumstance to) {
         Circumstance usual = null;
@@ -66,6 +72,9 @@ final class Wording {
     static Clause stillUsed(Blame blame) {
         Circumstance why = usual(blame, Circumstance.ONLY_SERVER, Circumstance.OVERDUE);
         DiscoverySpec registry = blame.owner.spec.balancer().discovery().orElse(null);
+        if (blame.owner.facts.ejects() && (why == Circumstance.DEEMED_HEALTHY || blame.expiry != null)) {
+            return new Clause(", before or between ejections (balancer.health.outliers)", "health.outliers");
+        }
         return switch (why == null ? Circumstance.UNWATCHED : why) {
             case ONLY_SERVER -> new Clause(", and there is no other server (servers.count)", "servers.count");
             case PANIC ->
@@ -78,17 +87,17 @@ final class Wording {
                                 + ")",
                         "health.active.interval");
             case DEEMED_HEALTHY ->
-                new Clause(", but counted as healthy at the time (balancer.health.outliers)", "health.outliers");
+                new Clause(", but nothing ejected such servers (balancer.health.outliers)", "health.outliers");
             case REGISTERED -> new Clause(", but stayed listed: " + blame.expiry.rule(), blame.expiry.key());
             case RENEWED ->
                 new Clause(
                         ", but stayed listed: each new leader of " + registry.system() + " started its "
-                                + blame.expiry.key() + " again (balancer.health does not depend on that)",
+                                + blame.expiry.key() + " again (lower it, or add balancer.health)",
                         "balancer.health");
             case OVERDUE ->
                 new Clause(
                         ", but stayed listed: " + registry.system()
-                                + " had no leader, or did not reach the balancers (balancer.health does not need it)",
+                                + " had no leader, or did not reach the balancers (add balancer.health)",
                         "balancer.health");
             default -> new Clause(", but stayed in use (no balancer.health)", "balancer.health");
         };

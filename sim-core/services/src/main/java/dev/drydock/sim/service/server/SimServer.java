@@ -368,7 +368,7 @@ public abstract class SimServer extends Entity {
     private void noteSlowdown(double next) {
         if (slowdown != null || next != all.usualSpeed()) {
             Slowdown.Kind kind = slowest();
-            slowdown = slowdown == null ? new Slowdown(kind) : slowdown;
+            slowdown = slowdown == null ? new Slowdown(kind, all.spare) : slowdown;
             slowdown.changed(kind, 1 - next / all.usualSpeed(), simulation.now());
         }
     }

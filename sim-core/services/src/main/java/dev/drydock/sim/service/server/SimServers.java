@@ -28,6 +28,9 @@ public final class SimServers {
     final Jobs jobs;
 
     private final double usualSpeed;
+
+    /** Share of the capacity that the traffic leaves; a guess if that is not known, and never so little that no backlog ends. */
+    final double spare;
     /** By number of cores: the intake that all such servers share if they have no rules of admission. */
     private final Map<Integer, Intake> intakes = new TreeMap<>();
 
@@ -58,6 +61,7 @@ public final class SimServers {
                 spec.servers().servers().stream().mapToDouble(ServerSpec::speed).toArray();
         Arrays.sort(speeds);
         this.usualSpeed = speeds[speeds.length / 2];
+        this.spare = Math.max(0.1, 1 - spec.offeredLoad().orElse(0.75));
         List<ServerSpec> first = spec.servers().containers().isPresent()
                 ? List.of()
                 : spec.servers().servers();

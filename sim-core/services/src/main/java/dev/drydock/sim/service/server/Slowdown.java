@@ -2,7 +2,8 @@ package dev.drydock.sim.service.server;
 
 /**
  * The time that a server has lost by working more slowly than most servers of its service. A job waits longer by at most
- * what was lost since the last arrival that found a free core.
+ * what was lost since the last arrival that found a free core, less what spare capacity should have made up since. A backlog
+ * that outlasts that has another cause, such as retries.
  */
 public final class Slowdown {
     /** Why a server is slow. */
@@ -18,6 +19,8 @@ public final class Slowdown {
         /** Its speed is lower than that of the others. */
         SLOWER
     }
+
+    private final double spare;
 
     /** Share of the time that is being lost; negative while the server is faster. */
     private double losing;
@@ -40,7 +43,9 @@ public final class Slowdown {
 
     private Kind kindBefore;
 
-    Slowdown(Kind why) {
+    /** @param spare share of its capacity that the server's usual load leaves */
+    Slowdown(Kind why, double spare) {
+        this.spare = spare;
         kind = why;
         kindBefore = why;
     }
@@ -69,8 +74,8 @@ public final class Slowdown {
 
     private void settle(long now) {
         double more = losing * (now - counted);
+        lost = losing == 0 ? Math.max(0, lost - spare * (now - counted)) : lost + more;
         counted = now;
-        lost += more;
         if (more > largest) {
             largest = more;
             kind = current;
