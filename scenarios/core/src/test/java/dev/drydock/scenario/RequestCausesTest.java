@@ -1,14 +1,5 @@
 package dev.drydock.scenario;
 
-import java.util.stream.Collectors;
-import java.util.Map;
-import dev.drydock.trial.Trials;
-import dev.drydock.scenario.load.ScenarioLoader;
-import dev.drydock.scenario.text.ScenarioText;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -17,17 +8,26 @@ import dev.drydock.record.CauseCount;
 import dev.drydock.record.Fate;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.trial.Trials;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -116,12 +116,17 @@ class RequestCausesTest {
         "liveness-makes-overload-worse, 0, 2, FAILED, .*restarted-by-probe",
         "scaling-out-does-nothing, 0, 1, TIME, api-queue"
     })
-    void theCureOfAReadyMadeScenarioRemovesTheCause(String name, int sick, int cured, String about, String cause) throws IOException {
+    void theCureOfAReadyMadeScenarioRemovesTheCause(String name, int sick, int cured, String about, String cause)
+            throws IOException {
         Path file;
         try (Stream<Path> files = Files.walk(Path.of("../library"))) {
-            file = files.filter(each -> each.endsWith(name + ".yaml")).findFirst().orElseThrow();
+            file = files.filter(each -> each.endsWith(name + ".yaml"))
+                    .findFirst()
+                    .orElseThrow();
         }
-        List<Variant> variants = new ScenarioLoader(InlineTrials.PROTOCOLS).load(ScenarioText.read(file), List.of()).variants();
+        List<Variant> variants = new ScenarioLoader(InlineTrials.PROTOCOLS)
+                .load(ScenarioText.read(file), List.of())
+                .variants();
         Case example = new Case(about, cause, "", "", "");
 
         Size largest = example.sizes(trial(variants.get(sick))).getFirst();
@@ -132,7 +137,8 @@ class RequestCausesTest {
     }
 
     private static TrialRecord trial(Variant variant) {
-        return Trials.run(variant.scenario().trial(InlineTrials.PROTOCOLS), 1, 1).record();
+        return Trials.run(variant.scenario().trial(InlineTrials.PROTOCOLS), 1, 1)
+                .record();
     }
 
     /** The slowest wait 100 ms at a black hole and 7 ms to retry, then call cart and db at once, and wait for db. */
@@ -158,8 +164,22 @@ class RequestCausesTest {
         Map<String, Long> micros = trial.times().getFirst().parts().stream()
                 .collect(Collectors.toMap(part -> part.cause().name(), part -> Math.round(part.slowestNanos() / 1e3)));
 
-        assertThat(micros).isEqualTo(Map.of("api-failed-attempts", 100_000L, "api-backoff", 7_000L, "api-network", 2_000L, "api-work", 2_000L,
-                "db-network", 6_000L, "db-work", 5_000L, "db-slowed", 10_000L));
+        assertThat(micros)
+                .isEqualTo(Map.of(
+                        "api-failed-attempts",
+                        100_000L,
+                        "api-backoff",
+                        7_000L,
+                        "api-network",
+                        2_000L,
+                        "api-work",
+                        2_000L,
+                        "db-network",
+                        6_000L,
+                        "db-work",
+                        5_000L,
+                        "db-slowed",
+                        10_000L));
         assertThat(trial.measures().get("sojourn.max")).isCloseTo(132e6, withinPercentage(0.2));
     }
 }

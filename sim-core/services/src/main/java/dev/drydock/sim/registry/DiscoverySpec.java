@@ -1,11 +1,11 @@
 package dev.drydock.sim.registry;
 
-import java.util.OptionalLong;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.sim.Simulation;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A kind of registry, with the settings of one service's servers and balancers. */
 public interface DiscoverySpec {

@@ -224,7 +224,7 @@ final class BalancedService extends Service implements ServerPool.Users {
                         work / spec.servers().capacity(),
                         measures.getOrDefault(prefix + Measures.WASTED_WORK, 0.0),
                         repeatsRequests(),
- measures.getOrDefault(prefix + Measures.EJECTIONS, 0.0) > 0,
+                        measures.getOrDefault(prefix + Measures.EJECTIONS, 0.0) > 0,
                         balancers.diagnosis().countKey()));
     }
 

@@ -3,15 +3,15 @@ package dev.drydock.sim.service.balancer;
 import dev.drydock.protocol.balance.Caller;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.registry.Directory;
-import dev.drydock.sim.service.cause.Blame;
 import dev.drydock.sim.service.cause.CallInquiry;
 import dev.drydock.sim.service.cause.Circumstance;
-import dev.drydock.sim.service.cause.Delay;
 import dev.drydock.sim.service.cause.Failure;
 import dev.drydock.sim.service.cause.Inquiry;
 import dev.drydock.sim.service.cause.Limit;
 import dev.drydock.sim.service.cause.Replicas;
+import dev.drydock.sim.service.cause.RequestBlame;
 import dev.drydock.sim.service.cause.ServiceCauses;
+import dev.drydock.sim.service.cause.TimeUse;
 import dev.drydock.sim.service.cause.Trail;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.Mishap;
@@ -31,7 +31,7 @@ public final class RequestDiagnosis implements Inquiry {
     private int last;
 
     /** Why the request that failed last did. */
-    private Blame lastBlame;
+    private RequestBlame lastBlame;
 
     RequestDiagnosis(Balancers all) {
         this.all = all;
@@ -77,19 +77,19 @@ public final class RequestDiagnosis implements Inquiry {
     }
 
     /** A server's slowness has filled its queue if it has cost more than half of the time needed to work that off. */
-    private Blame rejected(Balancer balancer, Job job, Limit limit) {
+    private RequestBlame rejected(Balancer balancer, Job job, Limit limit) {
         SimServer server = all.servers.at(job.server());
         Slowdown slowdown = server.slowdown();
         long backlog = slowdown == null ? 0 : server.workLeft();
-        Blame delay = backlog > 0 && 2 * slowdown.explains(job, backlog, now()) > backlog
+        RequestBlame delay = backlog > 0 && 2 * slowdown.explains(job, backlog, now()) > backlog
                 ? servers.slow(balancer, job.server(), slowdown.kind(job, now()), backlog)
-                : causes.of(Delay.QUEUE);
+                : causes.of(TimeUse.QUEUE);
         return causes.limited(delay, limit, 0);
     }
 
     /** Notes that an attempt has no server, or no connection to it. */
     void stranded(Balancer balancer, Job job) {
-        Blame blame = job.server() < 0
+        RequestBlame blame = job.server() < 0
                 ? servers.none(balancer)
                 : servers.unconnected(balancer, job.server(), now() - job.sentAt());
         job.blame =
@@ -109,22 +109,25 @@ public final class RequestDiagnosis implements Inquiry {
         if (request.setbacks() == null || !request.setbacks().expired) {
             long age = now() - job.sentAt();
             boolean hopeless = limit == Limit.TIMEOUT && job.blame < 0 && times.workNanos(request, job) > age;
-            failed(request, job, causes.limited(hopeless ? causes.of(Delay.WORK) : largest(request, job), limit, age));
+            failed(
+                    request,
+                    job,
+                    causes.limited(hopeless ? causes.of(TimeUse.WORK) : largest(request, job), limit, age));
         }
     }
 
-    private Blame largest(SimRequest request, Job job) {
+    private RequestBlame largest(SimRequest request, Job job) {
         times.soFar(request, job, trail.clear());
-        return orElse(Delay.WORK);
+        return orElse(TimeUse.WORK);
     }
 
-    private Blame orElse(Delay delay) {
-        Blame largest = trail.largest();
+    private RequestBlame orElse(TimeUse delay) {
+        RequestBlame largest = trail.largest();
         return largest == null ? causes.of(delay) : largest;
     }
 
-    private void failed(SimRequest request, Job job, Blame blame) {
-        Setbacks setbacks = request.setBack(job.sentAt());
+    private void failed(SimRequest request, Job job, RequestBlame blame) {
+        RequestSetbacks setbacks = request.setBack(job.sentAt());
         setbacks.blame = blame;
         setbacks.failedAt = now();
         setbacks.failedServer = job.server();
@@ -134,8 +137,8 @@ public final class RequestDiagnosis implements Inquiry {
     /** Handles a request that is about to get another attempt, before that has its work. */
     void repeats(SimRequest request) {
         Job running = (Job) request.latest();
-        Setbacks setbacks = request.setBack(running == null ? request.arrived : running.sentAt());
-        Blame blame;
+        RequestSetbacks setbacks = request.setBack(running == null ? request.arrived : running.sentAt());
+        RequestBlame blame;
         if (running == null) {
             blame = setbacks.blame == null ? causes.of(Failure.ENDED_BY_CALLER) : setbacks.blame;
             setbacks.backoff += now() - Math.max(setbacks.failedAt, setbacks.trySent);
@@ -150,9 +153,10 @@ public final class RequestDiagnosis implements Inquiry {
 
     /** Notes the server of a request's retry or hedge. */
     void repeatsAt(SimRequest request, int server) {
-        Setbacks setbacks = request.setbacks();
+        RequestSetbacks setbacks = request.setbacks();
         if (request.latest() == null && setbacks.blame != null) {
-            setbacks.blame.retried(request.avoid() < 0 && server >= 0 && server == setbacks.failedServer && all.servers.count() > 1);
+            setbacks.blame.retried(
+                    request.avoid() < 0 && server >= 0 && server == setbacks.failedServer && all.servers.count() > 1);
         }
     }
 
@@ -160,14 +164,14 @@ public final class RequestDiagnosis implements Inquiry {
     void explained(SimRequest request, Caller.Reason reason) {
         if (reason == Caller.Reason.DEADLINE) {
             times.soFar(request, trail.clear());
-            Blame blame = causes.limited(orElse(Delay.CALLER), Limit.DEADLINE, now() - request.arrived);
-            Setbacks setbacks = request.setBack(now());
+            RequestBlame blame = causes.limited(orElse(TimeUse.CALLER), Limit.DEADLINE, now() - request.arrived);
+            RequestSetbacks setbacks = request.setBack(now());
             setbacks.blame = blame;
             setbacks.expired = true;
             causes.attemptFailed(blame);
             return;
         }
-        Setbacks setbacks = request.setBack(now());
+        RequestSetbacks setbacks = request.setBack(now());
         switch (reason) {
             case NO_BUDGET -> setbacks.unretried = Circumstance.NO_BUDGET;
             case NOT_RETRIED -> setbacks.unretried = Circumstance.NOT_RETRIED;
@@ -201,7 +205,7 @@ public final class RequestDiagnosis implements Inquiry {
     }
 
     private void endedHard(SimRequest request, Ended ended, long now) {
-        Setbacks setbacks = request.setbacks();
+        RequestSetbacks setbacks = request.setbacks();
         if (setbacks != null) {
             causes.repeated(request.arrived, now, setbacks.repetitions);
         }
@@ -249,7 +253,7 @@ public final class RequestDiagnosis implements Inquiry {
     }
 
     @Override
-    public Blame blame() {
+    public RequestBlame blame() {
         return lastBlame;
     }
 }

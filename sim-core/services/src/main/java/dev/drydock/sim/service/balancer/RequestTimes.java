@@ -1,10 +1,10 @@
 package dev.drydock.sim.service.balancer;
 
 import dev.drydock.sim.random.Distribution;
-import dev.drydock.sim.service.cause.Blame;
 import dev.drydock.sim.service.cause.CallInquiry;
-import dev.drydock.sim.service.cause.Delay;
+import dev.drydock.sim.service.cause.RequestBlame;
 import dev.drydock.sim.service.cause.ServiceCauses;
+import dev.drydock.sim.service.cause.TimeUse;
 import dev.drydock.sim.service.cause.Trail;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.SimServer;
@@ -36,9 +36,9 @@ final class RequestTimes {
         Job job = request.answer < 0 ? null : all.servers.jobs().at(request.answer);
         // A caller from a plug-in may end a request later than its answer came, or without one.
         if (job == null || job.request != request.number() || job.sentAt() < request.arrived) {
-            add(Delay.CALLER, all.simulation.now() - request.arrived, into);
+            add(TimeUse.CALLER, all.simulation.now() - request.arrived, into);
         } else {
-            before(request, job.sentAt(), causes.of(Delay.FAILED_ATTEMPTS), into);
+            before(request, job.sentAt(), causes.of(TimeUse.FAILED_ATTEMPTS), into);
             served(request, job, into);
         }
     }
@@ -46,33 +46,33 @@ final class RequestTimes {
     /** Adds the time of a request in progress. That of its failed attempts counts for their cause. */
     void soFar(SimRequest request, Trail into) {
         Job job = (Job) request.latest();
-        Setbacks setbacks = request.setbacks();
+        RequestSetbacks setbacks = request.setbacks();
         long now = all.simulation.now();
         if (job != null) {
             before(request, job.sentAt(), setbacks == null ? null : setbacks.blame, into);
             soFar(request, job, into);
         } else if (setbacks != null && setbacks.blame != null) {
-            add(Delay.CALLER, setbacks.firstSent - request.arrived, into);
+            add(TimeUse.CALLER, setbacks.firstSent - request.arrived, into);
             into.add(setbacks.blame, setbacks.failedAt - setbacks.firstSent - setbacks.backoff);
-            add(Delay.BACKOFF, setbacks.backoff + now - setbacks.failedAt, into);
+            add(TimeUse.BACKOFF, setbacks.backoff + now - setbacks.failedAt, into);
         } else {
-            add(Delay.CALLER, now - request.arrived, into);
+            add(TimeUse.CALLER, now - request.arrived, into);
         }
     }
 
     /** Adds the time of a request until one of the attempts of its last try was sent. */
-    private void before(SimRequest request, long sent, Blame failed, Trail into) {
-        Setbacks setbacks = request.setbacks();
+    private void before(SimRequest request, long sent, RequestBlame failed, Trail into) {
+        RequestSetbacks setbacks = request.setbacks();
         if (setbacks == null || sent < setbacks.trySent) {
-            add(Delay.CALLER, sent - request.arrived, into);
+            add(TimeUse.CALLER, sent - request.arrived, into);
             return;
         }
-        add(Delay.CALLER, setbacks.firstSent - request.arrived, into);
-        add(Delay.BACKOFF, setbacks.backoff, into);
-        add(Delay.HEDGE_DELAY, sent - setbacks.trySent, into);
+        add(TimeUse.CALLER, setbacks.firstSent - request.arrived, into);
+        add(TimeUse.BACKOFF, setbacks.backoff, into);
+        add(TimeUse.HEDGE_DELAY, sent - setbacks.trySent, into);
         long lost = setbacks.trySent - setbacks.firstSent - setbacks.backoff;
         if (lost > 0) {
-            into.add(failed == null ? causes.of(Delay.FAILED_ATTEMPTS) : failed, lost);
+            into.add(failed == null ? causes.of(TimeUse.FAILED_ATTEMPTS) : failed, lost);
         }
     }
 
@@ -84,10 +84,10 @@ final class RequestTimes {
             into.add(causes.at(job.blame), age);
         } else if (all.endpoints != null && all.endpoints.keepsWaiting(job)) {
             int server = balancer.awaited(job);
-            Blame broken = server < 0 ? null : diagnosis.unconnected(balancer, server, age);
-            into.add(broken == null ? causes.of(Delay.CONNECTION) : broken, age);
+            RequestBlame broken = server < 0 ? null : diagnosis.unconnected(balancer, server, age);
+            into.add(broken == null ? causes.of(TimeUse.CONNECTION) : broken, age);
         } else if (job.arrived < job.sentAt() + connectionWait(job)) {
-            add(Delay.CONNECTION, connectionWait(job), into);
+            add(TimeUse.CONNECTION, connectionWait(job), into);
             travel(balancer, job, age - connectionWait(job), into);
         } else {
             served(request, job, into);
@@ -104,7 +104,7 @@ final class RequestTimes {
                 || (calls != null && calls.keepsWaiting(job));
         long there = (stays ? now : job.leftAt()) - job.arrived;
         long connecting = connectionWait(job);
-        add(Delay.CONNECTION, connecting, into);
+        add(TimeUse.CONNECTION, connecting, into);
         travel(balancer, job, now - job.sentAt() - connecting - there, into);
         long own = there - (calls == null ? 0 : calls.follow(job, into));
         long waited = Math.min(own, server.waited(job));
@@ -122,9 +122,9 @@ final class RequestTimes {
             waited -= behind;
             worked -= extra;
         }
-        add(Delay.QUEUE, waited, into);
-        add(Delay.WORK, Math.min(worked, usualWork), into);
-        add(Delay.SLOWEST_LEG, worked - Math.min(worked, usualWork), into);
+        add(TimeUse.QUEUE, waited, into);
+        add(TimeUse.WORK, Math.min(worked, usualWork), into);
+        add(TimeUse.SLOWEST_LEG, worked - Math.min(worked, usualWork), into);
     }
 
     /** Returns how long a core of the usual speed needs for an attempt. */
@@ -147,12 +147,12 @@ final class RequestTimes {
                 Distribution usual = all.spec.balancer().latency().orElse(null);
                 within = usual == null ? 0 : Math.min(nanos, (long) (2 * usual.mean()));
             }
-            add(Delay.NETWORK, within, into);
-            add(Delay.ZONES, nanos - within, into);
+            add(TimeUse.NETWORK, within, into);
+            add(TimeUse.ZONES, nanos - within, into);
         }
     }
 
-    private void add(Delay delay, long nanos, Trail into) {
+    private void add(TimeUse delay, long nanos, Trail into) {
         if (nanos != 0) {
             into.add(causes.of(delay), nanos);
         }

@@ -1,15 +1,14 @@
 package dev.drydock.sim.service.balancer;
 
-import java.util.OptionalLong;
 import dev.drydock.engine.balance.Roster;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec.Expiry;
-import dev.drydock.sim.service.cause.Blame;
 import dev.drydock.sim.service.cause.Circumstance;
 import dev.drydock.sim.service.cause.Failure;
 import dev.drydock.sim.service.cause.Replicas;
+import dev.drydock.sim.service.cause.RequestBlame;
 import dev.drydock.sim.service.cause.ServiceCauses;
 import dev.drydock.sim.service.server.Mishap;
 import dev.drydock.sim.service.server.SimServer;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Finds out why a server that does not work got an attempt, and why a balancer had no server at all. */
 final class ServerDiagnosis {
@@ -44,7 +44,7 @@ final class ServerDiagnosis {
     }
 
     /** Returns the blame for a mishap that the present condition of a server has caused. */
-    Blame broken(Balancer balancer, int server, Mishap mishap) {
+    RequestBlame broken(Balancer balancer, int server, Mishap mishap) {
         Condition condition = all.servers.at(server).condition();
         if (all.endpoints != null && mishap != Mishap.DROPPED && mishap != Mishap.ANSWER_LOST) {
             boolean refuses = mishap == Mishap.DOWN && !condition.silent();
@@ -66,18 +66,18 @@ final class ServerDiagnosis {
             case ANSWER_LOST -> Failure.LEAK;
             default -> Failure.CRASHED;
         };
-        Blame blame = causes.of(failure).at(server, 1);
+        RequestBlame blame = causes.of(failure).at(server, 1);
         return blame.under(stillUsed(blame, balancer, server, condition));
     }
 
     /** Returns the blame for time that a server has lost. */
-    Blame slow(Balancer balancer, int server, Slowdown.Kind kind, long nanos) {
-        Blame blame = causes.of(kind).at(server, (double) nanos);
+    RequestBlame slow(Balancer balancer, int server, Slowdown.Kind kind, long nanos) {
+        RequestBlame blame = causes.of(kind).at(server, (double) nanos);
         return kind == Slowdown.Kind.FROZEN ? blame.under(stillUsed(blame, balancer, server, FROZEN)) : blame;
     }
 
     /** Returns why a server in this condition gets attempts. Of checks and a registry, it names the quicker. */
-    private Circumstance stillUsed(Blame blame, Balancer balancer, int server, Condition condition) {
+    private Circumstance stillUsed(RequestBlame blame, Balancer balancer, int server, Condition condition) {
         Roster roster = balancer.judge();
         if (all.servers.count() == 1) {
             return Circumstance.ONLY_SERVER;
@@ -120,7 +120,7 @@ final class ServerDiagnosis {
     }
 
     /** Returns why a balancer has no server for an attempt. */
-    Blame none(Balancer balancer) {
+    RequestBlame none(Balancer balancer) {
         Roster roster = balancer.roster();
         int[] offered = roster.offered();
         if (offered.length == 0) {
@@ -139,7 +139,9 @@ final class ServerDiagnosis {
     /** A registry that has removed fewer servers than there are still lists some. */
     private Failure unlisted() {
         OptionalLong dropAfter = all.spec.balancer().discovery().orElseThrow().dropAfterNanos();
-        return dropAfter.isPresent() && all.simulation.now() >= dropAfter.getAsLong() && directory.expired(all.spec.name()) < all.servers.count()
+        return dropAfter.isPresent()
+                        && all.simulation.now() >= dropAfter.getAsLong()
+                        && directory.expired(all.spec.name()) < all.servers.count()
                 ? Failure.LIST_DROPPED
                 : Failure.UNLISTED;
     }
@@ -157,7 +159,7 @@ final class ServerDiagnosis {
     }
 
     /** Returns why no connection to a server was opened. */
-    Blame unconnected(Balancer balancer, int server, long waited) {
+    RequestBlame unconnected(Balancer balancer, int server, long waited) {
         Condition condition = all.servers.at(server).condition();
         if (condition.down() || condition.refuses() || condition.stalled()) {
             return broken(balancer, server, condition.down() || condition.refuses() ? Mishap.DOWN : Mishap.HELD);

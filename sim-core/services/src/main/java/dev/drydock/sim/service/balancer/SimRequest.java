@@ -33,7 +33,7 @@ public final class SimRequest extends PendingRequest {
     boolean isSetBack;
 
     /** Null until it is first needed. */
-    private Setbacks setbacks;
+    private RequestSetbacks setbacks;
 
     SimRequest(int number) {
         super(number);
@@ -61,15 +61,15 @@ public final class SimRequest extends PendingRequest {
     }
 
     /** Returns what has gone wrong for it; null if nothing has. */
-    Setbacks setbacks() {
+    RequestSetbacks setbacks() {
         return isSetBack ? setbacks : null;
     }
 
     /** Returns its setbacks, which begin if it had none, with the time of its first attempt. */
-    Setbacks setBack(long firstSent) {
+    RequestSetbacks setBack(long firstSent) {
         if (!isSetBack) {
             isSetBack = true;
-            setbacks = setbacks == null ? new Setbacks() : setbacks;
+            setbacks = setbacks == null ? new RequestSetbacks() : setbacks;
             setbacks.begin(firstSent, work);
         }
         return setbacks;

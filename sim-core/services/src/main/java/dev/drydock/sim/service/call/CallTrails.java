@@ -2,12 +2,12 @@ package dev.drydock.sim.service.call;
 
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.call.Calls.Callee;
-import dev.drydock.sim.service.cause.Blame;
 import dev.drydock.sim.service.cause.CallInquiry;
-import dev.drydock.sim.service.cause.Delay;
 import dev.drydock.sim.service.cause.Failure;
 import dev.drydock.sim.service.cause.Inquiry;
+import dev.drydock.sim.service.cause.RequestBlame;
 import dev.drydock.sim.service.cause.ServiceCauses;
+import dev.drydock.sim.service.cause.TimeUse;
 import dev.drydock.sim.service.cause.Trail;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.spec.CallsSpec;
@@ -31,7 +31,7 @@ final class CallTrails implements CallInquiry {
     /** By the row of a job; null until one there has made calls. */
     private Course[] courses = {};
 
-    private Blame blame;
+    private RequestBlame blame;
 
     /** The calls of one job. */
     private static final class Course {
@@ -94,7 +94,7 @@ final class CallTrails implements CallInquiry {
         Course course = courses[job.row];
         Inquiry callee = callees.get(call).inquiry();
         if (callee == null) {
-            course.trail.add(causes.of(Delay.BROKER), simulation.now() - course.until);
+            course.trail.add(causes.of(TimeUse.BROKER), simulation.now() - course.until);
         } else {
             callee.explain(course.trail);
         }
@@ -108,7 +108,7 @@ final class CallTrails implements CallInquiry {
     }
 
     @Override
-    public Blame blame() {
+    public RequestBlame blame() {
         return blame;
     }
 
@@ -146,7 +146,7 @@ final class CallTrails implements CallInquiry {
     private void followOpen(Course course, int call, Trail into) {
         Inquiry callee = callees.get(call).inquiry();
         if (callee == null) {
-            into.add(causes.of(Delay.BROKER), simulation.now() - course.until);
+            into.add(causes.of(TimeUse.BROKER), simulation.now() - course.until);
             return;
         }
         int tag = course.row * callees.size() + call;

@@ -7,8 +7,8 @@ import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.balancer.Balancers;
 import dev.drydock.sim.service.balancer.SimRequest;
-import dev.drydock.sim.service.cause.Blame;
 import dev.drydock.sim.service.cause.Inquiry;
+import dev.drydock.sim.service.cause.RequestBlame;
 import dev.drydock.sim.service.cause.Trail;
 import dev.drydock.sim.service.server.Rows;
 import dev.drydock.sim.service.spec.FanOutSpec;
@@ -38,7 +38,7 @@ public final class FanOut implements RequestTarget, RequestOrigin, Inquiry {
     private final Trail decisive = new Trail();
 
     /** Why the leg failed that last failed a request. */
-    private Blame blame;
+    private RequestBlame blame;
 
     /** A request and its legs. */
     private static final class Whole {
@@ -189,7 +189,7 @@ public final class FanOut implements RequestTarget, RequestOrigin, Inquiry {
     }
 
     @Override
-    public Blame blame() {
+    public RequestBlame blame() {
         return blame;
     }
 

@@ -11,5 +11,5 @@ public interface CallInquiry {
     boolean keepsWaiting(Job job);
 
     /** Returns why the call failed that is just failing a job. */
-    Blame blame();
+    RequestBlame blame();
 }

@@ -22,11 +22,11 @@ record DelayWords(String name, String title, String place, String reason, String
     private static final double BUSY = 0.8;
 
     /** Returns the words for a delay, of the service itself or of one that it calls. */
-    static DelayWords of(Blame blame) {
+    static DelayWords of(RequestBlame blame) {
         if (blame.what == null) {
             return of(blame.inner);
         }
-        return blame.what instanceof Slowdown.Kind kind ? slowdown(blame, kind) : delay(blame, (Delay) blame.what);
+        return blame.what instanceof Slowdown.Kind kind ? slowdown(blame, kind) : delay(blame, (TimeUse) blame.what);
     }
 
     /** Returns it as a part of the time. */
@@ -34,20 +34,26 @@ record DelayWords(String name, String title, String place, String reason, String
         return new Cause(name, title, reason, key);
     }
 
-    private static DelayWords words(Blame blame, String title, String place, String detail, String key) {
+    private static DelayWords words(RequestBlame blame, String title, String place, String detail, String key) {
         String name = Wording.id(blame.owner.spec.name() + "-" + blame.what);
         return new DelayWords(name, title, place, place + detail, key);
     }
 
-    private static DelayWords keyed(Blame blame, String title, String place, String key) {
+    private static DelayWords keyed(RequestBlame blame, String title, String place, String key) {
         return words(blame, title, place, " (" + key + ")", key);
     }
 
-    private static DelayWords delay(Blame blame, Delay delay) {
+    private static DelayWords delay(RequestBlame blame, TimeUse delay) {
         ServiceSpec spec = blame.owner.spec;
         String service = spec.name();
         return switch (delay) {
-            case WORK -> new DelayWords(Wording.id(service + "-" + delay), "work at " + service, "during work at " + service, "on their own work at " + service + " (work)", "work");
+            case WORK ->
+                new DelayWords(
+                        Wording.id(service + "-" + delay),
+                        "work at " + service,
+                        "during work at " + service,
+                        "on their own work at " + service + " (work)",
+                        "work");
             case SLOWEST_LEG ->
                 words(
                         blame,
@@ -84,7 +90,7 @@ record DelayWords(String name, String title, String place, String reason, String
             case HEDGE_DELAY ->
                 keyed(blame, "before hedges to " + service, "waiting to hedge at " + service, "caller.hedge.after");
             case FAILED_ATTEMPTS -> {
-                Blame worst = Wording.worst(blame.owner);
+                RequestBlame worst = Wording.worst(blame.owner);
                 Cause why = worst == null ? null : LossWords.of(worst);
                 yield words(
                         blame,
@@ -96,7 +102,7 @@ record DelayWords(String name, String title, String place, String reason, String
         };
     }
 
-    private static DelayWords queue(Blame blame) {
+    private static DelayWords queue(RequestBlame blame) {
         ServiceSpec spec = blame.owner.spec;
         Clause why = crowding(blame.owner);
         return spec.servers().discipline() == Discipline.PROCESSOR_SHARING
@@ -160,7 +166,7 @@ record DelayWords(String name, String title, String place, String reason, String
                 : new Clause(", behind work that callers had given up (caller.tell is false)", "caller.tell");
     }
 
-    private static DelayWords slowdown(Blame blame, Slowdown.Kind kind) {
+    private static DelayWords slowdown(RequestBlame blame, Slowdown.Kind kind) {
         String service = blame.owner.spec.name();
         String who = Wording.servers(blame);
         boolean one = !who.contains(" ") && !who.endsWith("s");
@@ -182,9 +188,9 @@ record DelayWords(String name, String title, String place, String reason, String
             }
             case PAUSES -> new Clause(", during and after pauses (servers.pauses, caller.hedge)", "servers.pauses");
             case FAULT -> {
-                        String key = Wording.hitsAll(blame) ? "servers.faults" : policy;
-                        yield new Clause(", which a fault had slowed (" + key + ")", key);
-                    }
+                String key = Wording.hitsAll(blame) ? "servers.faults" : policy;
+                yield new Clause(", which a fault had slowed (" + key + ")", key);
+            }
             case WARMUP -> new Clause(was + "warming up (servers.warmup, health.slowStart)", "servers.warmup");
             case VARYING -> new Clause(", whose speed varies (servers.noise, servers.drift)", policy);
             case THROTTLED -> new Clause(was + "short of processor time (cpuLimit, or their machines)", "cpuLimit");

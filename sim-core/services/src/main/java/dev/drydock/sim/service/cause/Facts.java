@@ -12,4 +12,10 @@ package dev.drydock.sim.service.cause;
  * @param countKey the key that sets the number of its servers
  */
 public record Facts(
-        double utilisation, double busiest, double offered, double wasted, boolean repeats, boolean ejects, String countKey) {}
+        double utilisation,
+        double busiest,
+        double offered,
+        double wasted,
+        boolean repeats,
+        boolean ejects,
+        String countKey) {}

@@ -14,5 +14,5 @@ public interface Inquiry {
     void explain(Trail into);
 
     /** Returns why the request that has just ended failed. Valid only at the start of {@link RequestOrigin#done}. */
-    Blame blame();
+    RequestBlame blame();
 }

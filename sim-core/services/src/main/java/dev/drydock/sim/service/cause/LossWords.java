@@ -12,22 +12,22 @@ final class LossWords {
     private LossWords() {}
 
     /** Returns the cause, with what kept the caller from making up for it. */
-    static Cause of(Blame blame, Fate fate) {
+    static Cause of(RequestBlame blame, Fate fate) {
         Cause cause = of(blame);
         String more = fate == Fate.UNANSWERED ? waiting(blame) : retries(blame, fate);
         return new Cause(cause.name(), cause.title(), cause.reason() + more, cause.key());
     }
 
-    private static String waiting(Blame blame) {
+    private static String waiting(RequestBlame blame) {
         return blame.what != Limit.END && blame.owner.spec.caller().isEmpty() ? "; there is no caller.timeout" : "";
     }
 
-    private static String retries(Blame blame, Fate fate) {
+    private static String retries(RequestBlame blame, Fate fate) {
         if (2 * blame.circumstances[Circumstance.SAME_SERVER.ordinal()] > blame.repetitions) {
             return "; retries went there again (retries.elsewhere)";
         }
         if (blame.what instanceof Limit
-                && blame.inner.what == Delay.QUEUE
+                && blame.inner.what == TimeUse.QUEUE
                 && !blame.inner.owner.equals(blame.owner)
                 && 2 * blame.repetitions > blame.requests) {
             return "; caller.retries of " + blame.owner.spec.name() + " added to that load";
@@ -40,7 +40,7 @@ final class LossWords {
     }
 
     /** Returns the cause alone. */
-    static Cause of(Blame blame) {
+    static Cause of(RequestBlame blame) {
         if (blame.what == null) {
             Cause inner = of(blame.inner);
             String callee = blame.inner.owner.spec.name();
@@ -59,19 +59,29 @@ final class LossWords {
         Cause cause = limited(blame, limit);
         boolean rejects = limit == Limit.QUEUE || limit == Limit.ADMISSION;
         // Servers that are mostly idle do not need others beside them.
-        return rejects && blame.inner.what == Delay.QUEUE && blame.owner.facts.utilisation() < 0.5
-                ? new Cause(cause.name(), cause.title(), cause.reason(), limit == Limit.QUEUE ? "servers.queue" : "servers.admission")
+        return rejects && blame.inner.what == TimeUse.QUEUE && blame.owner.facts.utilisation() < 0.5
+                ? new Cause(
+                        cause.name(),
+                        cause.title(),
+                        cause.reason(),
+                        limit == Limit.QUEUE ? "servers.queue" : "servers.admission")
                 : cause;
     }
 
-    private static Cause limited(Blame blame, Limit limit) {
+    private static Cause limited(RequestBlame blame, Limit limit) {
         DelayWords delay = DelayWords.of(blame.inner);
         String time = Wording.time(blame.limitNanos);
         String name = Wording.id(limit) + "-" + delay.name();
         return switch (limit) {
-            case TIMEOUT -> blame.inner.what == Delay.WORK
-                    ? new Cause(name, "timeouts " + delay.place(), "their own work at " + blame.inner.owner.spec.name() + " took too long for caller.timeout (" + time + ")", "caller.timeout")
-                    : limited(name, "timeouts", "caller.timeout (" + time + ") ran out", delay);
+            case TIMEOUT ->
+                blame.inner.what == TimeUse.WORK
+                        ? new Cause(
+                                name,
+                                "timeouts " + delay.place(),
+                                "their own work at " + blame.inner.owner.spec.name()
+                                        + " took too long for caller.timeout (" + time + ")",
+                                "caller.timeout")
+                        : limited(name, "timeouts", "caller.timeout (" + time + ") ran out", delay);
             case DEADLINE -> limited(name, "deadlines", "caller.deadline (" + time + ") ran out", delay);
             case CONNECT -> limited(name, "failures to connect", "connections.connectTimeout ran out", delay);
             case KEEPALIVE -> limited(name, "broken connections", "connections.keepalive gave up", delay);
@@ -92,7 +102,7 @@ final class LossWords {
         return new Cause(name, noun + " " + delay.place(), clause + " " + delay.reason(), delay.key());
     }
 
-    private static Cause failure(Blame blame, Failure failure) {
+    private static Cause failure(RequestBlame blame, Failure failure) {
         ServiceSpec spec = blame.owner.spec;
         return switch (failure) {
             case CRASHED -> atServers(blame, "crashed", "had crashed");
@@ -109,8 +119,17 @@ final class LossWords {
             case ALL_DOWN ->
                 keyed(failure, "requests with all servers down", "no server was left that worked", "servers.count");
             case UNLISTED -> unlisted(spec);
-            case LIST_DROPPED -> keyed(failure, "requests with no list of servers", "balancers had dropped their lists, which the registry had not renewed for "
-                + Wording.time(spec.balancer().discovery().orElseThrow().dropAfterNanos().orElseThrow()), "dropAfter");
+            case LIST_DROPPED ->
+                keyed(
+                        failure,
+                        "requests with no list of servers",
+                        "balancers had dropped their lists, which the registry had not renewed for "
+                                + Wording.time(spec.balancer()
+                                        .discovery()
+                                        .orElseThrow()
+                                        .dropAfterNanos()
+                                        .orElseThrow()),
+                        "dropAfter");
             case ALL_UNHEALTHY ->
                 keyed(
                         failure,
@@ -152,7 +171,7 @@ final class LossWords {
         return new Cause(Wording.id(failure), title, reason + " (" + key + ")", key);
     }
 
-    private static Cause atServers(Blame blame, String adjective, String did) {
+    private static Cause atServers(RequestBlame blame, String adjective, String did) {
         Clause used = Wording.stillUsed(blame);
         return new Cause(
                 adjective + "-server",
@@ -180,8 +199,8 @@ final class LossWords {
     }
 
     /** A breaker or a throttle reacts to failed attempts, so these are the root. */
-    private static Cause refused(Blame blame, String title, String key, String did) {
-        Blame worst = Wording.worst(blame.owner);
+    private static Cause refused(RequestBlame blame, String title, String key, String did) {
+        RequestBlame worst = Wording.worst(blame.owner);
         Cause root = worst == null ? null : of(worst);
         return new Cause(
                 Wording.id(blame.what),

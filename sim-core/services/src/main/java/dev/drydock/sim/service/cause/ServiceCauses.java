@@ -17,7 +17,7 @@ import java.util.List;
 @SuppressWarnings("EnumOrdinal") // Arrays are indexed by constants.
 public final class ServiceCauses {
     final ServiceSpec spec;
-    final List<Blame> blames = new ArrayList<>();
+    final List<RequestBlame> blames = new ArrayList<>();
 
     /** Set once the trial is measured. */
     Facts facts;
@@ -34,9 +34,9 @@ public final class ServiceCauses {
     private final long warmup;
     private final long end;
 
-    private final Blame[] delays = new Blame[Delay.values().length];
-    private final Blame[] slowdowns = new Blame[Slowdown.Kind.values().length];
-    private final Blame[] failures = new Blame[Failure.values().length];
+    private final RequestBlame[] delays = new RequestBlame[TimeUse.values().length];
+    private final RequestBlame[] slowdowns = new RequestBlame[Slowdown.Kind.values().length];
+    private final RequestBlame[] failures = new RequestBlame[Failure.values().length];
 
     private final CauseCounter failed = new CauseCounter(Fate.FAILED);
     private final CauseCounter unanswered = new CauseCounter(Fate.UNANSWERED);
@@ -51,12 +51,12 @@ public final class ServiceCauses {
         this.end = window.endNanos();
     }
 
-    Blame add(Object what, Blame inner) {
-        blames.add(new Blame(this, blames.size(), what, inner));
+    RequestBlame add(Object what, RequestBlame inner) {
+        blames.add(new RequestBlame(this, blames.size(), what, inner));
         return blames.getLast();
     }
 
-    private Blame of(Blame[] known, Enum<?> what) {
+    private RequestBlame of(RequestBlame[] known, Enum<?> what) {
         if (known[what.ordinal()] == null) {
             known[what.ordinal()] = add(what, null);
         }
@@ -64,23 +64,23 @@ public final class ServiceCauses {
     }
 
     /** Returns the blame for a delay. */
-    public Blame of(Delay delay) {
+    public RequestBlame of(TimeUse delay) {
         return of(delays, delay);
     }
 
     /** Returns the blame for slow servers. */
-    public Blame of(Slowdown.Kind slowdown) {
+    public RequestBlame of(Slowdown.Kind slowdown) {
         return of(slowdowns, slowdown);
     }
 
     /** Returns the blame for a failure. */
-    public Blame of(Failure failure) {
+    public RequestBlame of(Failure failure) {
         return of(failures, failure);
     }
 
     /** Returns the blame for a cause that is in words already; it must be the same object each time. */
     @SuppressWarnings("ReferenceEquality") // Comparing the words would take too long.
-    public Blame of(Cause cause) {
+    public RequestBlame of(Cause cause) {
         for (int i = 0; i < blames.size(); i++) {
             if (blames.get(i).what == cause) {
                 return blames.get(i);
@@ -89,15 +89,15 @@ public final class ServiceCauses {
         return add(cause, null);
     }
 
-    /** Returns the blame of this {@linkplain Blame#number number}. */
-    public Blame at(int number) {
+    /** Returns the blame of this {@linkplain RequestBlame#number number}. */
+    public RequestBlame at(int number) {
         return blames.get(number);
     }
 
     /** Returns a blame of any service as one of this service, which has called that one, or is it. */
     @SuppressWarnings("ReferenceEquality") // There is one object for each service.
-    public Blame own(Blame blame) {
-        Blame root = blame.what == null ? blame.inner : blame;
+    public RequestBlame own(RequestBlame blame) {
+        RequestBlame root = blame.what == null ? blame.inner : blame;
         return root.owner == this ? root : root.derive(this, null);
     }
 
@@ -106,17 +106,17 @@ public final class ServiceCauses {
      *
      * @param afterNanos the time that the limit allowed
      */
-    public Blame limited(Blame blame, Limit limit, long afterNanos) {
-        if (!(blame.what instanceof Delay || blame.what instanceof Slowdown.Kind)) {
+    public RequestBlame limited(RequestBlame blame, Limit limit, long afterNanos) {
+        if (!(blame.what instanceof TimeUse || blame.what instanceof Slowdown.Kind)) {
             return own(blame);
         }
-        Blame limited = blame.derive(this, limit);
+        RequestBlame limited = blame.derive(this, limit);
         limited.limitNanos = afterNanos;
         return limited;
     }
 
     /** Notes that an attempt has failed. */
-    public void attemptFailed(Blame blame) {
+    public void attemptFailed(RequestBlame blame) {
         blame.attempts++;
     }
 
@@ -154,14 +154,14 @@ public final class ServiceCauses {
     }
 
     /** Counts a request that has just failed. */
-    public void failed(long arrived, long now, Blame blame) {
+    public void failed(long arrived, long now, RequestBlame blame) {
         if (isMeasured(arrived)) {
             failed.count(blame.number, now);
         }
     }
 
     /** Notes why retries did not save a request or a leg that has failed; null if there are none. */
-    public void lost(Blame blame, Circumstance retries) {
+    public void lost(RequestBlame blame, Circumstance retries) {
         blame.requests++;
         if (retries != null) {
             blame.under(retries);
@@ -178,8 +178,8 @@ public final class ServiceCauses {
     /** Counts a request that is still in progress after the trial, under the largest part of its time. */
     public void unanswered(long arrived, Trail soFar) {
         if (isMeasured(arrived)) {
-            Blame largest = soFar.largest();
-            unanswered.count(limited(largest == null ? of(Delay.WORK) : largest, Limit.END, 0).number, arrived);
+            RequestBlame largest = soFar.largest();
+            unanswered.count(limited(largest == null ? of(TimeUse.WORK) : largest, Limit.END, 0).number, arrived);
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** Amounts by blame: the time of one request, or its repetitions. The object is reused. */
 public final class Trail {
-    private Blame[] blames = new Blame[4];
+    private RequestBlame[] blames = new RequestBlame[4];
     private long[] amounts = new long[4];
     private int size;
 
@@ -16,7 +16,7 @@ public final class Trail {
 
     /** Adds an amount. */
     @SuppressWarnings("ReferenceEquality") // There is one object for each blame.
-    public void add(Blame blame, long amount) {
+    public void add(RequestBlame blame, long amount) {
         for (int i = 0; i < size; i++) {
             if (blames[i] == blame) {
                 amounts[i] += amount;
@@ -42,7 +42,7 @@ public final class Trail {
     }
 
     /** Returns the blame with the largest amount; null if there is none. */
-    public Blame largest() {
+    public RequestBlame largest() {
         int largest = 0;
         for (int i = 1; i < size; i++) {
             largest = amounts[i] > amounts[largest] ? i : largest;
@@ -54,7 +54,7 @@ public final class Trail {
         return size;
     }
 
-    Blame blame(int index) {
+    RequestBlame blame(int index) {
         return blames[index];
     }
 

@@ -1,9 +1,9 @@
 package dev.drydock.sim.service.cause;
 
-import java.util.Arrays;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.registry.DiscoverySpec;
 import dev.drydock.sim.service.spec.ServerSpec;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** Phrases that the words of delays and losses share. */
@@ -18,7 +18,7 @@ final class Wording {
     record Clause(String text, String key) {}
 
     /** Returns the servers of a blame: {@code s2}, {@code s1 and s3} or {@code 5 servers}. */
-    static String servers(Blame blame) {
+    static String servers(RequestBlame blame) {
         if (blame.owner.spec.servers().containers().isPresent()) {
             return "replicas";
         }
@@ -51,12 +51,13 @@ final class Wording {
     }
 
     /** Returns true if a blame is on every server of its service, so that no choice among them helps. */
-    static boolean hitsAll(Blame blame) {
-        return Arrays.stream(blame.servers).filter(weight -> weight > 0).count() == blame.owner.spec.servers().servers().size();
+    static boolean hitsAll(RequestBlame blame) {
+        return Arrays.stream(blame.servers).filter(weight -> weight > 0).count()
+                == blame.owner.spec.servers().servers().size();
     }
 
     /** Returns the most frequent of a range of circumstances; null if none occurred. */
-    static Circumstance usual(Blame blame, Circumstance from, Circumstance to) {
+    static Circumstance usual(RequestBlame blame, Circumstance from, Circumstance to) {
         Circumstance usual = null;
         long most = 0;
         for (int each = from.ordinal(); each <= to.ordinal(); each++) {
@@ -69,7 +70,7 @@ final class Wording {
     }
 
     /** Returns why servers that did not work still got requests, to follow a description of them. */
-    static Clause stillUsed(Blame blame) {
+    static Clause stillUsed(RequestBlame blame) {
         Circumstance why = usual(blame, Circumstance.ONLY_SERVER, Circumstance.OVERDUE);
         DiscoverySpec registry = blame.owner.spec.balancer().discovery().orElse(null);
         if (blame.owner.facts.ejects() && (why == Circumstance.DEEMED_HEALTHY || blame.expiry != null)) {
@@ -104,9 +105,9 @@ final class Wording {
     }
 
     /** Returns the blame for which most attempts of a service failed; null if none did. */
-    static Blame worst(ServiceCauses service) {
-        Blame worst = null;
-        for (Blame blame : service.blames) {
+    static RequestBlame worst(ServiceCauses service) {
+        RequestBlame worst = null;
+        for (RequestBlame blame : service.blames) {
             worst = blame.attempts > (worst == null ? 0 : worst.attempts) ? blame : worst;
         }
         return worst;

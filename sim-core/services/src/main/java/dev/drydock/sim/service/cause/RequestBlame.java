@@ -10,15 +10,15 @@ import java.util.List;
  * nothing. It collects the servers and the circumstances that its words will name.
  */
 @SuppressWarnings("EnumOrdinal") // Arrays are indexed by constants.
-public final class Blame {
+public final class RequestBlame {
     final ServiceCauses owner;
     final int number;
 
-    /** A {@link Delay}, a kind of slowdown, a {@link Failure}, a {@link Limit}, a cause in words, or null for a call. */
+    /** A {@link TimeUse}, a kind of slowdown, a {@link Failure}, a {@link Limit}, a cause in words, or null for a call. */
     final Object what;
 
     /** The delay that met a limit, or the blame of another service; null for anything else. */
-    final Blame inner;
+    final RequestBlame inner;
 
     final long[] circumstances = new long[Circumstance.values().length];
 
@@ -40,9 +40,9 @@ public final class Blame {
     /** By server: its weight in this. */
     double[] servers = {};
 
-    private final List<Blame> derived = new ArrayList<>();
+    private final List<RequestBlame> derived = new ArrayList<>();
 
-    Blame(ServiceCauses owner, int number, Object what, Blame inner) {
+    RequestBlame(ServiceCauses owner, int number, Object what, RequestBlame inner) {
         this.owner = owner;
         this.number = number;
         this.what = what;
@@ -55,7 +55,7 @@ public final class Blame {
     }
 
     /** Notes that a server has a part in it. */
-    public Blame at(int server, double weight) {
+    public RequestBlame at(int server, double weight) {
         if (server >= servers.length) {
             servers = Arrays.copyOf(servers, 2 * server + 1);
         }
@@ -64,7 +64,7 @@ public final class Blame {
     }
 
     /** Notes a circumstance of one case. */
-    public Blame under(Circumstance circumstance) {
+    public RequestBlame under(Circumstance circumstance) {
         circumstances[circumstance.ordinal()]++;
         return this;
     }
@@ -83,7 +83,7 @@ public final class Blame {
     }
 
     @SuppressWarnings("ReferenceEquality") // There is one object for each.
-    Blame derive(ServiceCauses by, Limit limit) {
+    RequestBlame derive(ServiceCauses by, Limit limit) {
         for (int i = 0; i < derived.size(); i++) {
             if (derived.get(i).owner == by && derived.get(i).what == limit) {
                 return derived.get(i);

@@ -1,7 +1,7 @@
 package dev.drydock.sim.service.cause;
 
 /** The things on which a request spends time, other than the slowness of a server. */
-public enum Delay {
+public enum TimeUse {
     WORK,
     /** Work beyond the mean, of the leg that a fan-out waited for. */
     SLOWEST_LEG,

@@ -1,16 +1,16 @@
 package dev.drydock.sim.service.balancer;
 
-import dev.drydock.sim.service.cause.Blame;
 import dev.drydock.sim.service.cause.Circumstance;
+import dev.drydock.sim.service.cause.RequestBlame;
 import dev.drydock.sim.service.cause.Trail;
 
 /** What has gone wrong for one request. Most requests never need it. The object is reused with its request. */
-final class Setbacks {
+final class RequestSetbacks {
     /** The number of retries and hedges for each blame. */
     final Trail repetitions = new Trail();
 
     /** Why its last attempt failed, or its caller refused it; null if neither has happened. */
-    Blame blame;
+    RequestBlame blame;
 
     /** True if its deadline has settled the blame. */
     boolean expired;
