@@ -46,7 +46,7 @@ class MissingReplicasTest {
         assertThat(rollout(manifest("{}", PROBE)))
                 .startsWith("Update of api Under kubernetes, ")
                 .containsOnlyOnce(
-                        "maxUnavailable (25%) lets 2 of 8 stop before a new one is ready. To keep more serving, set maxUnavailable: 0.")
+                        "maxUnavailable (25%) lets 2 of 8 stop before a new one is ready. To keep more serving, set maxUnavailable: 0 (which needs room for more).")
                 .doesNotContain("readinessProbe");
         assertThat(rollout(manifest(SURGE, ""), "--orchestrator", "kubernetes"))
                 .contains("missing because without a readinessProbe", "To keep more serving, add a readinessProbe.")
@@ -62,7 +62,7 @@ class MissingReplicasTest {
         assertThat(rollout(stack.formatted("stop-first")))
                 .contains(
                         "Under swarm and kubernetes, replicas are missing because update_config.order is stop-first, which stops 3 at a time",
-                        "set order: start-first.",
+                        "set order: start-first (which needs room for more).",
                         "docker compose has no rolling update")
                 .doesNotContain("healthcheck", "maxUnavailable");
         assertThat(rollout(stack.formatted("start-first"), "--orchestrator", "swarm,kubernetes"))

@@ -128,7 +128,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
         List<String> cures = new ArrayList<>();
         if (stopped.count() > 0) {
             reasons.add(stopped.reason());
-            cures.add(stopped.cure());
+            cures.add(stopped.cure().isEmpty() ? "" : stopped.cure() + " (which needs room for more)");
         }
         // The number of a global workload's replicas is not in its specification.
         boolean beyond = stopped.count() == 0
@@ -183,12 +183,15 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
             case STATEFUL -> new Stopped(1, "a StatefulSet stops each pod before it starts its replacement", "");
             case SINGLE -> Stopped.NONE;
             case GLOBAL ->
-                rollout.equals(Rollout.DEFAULT) || rollout.maxUnavailable().value() > 0
-                        ? new Stopped(
-                                1,
-                                "a DaemonSet without maxSurge stops each pod before it starts its replacement",
-                                "set maxSurge: 1 with maxUnavailable: 0")
-                        : Stopped.NONE;
+                orchestrator.equals("swarm")
+                        ? new Stopped(1, "Swarm stops each task of a DaemonSet before it starts its replacement", "")
+                        : rollout.equals(Rollout.DEFAULT)
+                                        || rollout.maxUnavailable().value() > 0
+                                ? new Stopped(
+                                        1,
+                                        "a DaemonSet without maxSurge stops each pod before it starts its replacement",
+                                        "set maxSurge: 1 with maxUnavailable: 0")
+                                : Stopped.NONE;
             case REPLICATED -> {
                 IntOrPercent most = rollout.maxUnavailable();
                 // Kubernetes lets one pod go if both limits round to 0.
