@@ -121,8 +121,8 @@ final class HardRules {
         List<NodeTerm> required = terms.affinity().requiredNodes();
         return machines().stream()
                 .map(Labels::of)
-                .anyMatch(labels -> !labels.entrySet()
-                                .containsAll(terms.nodeSelector().entrySet())
+                .anyMatch(labels -> terms.nodeSelector().entrySet().stream()
+                                .anyMatch(each -> !each.getValue().equals(labels.get(each.getKey())))
                         || (!required.isEmpty()
                                 && required.stream().noneMatch(term -> Labels.match(term.requirements(), labels))));
     }
