@@ -182,8 +182,9 @@ public final class RankingBlocks {
         if (row.isReference()) {
             return Cell.of("  –   " + text).withDetail("reference");
         }
+        String rank = Integer.toString(row.rank());
         String sign = row.againstBest().map(pair -> sign(ranking, pair)).orElse("");
-        Cell name = Cell.of(String.format(Locale.ROOT, "%3d %-2s", row.rank(), star ? "★" : sign) + text)
+        Cell name = Cell.of(" ".repeat(Math.max(0, 3 - rank.length())) + rank + " " + (star ? "★ " : sign.isEmpty() ? "  " : sign) + text)
                 .withDetail(row.againstBest().isPresent() ? Contests.tag(ranking, row) : "");
         return star ? name.withMark() : name;
     }

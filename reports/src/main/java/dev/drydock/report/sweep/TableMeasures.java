@@ -89,7 +89,7 @@ public record TableMeasures(List<Measure> shown, List<Measure> zeros) {
     private static Stream<Measure> subjects(List<String> path, List<Measure> measures) {
         return SUBJECTS.stream()
                 .filter(subject ->
-                        !Collections.disjoint(path, List.of(subject.parts().split(" "))))
+                        Stream.of(subject.parts().split(" ")).anyMatch(path::contains))
                 .flatMap(subject -> {
                     List<Measure> alike = measures.stream()
                             .filter(measure -> measure.plainName().equals(subject.measure()))

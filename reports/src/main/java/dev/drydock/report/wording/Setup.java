@@ -3,6 +3,7 @@ package dev.drydock.report.wording;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +32,9 @@ public final class Setup {
         for (String line : run.scenario().split("\n", -1)) {
             Matcher entry = ENTRY.matcher(line);
             if (entry.matches() && entry.group(1).length() / 2 <= path.size()) {
-                path.subList(entry.group(1).length() / 2, path.size()).clear();
+                while (path.size() > entry.group(1).length() / 2) {
+                    path.removeLast();
+                }
                 path.add(entry.group(2));
                 values.putIfAbsent(String.join(".", path), entry.group(3));
             }
@@ -107,8 +110,11 @@ public final class Setup {
                         : Words.listed(all, "or"));
     }
 
-    /** Returns the values of a key in all variants; of a choice with options only its name. */
+    /** Returns the values of a key in all variants; of a choice with options only its name. Empty if a sweep replaces its block. */
     private Optional<List<String>> chosen(String path) {
+        if (VariantNames.keys(run).stream().anyMatch(swept -> path.startsWith(swept + "."))) {
+            return Optional.empty();
+        }
         String written = values.getOrDefault(path, "");
         String usual = written.isEmpty() ? below(path).findFirst().orElse("") : written;
         return Optional.of(run.variants().stream()
