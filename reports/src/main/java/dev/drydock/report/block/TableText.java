@@ -4,7 +4,6 @@ import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.text.TextTable;
 import dev.drydock.report.wording.VariantWords;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -182,7 +181,7 @@ final class TableText {
 
     private String part(List<Integer> columns) {
         TextTable part = new TextTable(at -> !isText(columns.get(at)));
-        add(part, columns, column -> style.faintCell(heading(column)), true);
+        add(part, columns, column -> new TextTable.Cell(style.shown(heading(column)), style::faint), true);
         table.rows().forEach(row -> add(part, columns, column -> cell(row.get(column)), false));
         return part.render(indent);
     }

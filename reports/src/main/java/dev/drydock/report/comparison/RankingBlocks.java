@@ -184,7 +184,8 @@ public final class RankingBlocks {
         }
         String rank = Integer.toString(row.rank());
         String sign = row.againstBest().map(pair -> sign(ranking, pair)).orElse("");
-        Cell name = Cell.of(" ".repeat(Math.max(0, 3 - rank.length())) + rank + " " + (star ? "★ " : sign.isEmpty() ? "  " : sign) + text)
+        Cell name = Cell.of(" ".repeat(Math.max(0, 3 - rank.length())) + rank + " "
+                        + (star ? "★ " : sign.isEmpty() ? "  " : sign) + text)
                 .withDetail(row.againstBest().isPresent() ? Contests.tag(ranking, row) : "");
         return star ? name.withMark() : name;
     }

@@ -9,7 +9,6 @@ import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.verdict.Variants;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,8 +87,7 @@ public record TableMeasures(List<Measure> shown, List<Measure> zeros) {
     /** Prefers the measure of the service or workload that the path names to that of the first service. */
     private static Stream<Measure> subjects(List<String> path, List<Measure> measures) {
         return SUBJECTS.stream()
-                .filter(subject ->
-                        Stream.of(subject.parts().split(" ")).anyMatch(path::contains))
+                .filter(subject -> Stream.of(subject.parts().split(" ")).anyMatch(path::contains))
                 .flatMap(subject -> {
                     List<Measure> alike = measures.stream()
                             .filter(measure -> measure.plainName().equals(subject.measure()))

@@ -1,7 +1,6 @@
 package dev.drydock.report.text;
 
 import dev.drydock.record.Verdict;
-import dev.drydock.report.text.TextTable.Cell;
 import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.report.wording.RunOutcome;
 import java.util.regex.Pattern;
@@ -97,16 +96,6 @@ public record TextStyle(boolean colour, boolean unicode, int width, int height) 
                 .replace('−', '-')
                 .replace("±", "+-")
                 .replaceAll("[^\\x20-\\x7e]", "?");
-    }
-
-    /** Creates a table cell. */
-    public Cell cell(String words) {
-        return Cell.of(shown(words));
-    }
-
-    /** Creates a less prominent cell, such as a heading. */
-    public Cell faintCell(String words) {
-        return new Cell(shown(words), this::faint);
     }
 
     /** Wraps text at blanks, but not within quantities; a word longer than a line gets its own line. */

@@ -4,8 +4,11 @@ import dev.drydock.check.schedule.ScriptCommand;
 import dev.drydock.player.own.OwnPlay;
 import dev.drydock.player.scene.Landmarks;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Block;
+import dev.drydock.record.Cell;
+import dev.drydock.record.Column;
+import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.text.TextTable;
 import dev.drydock.scenario.text.Nearest;
 import java.util.List;
 import java.util.stream.Stream;
@@ -96,8 +99,11 @@ final class PlayUse {
     }
 
     private static String table(List<ScriptCommand> commands, int width) {
-        TextTable table = new TextTable("command", "what it does");
-        commands.forEach(command -> table.add(command.usage(), command.about()));
-        return table.render("  ", width);
+        Block table = new Block.Table(
+                List.of(Column.text("command"), Column.text("what it does")),
+                commands.stream()
+                        .map(command -> List.of(Cell.of(command.usage()), Cell.of(command.about())))
+                        .toList());
+        return BlockText.of(List.of(table), "  ", new TextStyle(false, true, width));
     }
 }

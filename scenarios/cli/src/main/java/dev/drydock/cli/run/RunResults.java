@@ -10,6 +10,7 @@ import dev.drydock.report.JsonReport;
 import dev.drydock.report.TextReport;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.player.PlayerCommand;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.run.Runner;
 import java.io.PrintWriter;
@@ -104,10 +105,11 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
         }
     }
 
-    /** Prints a note to standard error. */
+    /** Prints a note to standard error. A terminal gets it wrapped, unless it has lines of its own, such as a command. */
     public void note(String sentence) {
         if (!quiet) {
-            Console.note(spec.commandLine(), sentence);
+            boolean wraps = Console.wraps() && !sentence.contains("\n");
+            Console.note(spec.commandLine(), wraps ? TextStyle.wrap(sentence, Console.width(), "") : sentence);
         }
     }
 
@@ -118,7 +120,7 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
 
     /** Tells how to draw the figures, which are skipped for interrupted runs because they take long. */
     void withoutFigures(RunFolder folder) {
-        note("Figures were skipped to save time; to draw them: drydock report "
+        note("Figures were skipped to save time; to draw them:" + (Console.wraps() ? "\n  " : " ") + "drydock report "
                 + CommandLineText.quoted(folder.path().toString()));
     }
 
