@@ -19,6 +19,9 @@ final class RequestTimes {
     /** The time that work is expected to take, if a request waits for the slowest of several legs; otherwise no limit. */
     private final long usualWork;
 
+    /** True if an attempt waits only for the connections to its own server. */
+    private final boolean poolPerServer;
+
     /** Null if no other service is called. */
     CallInquiry calls;
 
@@ -26,6 +29,11 @@ final class RequestTimes {
         this.all = all;
         this.causes = all.causes;
         this.diagnosis = diagnosis;
+        this.poolPerServer = all.spec
+                .balancer()
+                .connections()
+                .filter(each -> !each.choosesPerConnection(all.spec.balancer().policy()))
+                .isPresent();
         this.usualWork = all.spec.fanOut().filter(each -> each.needed() > 1).isPresent()
                 ? (long) (all.spec.work().mean() / all.servers.usualSpeed())
                 : Long.MAX_VALUE;
@@ -85,7 +93,7 @@ final class RequestTimes {
         } else if (all.endpoints != null && all.endpoints.keepsWaiting(job)) {
             int server = balancer.awaited(job);
             RequestBlame broken = server < 0 ? null : diagnosis.unconnected(balancer, server, age);
-            into.add(broken == null ? causes.of(TimeUse.CONNECTION) : broken, age);
+            into.add(broken == null ? diagnosis.connectionWait(balancer, server, age) : broken, age);
         } else if (job.arrived < job.sentAt() + connectionWait(job)) {
             add(TimeUse.CONNECTION, connectionWait(job), into);
             travel(balancer, job, age - connectionWait(job), into);
@@ -104,7 +112,9 @@ final class RequestTimes {
                 || (calls != null && calls.keepsWaiting(job));
         long there = (stays ? now : job.leftAt()) - job.arrived;
         long connecting = connectionWait(job);
-        add(TimeUse.CONNECTION, connecting, into);
+        if (connecting > 0) {
+            into.add(diagnosis.connectionWait(balancer, poolPerServer ? job.server() : -1, connecting), connecting);
+        }
         travel(balancer, job, now - job.sentAt() - connecting - there, into);
         long own = there - (calls == null ? 0 : calls.follow(job, into));
         long waited = Math.min(own, server.waited(job));

@@ -10,6 +10,7 @@ import dev.drydock.sim.service.cause.Failure;
 import dev.drydock.sim.service.cause.Replicas;
 import dev.drydock.sim.service.cause.RequestBlame;
 import dev.drydock.sim.service.cause.ServiceCauses;
+import dev.drydock.sim.service.cause.TimeUse;
 import dev.drydock.sim.service.server.Mishap;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.Slowdown;
@@ -130,7 +131,8 @@ final class ServerDiagnosis {
         }
         for (int i = 0; i < Math.min(offered.length, SAMPLE); i++) {
             if (works(offered[i])) {
-                return causes.of(unused(balancer, offered[i]));
+                RequestBlame blame = causes.of(unused(balancer, offered[i]));
+                return balancer.judge().isInPanic() ? blame.under(Circumstance.PANIC) : blame;
             }
         }
         return replicas != null ? causes.of(replicas.outage(offered[0], false)) : causes.of(Failure.ALL_DOWN);
@@ -165,6 +167,14 @@ final class ServerDiagnosis {
             return broken(balancer, server, condition.down() || condition.refuses() ? Mishap.DOWN : Mishap.HELD);
         }
         return condition.paused() ? slow(balancer, server, Slowdown.Kind.FROZEN, waited) : null;
+    }
+
+    /** Returns why an attempt waits for a connection to a server that works: a slow one keeps its connections busy. */
+    RequestBlame connectionWait(Balancer balancer, int server, long waited) {
+        SimServer awaited = server < 0 ? null : all.servers.at(server);
+        return awaited != null && 2 * awaited.rate() < all.servers.usualSpeed()
+                ? slow(balancer, server, awaited.slowdown().current(), waited)
+                : causes.of(TimeUse.CONNECTION);
     }
 
     private boolean anyWorks() {

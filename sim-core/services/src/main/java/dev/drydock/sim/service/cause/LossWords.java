@@ -130,12 +130,7 @@ final class LossWords {
                                         .dropAfterNanos()
                                         .orElseThrow()),
                         "dropAfter");
-            case ALL_UNHEALTHY ->
-                keyed(
-                        failure,
-                        "requests with no healthy server",
-                        "every server counted as unhealthy, although some could answer",
-                        "health.panic");
+            case ALL_UNHEALTHY -> unhealthy(blame);
             case NO_CHOICE ->
                 keyed(failure, "requests that the policy refused", "the policy chose no server", "balancer.policy");
             case OLD_ADDRESSES -> oldAddresses(spec.balancer().connections().orElseThrow());
@@ -187,6 +182,27 @@ final class LossWords {
                 "requests with no server listed",
                 system + " had removed the servers that could answer, or had not listed them yet",
                 "balancer.discovery");
+    }
+
+    private static Cause unhealthy(RequestBlame blame) {
+        Facts facts = blame.owner.facts;
+        Clause why;
+        if (2 * blame.circumstances[Circumstance.PANIC.ordinal()] > blame.requests) {
+            why = new Clause(
+                    "too few servers were healthy, and then all traffic is failed", "health.panic.failTraffic");
+        } else if (facts.ejects()) {
+            why = new Clause(
+                    "every server had been ejected, although some could answer", "health.outliers.maxEjectionShare");
+        } else if (facts.offered() >= 1) {
+            why = new Clause(
+                    "the servers were overloaded, and all failed their checks, which wait behind requests",
+                    facts.countKey());
+        } else {
+            why = new Clause(
+                    "every server had failed its checks, which wait behind requests, or had not passed them again",
+                    "health.active");
+        }
+        return keyed(Failure.ALL_UNHEALTHY, "requests with no healthy server", why.text(), why.key());
     }
 
     private static Cause oldAddresses(ConnectionSpec connections) {

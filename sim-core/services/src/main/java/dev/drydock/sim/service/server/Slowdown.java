@@ -88,6 +88,11 @@ public final class Slowdown {
         return Math.min(waited, Math.max(0, (long) (job.arrived < since ? lostBefore : lost)));
     }
 
+    /** Returns why the server is slow now, if it is. */
+    public Kind current() {
+        return current;
+    }
+
     /** Returns the main reason for which the server was slow for a job. */
     public Kind kind(Job job, long now) {
         settle(now);
