@@ -6,6 +6,7 @@ import static dev.drydock.report.SampleSweep.P99;
 import static dev.drydock.report.SampleSweep.POLICY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.report.figure.Labels;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.FigureOptions.Axis;
 import dev.drydock.record.FigureOptions.End;
@@ -159,6 +160,15 @@ class PaperFiguresTest {
         assertThat(FigureData.of(figure.chart()).lines().filter(row -> row.contains(",mean,")))
                 .hasSize(variants);
         assertThat(figure.picture().height() * Picture.UNIT).as("points").isLessThan(400);
+    }
+
+    @Test
+    void aCaptionBeginsWithTheTitleAndTheSettingsOfALegendAreShortWords() {
+        RunRecord run = RunRecordBuilder.builder(SampleSweep.overLoad(10, 20).run()).title("How slow?").build();
+
+        assertThat(figure(run).caption()).startsWith("How slow? Sojourn time, p99 by traffic load.");
+        assertThat(new Labels(run).of(Map.of("nodes.raft.electionTimeout", "150ms..300ms", "nodes.raft.reads", "lease", "nodes.raft.preVote", "true")))
+                .isEqualTo("Election timeout: 150–300 ms, Pre-vote: on, lease");
     }
 
     @Test

@@ -64,9 +64,9 @@ public final class CourseFigure {
     public static PaperFigure of(String name, RunRecord run, VariantRecord variant, TrialRecord trial) {
         CourseFigure figure = new CourseFigure(run, trial);
         List<Plot> plots = new ArrayList<>();
-        List<Lanes.Lane> lanes = Lanes.of(trial);
-        if (trial.series().isEmpty() || !lanes.isEmpty()) {
-            plots.add(lanes(lanes));
+        Plot lanes = lanes(Lanes.of(trial));
+        if (trial.series().isEmpty() || !lanes.lines().isEmpty()) {
+            plots.add(lanes);
         }
         if (!trial.series().isEmpty()) {
             plots.add(figure.rates());

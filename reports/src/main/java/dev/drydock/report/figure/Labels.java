@@ -40,7 +40,7 @@ public final class Labels {
 
     /** Returns a figure of the run. */
     public PaperFigure figure(String name, String title, String details, Chart chart) {
-        return new PaperFigure(name, run.title() + ". " + title, details, chart, options.millimetres());
+        return new PaperFigure(name, run.title() + (run.title().matches(".*[.?!]") ? " " : ". ") + title, details, chart, options.millimetres());
     }
 
     /** Returns what is set for an axis, with a label. */
@@ -92,14 +92,12 @@ public final class Labels {
     /** Returns the name of variants with these settings, such as {@code Raft, cores: 4}; empty if there are none. */
     public String of(Map<String, String> settings) {
         List<String> implied = settings.containsKey(VariantNames.POINT) ? VariantNames.impliedByPoint(run) : List.of();
-        boolean led = settings.keySet().stream()
-                .anyMatch(key -> ownName(key, settings.get(key)).isPresent());
         return settings.keySet().stream()
                 .filter(key -> !implied.contains(key))
                 .sorted(Comparator.comparing(
                                 (String key) -> ownName(key, settings.get(key)).isEmpty())
                         .thenComparing(Comparator.naturalOrder()))
-                .map(key -> ownName(key, settings.get(key)).orElseGet(() -> withKey(key, settings.get(key), led)))
+                .map(key -> ownName(key, settings.get(key)).orElseGet(() -> withKey(key, settings.get(key), settings.size() > 1)))
                 .collect(Collectors.joining(", "));
     }
 
@@ -125,9 +123,9 @@ public final class Labels {
                 .or(() -> Optional.of(shown).filter(some -> alone));
     }
 
-    /** After the name of a protocol or policy, a word needs no key: {@code Raft, lease}. */
-    private String withKey(String key, String value, boolean led) {
-        if (led && value.matches("(?!true$|false$|none$)[a-zA-Z][\\w ,-]*")) {
+    /** Among several settings a word has no key, to keep names short: {@code Raft, lease}. */
+    private String withKey(String key, String value, boolean several) {
+        if (several && value.matches("(?!true$|false$|none$)[a-zA-Z][\\w ,-]*")) {
             return value;
         }
         return ofKey(key, "", isNumber(value)).label().orElseThrow() + ": " + plain(value);
