@@ -6,7 +6,6 @@ import static dev.drydock.report.SampleSweep.P99;
 import static dev.drydock.report.SampleSweep.POLICY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.report.figure.Labels;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.FigureOptions.Axis;
 import dev.drydock.record.FigureOptions.End;
@@ -16,6 +15,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.curves.LatencyFigure;
+import dev.drydock.report.figure.Labels;
 import dev.drydock.report.figure.Line;
 import dev.drydock.report.figure.LineChart;
 import dev.drydock.report.figure.Look;
@@ -164,10 +164,19 @@ class PaperFiguresTest {
 
     @Test
     void aCaptionBeginsWithTheTitleAndTheSettingsOfALegendAreShortWords() {
-        RunRecord run = RunRecordBuilder.builder(SampleSweep.overLoad(10, 20).run()).title("How slow?").build();
+        RunRecord run = RunRecordBuilder.builder(SampleSweep.overLoad(10, 20).run())
+                .title("How slow?")
+                .build();
 
         assertThat(figure(run).caption()).startsWith("How slow? Sojourn time, p99 by traffic load.");
-        assertThat(new Labels(run).of(Map.of("nodes.raft.electionTimeout", "150ms..300ms", "nodes.raft.reads", "lease", "nodes.raft.preVote", "true")))
+        assertThat(new Labels(run)
+                        .of(Map.of(
+                                "nodes.raft.electionTimeout",
+                                "150ms..300ms",
+                                "nodes.raft.reads",
+                                "lease",
+                                "nodes.raft.preVote",
+                                "true")))
                 .isEqualTo("Election timeout: 150–300 ms, Pre-vote: on, lease");
     }
 

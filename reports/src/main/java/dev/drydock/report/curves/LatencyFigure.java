@@ -110,9 +110,8 @@ public final class LatencyFigure {
      * plots or curves, one for each percentile over the key.
      */
     private Optional<PaperFigure> alongAxis(String name, String kind) {
-        Optional<SweptAxis> found = SweptAxis.main(run)
-                .filter(axis -> axis.lines().size() <= LineChart.MOST_LINES
-                        && run.variants().size() > LineChart.MOST_LINES);
+        Optional<SweptAxis> found =
+                SweptAxis.main(run).filter(axis -> axis.lines().size() <= LineChart.MOST_LINES);
         if (found.isEmpty()) {
             return Optional.empty();
         }

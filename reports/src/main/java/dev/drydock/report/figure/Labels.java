@@ -40,7 +40,12 @@ public final class Labels {
 
     /** Returns a figure of the run. */
     public PaperFigure figure(String name, String title, String details, Chart chart) {
-        return new PaperFigure(name, run.title() + (run.title().matches(".*[.?!]") ? " " : ". ") + title, details, chart, options.millimetres());
+        return new PaperFigure(
+                name,
+                run.title() + (run.title().matches(".*[.?!]") ? " " : ". ") + title,
+                details,
+                chart,
+                options.millimetres());
     }
 
     /** Returns what is set for an axis, with a label. */
@@ -97,7 +102,8 @@ public final class Labels {
                 .sorted(Comparator.comparing(
                                 (String key) -> ownName(key, settings.get(key)).isEmpty())
                         .thenComparing(Comparator.naturalOrder()))
-                .map(key -> ownName(key, settings.get(key)).orElseGet(() -> withKey(key, settings.get(key), settings.size() > 1)))
+                .map(key -> ownName(key, settings.get(key))
+                        .orElseGet(() -> withKey(key, settings.get(key), settings.size() > 1)))
                 .collect(Collectors.joining(", "));
     }
 
