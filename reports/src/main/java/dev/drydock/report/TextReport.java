@@ -14,6 +14,7 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.live.LiveText;
+import dev.drydock.report.servers.ServicesSection;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.Failure;
@@ -103,11 +104,16 @@ public final class TextReport {
         failure.ifPresent(first -> failure(first.render(play)));
         Optional<LiveText> live = beside.map(comparison -> new LiveText(run, comparison));
         live.ifPresent(text -> text.addKeyMeasures(screen));
+        List<Section> sections = Sections.ofTerminal(run);
+        // The rows of the services of a chain have its main measures, and the answer has its largest cause.
+        boolean chain = run.variants().size() == 1
+                && sections.stream().anyMatch(section -> section.name().equals(ServicesSection.NAME));
         if (run.search() == null && !Variants.measures(run).isEmpty()) {
-            Need need = live.isPresent() ? Need.NEVER : failure.isPresent() ? Need.USEFUL : Need.MAIN;
+            Need need =
+                    live.isPresent() ? Need.NEVER : chain ? Need.EXTRA : failure.isPresent() ? Need.USEFUL : Need.MAIN;
             MeasureText.add(run, screen, need, live.map(LiveText::hasIntervals).orElse(true));
         }
-        Sections.ofTerminal(run).forEach(this::section);
+        sections.forEach(section -> section(section, chain));
         new CheckText(run, failure, answer, style).addTo(screen);
         String gaps = Interrupted.gaps(whole).stream()
                 .map(gap -> TextStyle.wrap(style.shown(gap), style.width() - 2, "  ") + "\n")
@@ -149,7 +155,7 @@ public final class TextReport {
     }
 
     /** A short screen has the beginning of a section, up to its first table. */
-    private void section(Section section) {
+    private void section(Section section, boolean chain) {
         List<Block> brief = new ArrayList<>();
         for (Block block : BlockText.titled(section)) {
             brief.add(block);
@@ -161,7 +167,8 @@ public final class TextReport {
                 .anyMatch(block -> block instanceof Block.Table table
                         && table.rows().stream().flatMap(List::stream).anyMatch(Cell::marked));
         Need need = switch (section.name()) {
-            case WhySection.NAME, "search", "services" -> Need.MAIN;
+            case WhySection.NAME -> chain ? Need.USEFUL : Need.MAIN;
+            case ServicesSection.NAME, "search" -> Need.MAIN;
             case "servers" -> remarkable ? Need.USEFUL : Need.NEVER;
             case "theory" -> Need.NEVER;
             case "machines" -> Need.EXTRA;

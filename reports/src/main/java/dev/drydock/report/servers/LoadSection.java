@@ -183,8 +183,10 @@ public final class LoadSection implements SectionProvider {
                     .filter(each -> each.server().equals(server))
                     .mapToDouble(ServerLoads.Mean::requests)
                     .sum();
+            boolean exists = means.stream().anyMatch(each -> each.server().equals(server));
             Cell share = Cell.of(part / all, Unit.SHARE).shownAs(String.format(Locale.ROOT, "%.1f", 100 * part / all));
-            cells.add(all == 0 ? Cell.of("–") : part * means.size() > UNEVEN * all ? share.withMark() : share);
+            cells.add(
+                    all == 0 || !exists ? Cell.of("–") : part * means.size() > UNEVEN * all ? share.withMark() : share);
         }
         return cells;
     }

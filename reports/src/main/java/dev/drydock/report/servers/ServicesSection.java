@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 
 /** Section with a row for each of several services and queues, in which the bottleneck is marked. */
 public final class ServicesSection implements SectionProvider {
+    /** Its name in JSON. */
+    public static final String NAME = "services";
+
     private static final List<Column> COLUMNS = List.of(
             Column.text("service"),
             Column.number("load"),
@@ -48,7 +51,7 @@ public final class ServicesSection implements SectionProvider {
 
     @Override
     public String name() {
-        return "services";
+        return NAME;
     }
 
     @Override
