@@ -6,7 +6,7 @@ import java.util.List;
 /** Samples with their names, in one row if they fit and otherwise in columns. */
 final class Legend {
     private static final double GAP = 11;
-    private static final int MOST_COLUMNS = 4;
+    private static final int MOST_COLUMNS = 6;
 
     private final List<Entry> entries = new ArrayList<>();
     private final int size;
