@@ -89,6 +89,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <commons-math.version>3.6.1</commons-math.version>
+    <xchart.version>4.0.3</xchart.version>
     <echarts.version>5.5.0</echarts.version>
     <j2html.version>1.6.0</j2html.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -366,6 +367,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-math3</artifactId>
         <version>${commons-math.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.knowm.xchart</groupId>
+        <artifactId>xchart</artifactId>
+        <version>${xchart.version}</version>
       </dependency>
       <dependency>
         <groupId>com.j2html</groupId>

@@ -10,12 +10,16 @@
   </parent>
   <artifactId>drydock-reports</artifactId>
   <name>Drydock: reports</name>
-  <description>A run's record in, HTML, figures, CSV and text out.</description>
+  <description>A run's record in, HTML, PNG, CSV and text out.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-sim-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.knowm.xchart</groupId>
+      <artifactId>xchart</artifactId>
     </dependency>
     <dependency>
       <groupId>com.j2html</groupId>

@@ -11,6 +11,7 @@ import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.course.CourseFigure;
 import dev.drydock.report.curves.DistributionFigure;
 import dev.drydock.report.curves.LatencyFigure;
+import dev.drydock.report.figure.LineChart;
 import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.figure.Picture;
 import dev.drydock.report.live.LiveFigure;
@@ -77,10 +78,9 @@ final class Figures {
             files.put(figure.name() + ".csv", FigureData.of(figure.chart()).getBytes(StandardCharsets.UTF_8));
             files.put(figure.name() + ".txt", (figure.caption() + "\n").getBytes(StandardCharsets.UTF_8));
             printing.add(() -> {
-                Outlines outlines = new Outlines(picture);
-                files.put(figure.name() + ".pdf", Pdf.of(outlines));
-                if (png) {
-                    files.put(figure.name() + ".png", Png.of(outlines));
+                files.put(figure.name() + ".pdf", Pdf.of(new Outlines(picture)));
+                if (png && figure.chart() instanceof LineChart chart) {
+                    files.put(figure.name() + ".png", Png.of(chart, picture.width()));
                 }
             });
         }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures and breaks texts without a font. Widths are generous, because an SVG is shown in the reader's font. */
-final class Lettering {
+public final class Lettering {
     /** Distance between two lines. */
     static final double LINE = 16;
 
@@ -29,7 +29,7 @@ final class Lettering {
     }
 
     /** Shortens a text in the middle until it fits. */
-    static String fitted(String text, int size, double room) {
+    public static String fitted(String text, int size, double room) {
         String shown = text;
         for (int length = text.length() - 1; length > 2 && width(shown, size) > room; length--) {
             shown = VariantWords.shortened(text, length);
@@ -38,7 +38,7 @@ final class Lettering {
     }
 
     /** Breaks a text into lines that fit; before a unit in brackets, if that is enough. */
-    static List<String> lines(String text, int size, double room) {
+    public static List<String> lines(String text, int size, double room) {
         int unit = text.lastIndexOf(" (");
         if (unit > 0
                 && width(text, size) > room

@@ -26,7 +26,7 @@ public record Line(String name, Style style, Look look, List<Point> points, List
         /** The interval of each x, as a bar as thick as the line. */
         BARS;
 
-        boolean hasMarkers() {
+        public boolean hasMarkers() {
             return this == MEANS || this == POINTS;
         }
     }
@@ -47,7 +47,7 @@ public record Line(String name, Style style, Look look, List<Point> points, List
             return new Point(Optional.of(Value.exact(x)), y);
         }
 
-        boolean isDrawn() {
+        public boolean isDrawn() {
             return x.isPresent() && y.mean().isPresent();
         }
 
@@ -71,6 +71,17 @@ public record Line(String name, Style style, Look look, List<Point> points, List
                 .filter(point -> point.isDrawn() && x.has(point.x.orElseThrow().value()))
                 .flatMap(point -> point.y.mean().stream())
                 .toList();
+    }
+
+    /** Returns the index after a run of sound points; after the point itself if it is not sound. */
+    public int endOfStretch(int from) {
+        int until = from + 1;
+        while (until < points.size()
+                && points.get(from).isSound()
+                && points.get(until).isSound()) {
+            until++;
+        }
+        return until;
     }
 
     /** Returns its entry in the legend. */

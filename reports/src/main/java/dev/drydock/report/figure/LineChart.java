@@ -31,6 +31,19 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
         public Plot(String label, Scale y, List<Line> lines) {
             this(label, y, lines, List.of());
         }
+
+        /** Returns its lines by their entries in the legend, except those already explained, to which it adds them. */
+        public Map<String, List<Line>> legend(List<String> explained) {
+            Map<String, List<Line>> byName = new LinkedHashMap<>();
+            for (boolean own : List.of(true, false)) {
+                lines.stream()
+                        .filter(line -> line.look().legend().isEmpty() == own && !explained.contains(line.legend()))
+                        .forEach(line -> byName.computeIfAbsent(line.legend(), name -> new ArrayList<>())
+                                .add(line));
+            }
+            explained.addAll(byName.keySet());
+            return byName;
+        }
     }
 
     /** A horizontal line. */
@@ -99,14 +112,7 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
 
     /** Names that begin alike, such as {@code Cores: 1} and {@code Cores: 2}, get that beginning as a heading. */
     private static void legend(Picture picture, Plot plot, List<String> explained, double left) {
-        Map<String, List<Line>> byName = new LinkedHashMap<>();
-        for (boolean own : List.of(true, false)) {
-            plot.lines.stream()
-                    .filter(line -> line.look().legend().isEmpty() == own && !explained.contains(line.legend()))
-                    .forEach(line -> byName.computeIfAbsent(line.legend(), name -> new ArrayList<>())
-                            .add(line));
-        }
-        explained.addAll(byName.keySet());
+        Map<String, List<Line>> byName = plot.legend(explained);
         List<String> names = byName.keySet().stream()
                 .filter(name -> byName.get(name).getFirst().look().legend().isEmpty())
                 .toList();

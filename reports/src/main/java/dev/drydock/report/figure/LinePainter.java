@@ -51,7 +51,7 @@ final class LinePainter {
         StringBuilder bands = new StringBuilder();
         StringBuilder whiskers = new StringBuilder();
         for (int from = 0, until; from < points.size(); from = until) {
-            until = banded ? endOfStretch(points, from) : from + 1;
+            until = banded ? line.endOfStretch(from) : from + 1;
             List<Point> stretch = points.subList(from, until);
             if (stretch.size() == 1) {
                 whiskers.append(isShown(stretch.getFirst()) ? whiskers(stretch.getFirst()) : "");
@@ -64,17 +64,6 @@ final class LinePainter {
         }
         picture.fill(bands, line.look().colour(), opacity);
         picture.stroke(whiskers, line.look().colour(), 1);
-    }
-
-    /** Returns the index after a run of sound points; after the point itself if it is not sound. */
-    private static int endOfStretch(List<Point> points, int from) {
-        int until = from + 1;
-        while (until < points.size()
-                && points.get(from).isSound()
-                && points.get(until).isSound()) {
-            until++;
-        }
-        return until;
     }
 
     /** A whisker that goes on beyond the axis has no cap. */
@@ -113,7 +102,7 @@ final class LinePainter {
         StringBuilder sound = new StringBuilder();
         StringBuilder thin = new StringBuilder();
         for (int from = 0, until; from < points.size(); from = until) {
-            until = endOfStretch(points, from);
+            until = line.endOfStretch(from);
             if (until > from + 1) {
                 sound.append(area.path(along(points.subList(from, until), Estimate::value), false));
             } else if (line.style() == Style.CURVE && isShown(points.get(from))) {

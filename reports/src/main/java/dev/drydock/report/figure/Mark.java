@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  */
 public record Mark(String sign, String meaning) {
     /** Returns the signs of some marks as one text. */
-    static String signs(List<Mark> marks) {
+    public static String signs(List<Mark> marks) {
         return marks.stream().map(Mark::sign).collect(Collectors.joining());
     }
 

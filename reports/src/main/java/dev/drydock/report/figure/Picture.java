@@ -13,8 +13,8 @@ public final class Picture {
     public static final double UNIT = 0.6;
 
     // In a dark page, sweep.css replaces these three colours.
-    static final String INK = "#1b2430";
-    static final String GRID = "#e3e7eb";
+    public static final String INK = "#1b2430";
+    public static final String GRID = "#e3e7eb";
     static final String PAPER = "#ffffff";
 
     // 8.4, 7.8 and 7.2 points.

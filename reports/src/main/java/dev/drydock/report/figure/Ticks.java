@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.apache.commons.math3.util.FastMath;
 
 /** Chooses the labelled ticks of an axis: the finest set whose labels have room. */
-final class Ticks {
+public final class Ticks {
     private static final int STEPS = 7;
 
     private Ticks() {}
@@ -17,7 +17,7 @@ final class Ticks {
      *
      * @param across true if the labels are side by side
      */
-    static List<Double> of(Scale scale, double length, boolean across) {
+    public static List<Double> of(Scale scale, double length, boolean across) {
         if (!scale.rows().isEmpty()) {
             int count = scale.rows().size();
             int step = (int) Math.ceil(Picture.NORMAL * count / length);
@@ -93,12 +93,12 @@ final class Ticks {
     }
 
     /** Returns a round number that divides a span into a few steps. */
-    static double step(double span) {
+    public static double step(double span) {
         return round(span / STEPS, span, 1, 2, 5).getFirst();
     }
 
     /** Returns the numbers in a range that are one of these digits times a power of ten. */
-    static List<Double> round(double low, double high, int... digits) {
+    public static List<Double> round(double low, double high, int... digits) {
         List<Double> round = new ArrayList<>();
         for (int power = (int) Math.floor(FastMath.log10(low)); power <= FastMath.log10(high) + 1; power++) {
             for (int digit : digits) {
@@ -127,7 +127,7 @@ final class Ticks {
     }
 
     /** Formats a tick with eight digits at most. */
-    static String label(double tick) {
+    public static String label(double tick) {
         if (tick >= 0 && tick < 1_000 && tick == Math.rint(tick)) {
             return Long.toString((long) tick);
         }

@@ -73,7 +73,7 @@ public final class Outlines {
         return place.createTransformedShape(glyphs.getOutline());
     }
 
-    private static Shape path(String data) {
+    static Shape path(String data) {
         Path2D path = new Path2D.Double();
         for (MatchResult command : COMMAND.matcher(data).results().toList()) {
             double[] n = NUMBER.matcher(command.group(2))
