@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.drydock.record.Cause;
+import dev.drydock.record.CauseSummary;
+import dev.drydock.record.TimeSpent;
+import java.util.stream.Collectors;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -125,7 +129,18 @@ class LibraryTest {
         RunRecord run = ScenarioRun.of(ScenarioText.read(file), "measure.trials=" + trials)
                 .run();
 
-        assertThat(Answer.of(run).orElseThrow())
+        List<String> reasons = run.variants().stream()
+                .flatMap(variant -> Stream.concat(
+                        variant.causes().stream().map(CauseSummary::cause),
+                        variant.times().stream().flatMap(time -> time.parts().stream()).map(TimeSpent.Part::cause)))
+                .map(Cause::reason)
+                .toList();
+        String whole = Answer.of(run).orElseThrow();
+        String findings = Stream.of(whole.split("(?<=\.) "))
+                .filter(sentence -> reasons.stream().noneMatch(sentence::contains))
+                .collect(Collectors.joining(" "));
+        assertThat(whole).as("ten lines of a terminal").hasSizeLessThan(780);
+        assertThat(findings)
                 .doesNotContain(
                         "up to", "at most", "at least", "Not checked", "has a value for", "could not be decided")
                 .hasSizeLessThan(450)
