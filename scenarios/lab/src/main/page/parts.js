@@ -1,5 +1,5 @@
 /* The large parts of the page. In the single file, each is an element <script type="text/plain" id="part:NAME"> with gzip or LZMA
-   as text, five letters for four bytes; on a web server, each is a file beside the page. The worker has this script too. */
+   as text, seven characters for six bytes; on a web server, each is a file beside the page. The worker has this script too. */
 function part(name) {
   const element = document.getElementById('part:' + name);
   return element ? { text: element.textContent } : { url: new URL(name, location.href).href };
@@ -17,26 +17,22 @@ function bytesOf(base64) {
   return bytes;
 }
 
-/** Reads base 85: the digits begin at "!", and "v" stands for "<". */
+/** Reads base 116, whose digits are the characters from 1 on without these. A group has one character more than bytes. */
 function unpackedText(text) {
-  const rest = text.length % 5;
-  const bytes = new Uint8Array((text.length - rest) / 5 * 4 + Math.max(0, rest - 1));
-  const words = new DataView(bytes.buffer);
-  const digit = place => {
-    const code = place < text.length ? text.charCodeAt(place) : 117;
-    return code === 118 ? 27 : code - 33;
-  };
-  for (let from = 0, to = 0; from < text.length; from += 5, to += 4) {
+  const unused = [9, 10, 11, 12, 13, 26, 27, 32, 60];
+  const digits = Uint8Array.from({ length: 128 }, (none, code) => code - 1 - unused.filter(each => each < code).length);
+  const bytes = new Uint8Array(text.length - Math.ceil(text.length / 7));
+  for (let from = 0, to = 0; from < text.length; from += 7, to += 6) {
+    const length = Math.min(6, bytes.length - to);
     let group = 0;
-    for (let i = 0; i < 5; i++) {
-      group = group * 85 + digit(from + i);
+    for (let i = 0; i <= length; i++) {
+      group = group * 116 + digits[text.charCodeAt(from + i)];
     }
-    if (to + 4 <= bytes.length) {
-      words.setUint32(to, group);
-    } else {
-      for (let i = 0; to + i < bytes.length; i++) {
-        bytes[to + i] = group / 2 ** (24 - 8 * i);
-      }
+    // A group has 48 bits, and shifts work on 32.
+    const high = Math.floor(group / 2 ** 24);
+    const low = group - high * 2 ** 24;
+    for (let i = 0; i < length; i++) {
+      bytes[to + length - 1 - i] = i < 3 ? low >> 8 * i : high >> 8 * (i - 3);
     }
   }
   return bytes;

@@ -191,7 +191,7 @@ final class Page {
             embedded.append("<script type=\"text/plain\" id=\"part:")
                     .append(part.getKey())
                     .append("\">");
-            embedded.append(Ascii85.of(packed(part.getKey(), part.getValue()))).append("</script>\n");
+            embedded.append(Base116.of(packed(part.getKey(), part.getValue()))).append("</script>\n");
         }
         // Before the scripts, which read the parts.
         int scripts = page.indexOf("<script>");
