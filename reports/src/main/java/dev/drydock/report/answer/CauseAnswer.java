@@ -89,7 +89,8 @@ final class CauseAnswer {
     private String stated(Blame blame) {
         CauseSummary cause = blame.cause();
         if (cause.fate() == Fate.HAPPENED) {
-            return (blame.relief().isPresent() ? "" : cause.cause().title() + ": ") + cause.cause().reason();
+            return (blame.relief().isPresent() ? "" : cause.cause().title() + ": ")
+                    + cause.cause().reason();
         }
         return blame.losses()
                         .filter(lost -> !LeftOutWords.isStatedIn(lost, said))

@@ -7,10 +7,9 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
-import dev.drydock.record.TimeSpent;
-import java.util.stream.Collectors;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.TimeSpent;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
@@ -27,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,11 +132,13 @@ class LibraryTest {
         List<String> reasons = run.variants().stream()
                 .flatMap(variant -> Stream.concat(
                         variant.causes().stream().map(CauseSummary::cause),
-                        variant.times().stream().flatMap(time -> time.parts().stream()).map(TimeSpent.Part::cause)))
+                        variant.times().stream()
+                                .flatMap(time -> time.parts().stream())
+                                .map(TimeSpent.Part::cause)))
                 .map(Cause::reason)
                 .toList();
         String whole = Answer.of(run).orElseThrow();
-        String findings = Stream.of(whole.split("(?<=\.) "))
+        String findings = Stream.of(whole.split("(?<=\\.) "))
                 .filter(sentence -> reasons.stream().noneMatch(sentence::contains))
                 .collect(Collectors.joining(" "));
         assertThat(whole).as("ten lines of a terminal").hasSizeLessThan(780);

@@ -18,7 +18,8 @@ import java.util.TreeMap;
 public record FigureOptions(
         double millimetres, Map<String, Axis> axes, Map<String, String> names, Map<String, String> declared) {
     /** The width of a column of a paper, and nothing else set. */
-    public static final FigureOptions DEFAULTS = new FigureOptions(85, Map.of(), Map.of(), Map.of());
+    public static final FigureOptions DEFAULTS =
+            new FigureOptions(85, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
     public static final String LATENCY = "latency";
     public static final String PERCENTILE = "percentile";

@@ -150,7 +150,7 @@ class HeadlineTest {
         assertThat(alone.answer())
                 .matches("Failed: sojourn.p99 < 300ms was not met: .*, but 9\\d.\\d % of the requests failed.*");
         assertThat(run(scenario + "answer: sojourn.p99").answer())
-                .matches("9\\d.\\d % of the requests failed\\. Of the others, the 99th .*");
+                .matches("9\\d.\\d % of the requests failed because .*\\. The 99th .*, counting successes only\\..*");
         assertThat(alone.measure("sojourn.p99").path("leftOut").doubleValue()).isGreaterThan(0.9);
         assertThat(alone.status()).isEqualTo(1);
         assertThat(accepted.expectations().findFirst().orElseThrow())
@@ -171,8 +171,8 @@ class HeadlineTest {
                         + service("300/s", servers + "balancer: { policy: [random, round-robin] }"));
 
         assertThat(swept.answer())
-                .endsWith("The backlog kept growing: there is no steady state, and latencies measure the length of the"
-                        + " run.");
+                .endsWith("can serve 200/s (s1 gets 50 % of the requests): there is no steady state, and latencies"
+                        + " measure the length of the run.");
         assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
         assertThat(compared.answer()).contains("have no steady state").doesNotContain("lowest");
         assertThat(compared.text()).doesNotContain("p = ", "1 ★");
@@ -199,7 +199,7 @@ class HeadlineTest {
                 .matches("The longest outage was \\d+ ms on average \\(95 % interval \\d+ to \\d+ ms\\) and "
                         + Math.round(run.measure("outage").path("max").doubleValue() / 1e6)
                         + " ms in the worst of 8 trials\\. Every history was linearizable.* operations in 8"
-                        + " trials\\)\\.");
+                        + " trials\\)\\. The slowest 1 % .* electionTimeout .*");
     }
 
     @Test
@@ -224,9 +224,10 @@ class HeadlineTest {
                 + "sweep: { network.latency: [5ms, 50ms], nodes.raft.maxPending: [5000, 9000] }");
 
         assertThat(run.answer())
-                .isEqualTo(
+                .startsWith(
                         "On average over 2 trials, the 99th percentile of the write latency was 20.0 ms with latency ="
-                                + " 5ms and 200 ms with 50ms; maxPending does not change it.");
+                                + " 5ms and 200 ms with 50ms; maxPending does not change it.")
+                .endsWith("(network.latency); with latency = 5ms, that falls to 10.0 ms.");
     }
 
     @Test
@@ -373,8 +374,8 @@ class HeadlineTest {
             """);
 
         assertThat(run.answer())
-                .endsWith(
-                        "In api, 100 % of the requests failed or were never answered. The backlog of db kept growing.");
+                .contains("In api, 100 % of the requests failed because they went to s1")
+                .endsWith("The backlog of db kept growing.");
     }
 
     @Test
@@ -468,6 +469,6 @@ class HeadlineTest {
                         "servers: { groups: [ { count: 1, speed: 1.4 }, { count: 1, speed: 0.4 } ] },"
                                 + " balancer: { policy: [round-robin, random, least-outstanding] }"));
 
-        assertThat(run.answer()).contains("the backlog kept growing").doesNotContain("too few");
+        assertThat(run.answer()).contains("there is no steady state").doesNotContain("too few");
     }
 }
