@@ -83,44 +83,44 @@ public enum Limit {
     CONSUMER_TIMEOUT_OF_CLASSIC_QUEUE(
             QUEUES,
             "A classic queue enforces consumer_timeout here, as in RabbitMQ 4.2. From 4.3 on it does not, and consumers keep their messages.",
-            QueueConditions::timesOutInClassicQueue),
+            RabbitMqConditions::timesOutInClassicQueue),
 
     @ShownIf("any queue of RabbitMQ redelivers messages that have reached `consumer_timeout`")
     CHANNEL_REOPENS(
             QUEUES,
             "After consumer_timeout, a consumer drops its messages and reconnects here. The plain Java client handles them, and gets no more.",
-            QueueConditions::timesOut),
+            RabbitMqConditions::timesOut),
 
     @ShownIf("failing handlers make dead letters in a quorum queue with `requeue`")
     NACK_NOT_COUNTED(
             QUEUES,
             "Every failure counts towards delivery-limit here. RabbitMQ 4.3 does not count nack, which Spring uses: the message keeps returning.",
-            QueueConditions::reachesDeliveryLimit),
+            RabbitMqConditions::reachesDeliveryLimit),
 
     @ShownIf(
             "the answer is about times or redeliveries, and a Kafka consumer that gets under 10 messages a second retries within 100 ms")
     RETRY_WAITS_FOR_FETCH(
             QUEUES,
             "A Kafka consumer retries without waiting for its fetch here. On a quiet topic, each real retry takes up to 500 ms longer.",
-            QueueConditions::retriesOnQuietTopic),
+            KafkaConditions::retriesOnQuietTopic),
 
     @ShownIf("several consumers of RabbitMQ without a limit on `prefetch` meet a backlog")
     NO_FLOW_CONTROL(
             QUEUES,
             "Without a prefetch, the first consumer takes the whole backlog here. Real flow control leaves some of it to the others.",
-            QueueConditions::takesWholeBacklog),
+            RabbitMqConditions::takesWholeBacklog),
 
     @ShownIf("more than 32 MiB are published to Kafka during an outage, within `deliveryTimeout`")
     PRODUCER_BUFFER(
             QUEUES,
             "Kafka's producer buffers any amount while the broker is down. A real one blocks at 32 MiB, and then fails to send.",
-            QueueConditions::fillsBuffer),
+            KafkaConditions::fillsBuffer),
 
     @ShownIf("the answer is about replicas, and the lag asks for as many as there are partitions, which `max` exceeds")
     KEDA_ROUNDING(
             QUEUES,
             "The autoscaler stops at the number of partitions here. Real KEDA rounds differently, and can run one replica more.",
-            QueueConditions::scalesToPartitions),
+            KafkaConditions::scalesToPartitions),
 
     @ShownIf("a latency of the answer is below 10 ms, and the broker has no `latency`")
     BROKER_TAKES_NO_TIME(

@@ -15,10 +15,10 @@ public enum ModelledSystem {
     SWARM("Docker Swarm", "20.10.24", each -> each.runsUnder("swarm")),
 
     @ShownIf("`kafka`, as a queue or a policy")
-    KAFKA("Kafka", "4.1.1", each -> QueueConditions.kafka(each).isPresent()),
+    KAFKA("Kafka", "4.1.1", each -> KafkaConditions.kafka(each).isPresent()),
 
     @ShownIf("`rabbitmq`, as a queue or a policy")
-    RABBITMQ("RabbitMQ", "4.2.5", each -> QueueConditions.rabbit(each).isPresent()),
+    RABBITMQ("RabbitMQ", "4.2.5", each -> RabbitMqConditions.rabbit(each).isPresent()),
 
     @ShownIf("`discovery.zookeeper`, or `like: zookeeper`")
     ZOOKEEPER("ZooKeeper", "3.8.0", each -> each.isLike(Preset.ZOOKEEPER) || each.registry() instanceof ZooKeeperSpec),

@@ -19,6 +19,11 @@ abstract class BrokerNeeds {
     /** Returns what the keys of the broker's own map need. */
     abstract List<Need<ServiceSpec>> ofKeys();
 
+    /** Returns a remark for each value that is simulated although the real broker would refuse it. */
+    List<Remark> refused(ServiceSpec service) {
+        return List.of();
+    }
+
     /** Returns a remark if some consumers can never get a message. */
     Optional<Remark> idleConsumers(ServiceSpec service) {
         return Optional.empty();

@@ -1,14 +1,18 @@
 package dev.drydock.scenario.remark;
 
+import dev.drydock.scenario.form.Quantity;
 import dev.drydock.sim.service.queue.kafka.KafkaSpec;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** What the settings of Kafka need. */
 final class KafkaNeeds extends BrokerNeeds {
+    private static final long SECOND = 1_000_000_000L;
+
     private static final List<Need<ServiceSpec>> OF_KEYS = List.of(
             Need.of(
                     "groupProtocol assignor sessionTimeout heartbeatInterval maxPollInterval maxPollRecords enableAutoCommit"
@@ -80,5 +84,44 @@ final class KafkaNeeds extends BrokerNeeds {
 
     private static KafkaSpec kafka(ServiceSpec service) {
         return (KafkaSpec) service.broker().orElseThrow();
+    }
+
+    @Override
+    List<Remark> refused(ServiceSpec service) {
+        if (!service.isConsumed()) {
+            return List.of();
+        }
+        KafkaSpec kafka = kafka(service);
+        String prefix = QueueNeeds.brokerKey(service);
+        long session = kafka.sessionTimeoutNanos();
+        List<Remark> all = new ArrayList<>();
+        if (kafka.groupProtocol() == KafkaSpec.GroupProtocol.CLASSIC) {
+            within(prefix + "sessionTimeout", session, 6, 1_800, "group.%s.session.timeout.ms", all);
+        } else {
+            within(prefix + "sessionTimeout", session, 45, 60, "group.consumer.%s.session.timeout.ms", all);
+            within(
+                    prefix + "heartbeatInterval",
+                    kafka.heartbeatNanos(),
+                    5,
+                    15,
+                    "group.consumer.%s.heartbeat.interval.ms",
+                    all);
+        }
+        return all;
+    }
+
+    /** @param setting of Kafka's broker that has the bound, with {@code %s} for min or max */
+    private static void within(
+            String key, long nanos, int leastSeconds, int mostSeconds, String setting, List<Remark> all) {
+        long bound = Math.clamp(nanos, leastSeconds * SECOND, mostSeconds * SECOND);
+        if (bound != nanos) {
+            boolean low = nanos < bound;
+            all.add(new Remark(
+                    key,
+                    "is simulated as " + Quantity.DURATION.print(nanos) + ", but a real broker refuses "
+                            + (low ? "less" : "more") + " than " + Quantity.DURATION.print(bound) + " by default",
+                    (low ? "raise it, or lower " : "lower it, or raise ") + setting.replace("%s", low ? "min" : "max")
+                            + " on your brokers"));
+        }
     }
 }

@@ -1,7 +1,6 @@
 package dev.drydock.scenario.remark;
 
 import dev.drydock.scenario.form.Quantity;
-import dev.drydock.sim.service.queue.kafka.KafkaSpec;
 import dev.drydock.sim.service.spec.ConnectionSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -19,22 +18,7 @@ final class RefusedValues {
     static List<Remark> remarks(List<ServiceSpec> services) {
         List<Remark> all = new ArrayList<>();
         for (ServiceSpec service : services) {
-            if (service.isConsumed() && service.broker().orElse(null) instanceof KafkaSpec kafka) {
-                String prefix = QueueNeeds.brokerKey(service);
-                long session = kafka.sessionTimeoutNanos();
-                if (kafka.groupProtocol() == KafkaSpec.GroupProtocol.CLASSIC) {
-                    within(prefix + "sessionTimeout", session, 6, 1_800, "group.%s.session.timeout.ms", all);
-                } else {
-                    within(prefix + "sessionTimeout", session, 45, 60, "group.consumer.%s.session.timeout.ms", all);
-                    within(
-                            prefix + "heartbeatInterval",
-                            kafka.heartbeatNanos(),
-                            5,
-                            15,
-                            "group.consumer.%s.heartbeat.interval.ms",
-                            all);
-                }
-            }
+            service.broker().flatMap(QueueNeeds::of).ifPresent(needs -> all.addAll(needs.refused(service)));
             service.balancer()
                     .connections()
                     .filter(connections -> connections.protocol() == ConnectionSpec.Protocol.GRPC)
@@ -47,20 +31,5 @@ final class RefusedValues {
                             "write at least 10s")));
         }
         return all;
-    }
-
-    /** @param setting of Kafka's broker that has the bound, with {@code %s} for min or max */
-    private static void within(
-            String key, long nanos, int leastSeconds, int mostSeconds, String setting, List<Remark> all) {
-        long bound = Math.clamp(nanos, leastSeconds * SECOND, mostSeconds * SECOND);
-        if (bound != nanos) {
-            boolean low = nanos < bound;
-            all.add(new Remark(
-                    key,
-                    "is simulated as " + Quantity.DURATION.print(nanos) + ", but a real broker refuses "
-                            + (low ? "less" : "more") + " than " + Quantity.DURATION.print(bound) + " by default",
-                    (low ? "raise it, or lower " : "lower it, or raise ") + setting.replace("%s", low ? "min" : "max")
-                            + " on your brokers"));
-        }
     }
 }
