@@ -17,6 +17,7 @@ import dev.drydock.report.block.SectionJson;
 import dev.drydock.report.comparison.ComparisonJson;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.player.PlayerCommand;
+import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Places;
@@ -236,6 +237,7 @@ public record JsonReport(
                         .map(each -> VariantJson.of(each, record.comparing() != null))
                         .toList(),
                 Sections.of(Variants.begun(record)).stream()
+                        .filter(section -> !section.name().equals(WhySection.NAME))
                         .map(SectionJson::of)
                         .toList());
     }

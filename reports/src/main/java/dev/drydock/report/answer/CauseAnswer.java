@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says why an answer is as it is: the largest cause of the losses, and what explains the measure that it is about. */
 final class CauseAnswer {
@@ -75,7 +76,8 @@ final class CauseAnswer {
         CauseSummary cause = blame.cause();
         if (blame.relief().isPresent()) {
             Blame.Relief relief = blame.relief().get();
-            return with(blame.variant()) + stated(blame) + "; with " + changed(blame.variant(), relief.variant()) + ", "
+            return Caveats.with(run, alike(blame)) + stated(blame) + "; with "
+                    + changed(blame.variant(), relief.variant()) + ", "
                     + cause.cause().title() + " fall from " + amount(cause.amount(), cause) + " to "
                     + amount(relief.amount(), cause);
         }
@@ -83,7 +85,18 @@ final class CauseAnswer {
                 .allMatch(variant -> Blame.in(variant, cause)
                         .filter(same -> same.cause().equals(cause.cause()) && 2 * same.amount() > cause.amount())
                         .isPresent());
-        return (everywhere ? "" : with(blame.variant())) + stated(blame);
+        return (everywhere ? "" : Caveats.with(run, alike(blame))) + stated(blame);
+    }
+
+    /** Returns the variants of which the same words are true, beginning with the blamed one. */
+    private List<VariantRecord> alike(Blame blame) {
+        CauseSummary cause = blame.cause();
+        Stream<VariantRecord> others = run.variants().stream()
+                .filter(variant -> !variant.settings().equals(blame.variant().settings()))
+                .filter(variant -> Blame.in(variant, cause)
+                        .filter(same -> same.cause().equals(cause.cause()) && same.amount() == cause.amount())
+                        .isPresent());
+        return Stream.concat(Stream.of(blame.variant()), others).toList();
     }
 
     private String stated(Blame blame) {

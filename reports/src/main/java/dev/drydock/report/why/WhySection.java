@@ -18,7 +18,7 @@ import java.util.List;
 
 /** Why requests were lost or repeated, and where the time of the others went. */
 public final class WhySection implements SectionProvider {
-    /** Its name in JSON. */
+    /** Its name. JSON leaves it out, because each variant has its causes there. */
     public static final String NAME = "why";
 
     @Override

@@ -101,8 +101,8 @@ public record Delay(
 
     private static boolean isClearlyLower(MeasureSummary lower, MeasureSummary higher) {
         return lower.mean().value() < CLEARLY_LOWER * higher.mean().value()
-                && (lower.max() < higher.min()
-                        || lower.mean().high() < higher.mean().low());
+                && lower.samples().size() > 1
+                && lower.mean().high() < higher.mean().low();
     }
 
     private static Optional<Delay> alone(VariantRecord variant, TimeSpent time, boolean slowest) {

@@ -70,7 +70,7 @@ class RankingHeadlineTest {
                                         + " servers: { count: 4 }"));
 
         assertThat(run.answer())
-                .isEqualTo(
+                .startsWith(
                         "Lowest 99th percentile of the sojourn time: jsq with faults = none; round-robin with faults ="
                                 + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
                                 + " jsq loses 45.0 % and round-robin loses 25.0 %.");
@@ -97,7 +97,7 @@ class RankingHeadlineTest {
         assertThat(run.answer())
                 .startsWith("With faults = none: jsq ")
                 .contains("Nothing was ranked with faults = dead: ")
-                .endsWith("With faults = dead, 100 % of the requests failed.");
+                .contains("With faults = dead, 100 % of the requests failed because");
     }
 
     @Test
@@ -111,7 +111,9 @@ class RankingHeadlineTest {
                 "--by",
                 "services.api.servers.faults");
 
-        assertThat(run.answer()).contains("for want of a value: dead.").endsWith("dead, 100 % of the requests failed.");
+        assertThat(run.answer())
+                .contains("for want of a value: dead.")
+                .contains("dead, 100 % of the requests failed because");
     }
 
     @Test

@@ -33,7 +33,7 @@ public final class FigureKeys {
 
     private static final RecordForm<Axis> AXIS = RecordForm.<Axis>of(
                     "an axis, a map with the keys label, from, to and scale")
-            .optional("label", LABEL, "Its name; the unit is added.", "Commit latency", Axis::label)
+            .optional("label", LABEL, "Its name; the unit is added.", "Write latency", Axis::label)
             .optional("from", END, "Its lower end. Default: one that shows the values.", "0ms", Axis::from)
             .optional("to", END, "Its upper end. Default: one that shows the values.", "20ms", Axis::to)
             .optional(

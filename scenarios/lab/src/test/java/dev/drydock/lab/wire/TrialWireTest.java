@@ -2,8 +2,11 @@ package dev.drydock.lab.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.Cause;
+import dev.drydock.record.CauseCount;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Operation;
+import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialId;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -98,6 +101,13 @@ class TrialWireTest {
                 // These must be positive, and in order.
                 time += 1 + random.nextInt(1_000_000);
                 values[i] = time;
+            } else if (type.equals(Cause.class)) {
+                values[i] = "not blank " + any(String.class);
+            } else if (type.equals(CauseCount.class)
+                    && List.of("count", "among").contains(name)) {
+                values[i] = 1L + random.nextInt(1_000_000);
+            } else if (type.equals(TimeSpent.class) && name.equals("parts")) {
+                values[i] = List.of(any(TimeSpent.Part.class), any(TimeSpent.Part.class));
             } else if (!NULLABLE.contains(name) || random.nextBoolean()) {
                 values[i] = any(components[i].getGenericType());
             }
