@@ -12,7 +12,9 @@ import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.Delay;
+import dev.drydock.verdict.LeftOut;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -49,16 +51,21 @@ final class CauseAnswer {
                         () -> asked.filter(blame -> blame.cause().fate().isLoss()))
                 .or(() -> Blame.ofLosses(variants));
         List<String> sentences = new ArrayList<>();
-        losses.filter(blame -> told.isEmpty()).map(this::sentence).ifPresent(sentences::add);
+        losses.filter(blame -> told.isEmpty())
+                .map(blame -> sentence(blame, said.isEmpty() || !asked.equals(losses)))
+                .ifPresent(sentences::add);
         Optional<Blame> other = asked.filter(blame -> !blame.cause().fate().isLoss());
         if (other.isPresent()) {
-            sentences.add(sentence(other.get()));
+            sentences.add(sentence(other.get(), false));
         } else if (losses.filter(blame -> blame.whole() > Caveats.MANY_LOST).isEmpty()) {
             measures.stream()
+                    .sorted(Comparator.comparing(measure -> !Delay.isOfSlowest(measure)))
                     .flatMap(measure -> Delay.of(measure, variants).stream())
                     .findFirst()
                     .map(this::sentence)
-                    .or(() -> Blame.ofRepetitions(variants).map(this::sentence))
+                    .or(() -> Blame.ofRepetitions(variants)
+                            .filter(blame -> losses.isEmpty() && !measures.isEmpty())
+                            .map(blame -> sentence(blame, false)))
                     .ifPresent(sentences::add);
         }
         return sentences;
@@ -72,11 +79,13 @@ final class CauseAnswer {
         return part + blame.cause().cause().reason();
     }
 
-    private String sentence(Blame blame) {
+    /** @param withShare false if the answer is about these losses, and so has their share already */
+    private String sentence(Blame blame, boolean withShare) {
+        Optional<LeftOut> share = blame.losses().filter(lost -> withShare && !LeftOutWords.isStatedIn(lost, said));
         CauseSummary cause = blame.cause();
         if (blame.relief().isPresent()) {
             Blame.Relief relief = blame.relief().get();
-            return Caveats.with(run, alike(blame)) + stated(blame) + "; with "
+            return Caveats.with(run, alike(blame)) + stated(blame, share) + "; with "
                     + changed(blame.variant(), relief.variant()) + ", "
                     + cause.cause().title() + " fall from " + amount(cause.amount(), cause) + " to "
                     + amount(relief.amount(), cause);
@@ -85,7 +94,7 @@ final class CauseAnswer {
                 .allMatch(variant -> Blame.in(variant, cause)
                         .filter(same -> same.cause().equals(cause.cause()) && 2 * same.amount() > cause.amount())
                         .isPresent());
-        return (everywhere ? "" : Caveats.with(run, alike(blame))) + stated(blame);
+        return (everywhere && share.isEmpty() ? "" : Caveats.with(run, alike(blame))) + stated(blame, share);
     }
 
     /** Returns the variants of which the same words are true, beginning with the blamed one. */
@@ -99,16 +108,13 @@ final class CauseAnswer {
         return Stream.concat(Stream.of(blame.variant()), others).toList();
     }
 
-    private String stated(Blame blame) {
+    private String stated(Blame blame, Optional<LeftOut> share) {
         CauseSummary cause = blame.cause();
         if (cause.fate() == Fate.HAPPENED) {
             return (blame.relief().isPresent() ? "" : cause.cause().title() + ": ")
                     + cause.cause().reason();
         }
-        return blame.losses()
-                        .filter(lost -> !LeftOutWords.isStatedIn(lost, said))
-                        .map(LeftOutWords::clause)
-                        .orElse(words.things(cause.of()) + " " + CauseWords.verb(cause))
+        return share.map(LeftOutWords::clause).orElse(words.things(cause.of()) + " " + CauseWords.verb(cause))
                 + because(blame);
     }
 

@@ -24,10 +24,13 @@ public final class Intervals {
             return new Estimate(mean, mean, mean, confidence, 1);
         }
         double standardError = Math.sqrt(StatUtils.variance(values, mean) / count);
-        double half = standardError == 0
-                ? 0
-                : standardError * new TDistribution(null, count - 1).inverseCumulativeProbability((1 + confidence) / 2);
+        double half = standardError == 0 ? 0 : standardError * standardErrors(count, confidence);
         return new Estimate(mean, mean - half, mean + half, confidence, count);
+    }
+
+    /** Returns how many standard errors the interval of a mean of at least two values reaches to each side. */
+    public static double standardErrors(int count, double confidence) {
+        return new TDistribution(null, count - 1).inverseCumulativeProbability((1 + confidence) / 2);
     }
 
     /**

@@ -6,7 +6,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
-import java.util.Comparator;
+import dev.drydock.stats.Intervals;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,6 +25,7 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
 
     private static final double NOTABLE_REPETITION = 0.1;
 
+    private static final double CONFIDENCE = 0.95;
     private static final double ROUNDING = 1e-9;
 
     /** A cause is clearly rarer if it falls by this share, and by {@link #STANDARD_ERRORS}. */
@@ -125,15 +126,10 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
         Optional<Relief> least = variants.stream()
                 .filter(other ->
                         isClearlyRarer(other) && sum(other, cause, which) < whole() - cause.amount() * CLEAR_FALL / 2)
-                .min(Comparator.comparingLong(this::differentSettings)
-                        .thenComparingDouble(other -> sum(other, cause, which)))
+                .min(Variants.byCure(variant, cause.cause()).thenComparingDouble(other -> sum(other, cause, which)))
                 .map(other -> new Relief(
                         other, in(other, cause).map(CauseSummary::amount).orElse(0.0)));
         return new Blame(variant, cause, part, least);
-    }
-
-    private long differentSettings(VariantRecord other) {
-        return Variants.differentSettings(variant, other);
     }
 
     private boolean isClearlyRarer(VariantRecord other) {
@@ -141,7 +137,13 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
         double fall = cause.amount() - there.map(CauseSummary::amount).orElse(0.0);
         double variance = variance(cause, variant)
                 + there.map(found -> variance(found, other)).orElse(0.0);
-        return fall >= CLEAR_FALL * cause.amount() && fall > STANDARD_ERRORS * Math.sqrt(variance);
+        return fall >= CLEAR_FALL * cause.amount() && fall > standardErrors() * Math.sqrt(variance);
+    }
+
+    /** With few trials, the standard error is itself uncertain. */
+    private double standardErrors() {
+        int trials = variant.trialsDone();
+        return trials == 1 ? STANDARD_ERRORS : Math.max(STANDARD_ERRORS, Intervals.standardErrors(trials, CONFIDENCE));
     }
 
     /** One trial shows no spread, so its count is taken to vary as a count of independent events does. */

@@ -61,8 +61,7 @@ public record Delay(
         }
         return timed.stream()
                 .filter(other -> isClearlyLower(summary(other, measure), summary(worst, measure)))
-                .min(Comparator.comparingLong((VariantRecord other) -> Variants.differentSettings(worst, other))
-                        .thenComparing(byLatency))
+                .min(Variants.byCure(worst, time.largest().cause()).thenComparing(byLatency))
                 .flatMap(best -> bands.stream()
                         .flatMap(slowest ->
                                 against(worst, time, best, time(measure, best).orElseThrow(), slowest).stream())
@@ -72,6 +71,11 @@ public record Delay(
     /** Without a steady state, only a queue's time says more than that: it tells too few consumers from idle ones. */
     private static boolean tells(TimeSpent time, Measure measure, VariantRecord variant) {
         return !Overload.affects(measure, variant) || time.of().noun().equals(MessageMeasures.NOUN);
+    }
+
+    /** Returns true if only the slowest percent can explain a measure. */
+    public static boolean isOfSlowest(Measure measure) {
+        return !bands(measure).contains(false);
     }
 
     /** Returns the requests that show a measure, as values of {@link #slowest}: either may explain a mean. */

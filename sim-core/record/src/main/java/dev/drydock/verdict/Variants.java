@@ -1,5 +1,6 @@
 package dev.drydock.verdict;
 
+import dev.drydock.record.Cause;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -7,6 +8,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,10 +110,22 @@ public final class Variants {
         return run.variants().stream().mapToLong(VariantRecord::trialsDone).sum();
     }
 
-    /** Returns in how many settings two variants differ. */
-    static long differentSettings(VariantRecord one, VariantRecord other) {
-        return one.settings().entrySet().stream()
-                .filter(setting -> !setting.getValue().equals(other.settings().get(setting.getKey())))
-                .count();
+    /**
+     * Orders variants by how well they show the cure of a cause in another: the fewest changed settings first, then those that
+     * change the key of the cause, and those with other faults last.
+     */
+    static Comparator<VariantRecord> byCure(VariantRecord from, Cause cause) {
+        List<String> names = List.of(cause.key().split("\\.", -1));
+        return Comparator.comparingInt((VariantRecord to) -> changed(from, to).size())
+                .thenComparing(to -> changed(from, to).contains("faults"))
+                .thenComparing(to -> changed(from, to).stream().noneMatch(names::contains));
+    }
+
+    /** Returns the last name of each key whose value differs. */
+    private static List<String> changed(VariantRecord from, VariantRecord to) {
+        return from.settings().keySet().stream()
+                .filter(key -> !from.settings().get(key).equals(to.settings().get(key)))
+                .map(key -> key.substring(key.lastIndexOf('.') + 1))
+                .toList();
     }
 }

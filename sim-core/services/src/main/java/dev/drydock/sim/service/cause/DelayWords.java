@@ -193,7 +193,8 @@ record DelayWords(String name, String title, String place, String reason, String
             }
             case WARMUP -> new Clause(was + "warming up (servers.warmup, health.slowStart)", "servers.warmup");
             case VARYING -> new Clause(", whose speed varies (servers.noise, servers.drift)", policy);
-            case THROTTLED -> new Clause(was + "short of processor time (cpuLimit, or their machines)", "cpuLimit");
+            case THROTTLED ->
+                new Clause(was + "short of processor time (cpuLimit, too few replicas, or a slow machine)", "cpuLimit");
             case SLOWER ->
                 new Clause(
                         (one ? ", which is" : ", which are") + " slower than the others (servers.speed, " + policy
