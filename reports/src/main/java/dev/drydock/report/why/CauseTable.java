@@ -37,7 +37,11 @@ final class CauseTable {
         columns.add(mixed ? key.ifItFits() : key);
         List<List<Cell>> rows = new ArrayList<>();
         for (CauseSummary cause : causes) {
-            String owner = words.namesOwner(cause.of()) ? cause.of().owner() + ": " : "";
+            String owner = words.namesOwner(cause.of())
+                            && !List.of(cause.cause().title().split(" ", -1))
+                                    .contains(cause.of().owner())
+                    ? cause.of().owner() + ": "
+                    : "";
             List<Cell> row = new ArrayList<>(List.of(
                     Cell.of(owner + cause.cause().title())
                             .withDetail(cause.cause().reason()),

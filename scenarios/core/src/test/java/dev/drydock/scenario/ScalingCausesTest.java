@@ -50,12 +50,12 @@ class ScalingCausesTest {
                 "", SERVICE.formatted("{ spike: { rate: 2/s, peak: 50/s, at: 20s, for: 2m } }", ""));
 
         assertThat(causes(trial, "replica"))
-                .allMatch(count ->
-                        count.fate() == Fate.HAPPENED && count.measure().equals("web.replicas"))
-                .extracting(count -> count.count() + ": " + count.cause().reason())
+                .allMatch(count -> count.fate() == Fate.HAPPENED)
+                .extracting(count -> count.count() + " " + count.measure() + ": "
+                        + count.cause().reason())
                 .containsExactly(
-                        "3: CPU use was above its target (autoscale.cpu is 50 %)",
-                        "3: CPU use was below its target (autoscale.cpu is 50 %)");
+                        "3 web.replicas: CPU use was above its target (autoscale.cpu is 50 %)",
+                        "3 : CPU use was below its target (autoscale.cpu is 50 %)");
     }
 
     @Test

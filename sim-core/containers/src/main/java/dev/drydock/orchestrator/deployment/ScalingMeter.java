@@ -15,7 +15,8 @@ import java.util.Optional;
 final class ScalingMeter {
     private final Simulation simulation;
     private final Window window;
-    private final List<Event> changes = new ArrayList<>();
+    private final List<Event> added = new ArrayList<>();
+    private final List<Event> removed = new ArrayList<>();
     private final List<Event> obstacles = new ArrayList<>();
     private long evaluations;
 
@@ -34,7 +35,7 @@ final class ScalingMeter {
 
     void scaled(int replicas, Cause why) {
         if (isMeasuring()) {
-            add(changes, why, replicas);
+            add(replicas > 0 ? added : removed, why, Math.abs(replicas));
         }
     }
 
@@ -56,9 +57,11 @@ final class ScalingMeter {
         events.add(new Event(why, count, simulation.now()));
     }
 
-    /** Adds the counts, which explain this measure. */
+    /** Adds the counts. Removals do not explain the measure: they mostly undo what was added. */
     void record(String workload, String measure, Recording recording) {
-        changes.forEach(each -> recording.add(count(each, new Population(workload, "replica"), measure, 0)));
+        Population replicas = new Population(workload, "replica");
+        added.forEach(each -> recording.add(count(each, replicas, measure, 0)));
+        removed.forEach(each -> recording.add(count(each, replicas, "", 0)));
         obstacles.forEach(
                 each -> recording.add(count(each, new Population(workload, "evaluation"), measure, evaluations)));
     }

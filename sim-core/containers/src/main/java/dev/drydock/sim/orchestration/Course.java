@@ -15,7 +15,7 @@ public interface Course {
     /** Probes or health checks have affected a container of a workload. */
     default void probed(String workload, ProbeEvent event) {}
 
-    /** An autoscaler has added or removed this number of replicas, at least 1; the cause says which. */
+    /** An autoscaler has added this number of replicas, or removed some if it is negative. */
     default void autoscaled(String workload, int replicas, Cause why) {}
 
     /** An autoscaler has evaluated its metrics; the obstacle is what kept it from the number of replicas that they call for. */

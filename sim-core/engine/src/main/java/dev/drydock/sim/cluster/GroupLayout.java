@@ -72,7 +72,7 @@ final class GroupLayout implements GroupCondition.Layout {
         if (round > half && half > 0) {
             return late("network and disks need " + TimeText.rounded((double) round) + " for a round, too long for ");
         } else if (leader < 0 && timeout.maxNanos() - timeout.minNanos() <= 2 * round) {
-            return late("the nodes stand at the same time, with too little randomness in ");
+            return late("the nodes start elections at the same time, with too little randomness in ");
         } else if (nodes.stream().anyMatch(node -> network.loss(node.index()) >= HEAVY_LOSS)) {
             return new Detail("the network lost too many messages (network.loss) for " + takeover, "network.loss");
         } else if (network.isPartitioned()) {

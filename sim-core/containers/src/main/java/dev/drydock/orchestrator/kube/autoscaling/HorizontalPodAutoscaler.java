@@ -89,8 +89,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
                 workload.name(), name -> new Normalisation(autoscaler, current, api.now()));
         if (!isWithinBounds(current, autoscaler)) {
             int bounded = Math.max(autoscaler.min(), Math.min(autoscaler.max(), current));
-            course.autoscaled(
-                    workload.name(), Math.abs(bounded - current), ScalingCauses.bounds(autoscaler, bounded > current));
+            course.autoscaled(workload.name(), bounded - current, ScalingCauses.bounds(autoscaler, bounded > current));
             scale(workload, normalisation, bounded, "its bounds");
             return;
         }
@@ -124,9 +123,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         }
         if (more != forWarmUp) {
             course.autoscaled(
-                    workload.name(),
-                    Math.abs(more - forWarmUp),
-                    decisive.metric().moves(more > 0));
+                    workload.name(), more - forWarmUp, decisive.metric().moves(more > 0));
         }
     }
 
