@@ -87,7 +87,7 @@ final class CauseAnswer {
             Blame.Relief relief = blame.relief().get();
             return Caveats.with(run, alike(blame)) + stated(blame, share) + "; with "
                     + changed(blame.variant(), relief.variant()) + ", "
-                    + cause.cause().title() + " fall from " + amount(cause.amount(), cause) + " to "
+                    + CauseWords.title(cause) + " fall from " + amount(cause.amount(), cause) + " to "
                     + amount(relief.amount(), cause);
         }
         boolean everywhere = run.variants().stream()

@@ -28,13 +28,10 @@ final class CauseTable {
         boolean single = run.variants().size() == 1;
         CauseWords words = new CauseWords(run);
         VariantCells variants = new VariantCells(run);
-        // Without its outcome, a share of retries would read as a loss.
-        boolean mixed = causes.stream().anyMatch(cause -> !cause.fate().isLoss() && cause.share() > 0);
-        Column outcome = Column.text("outcome");
-        Column key = Column.text("key");
-        List<Column> columns = new ArrayList<>(List.of(Column.text("cause"), mixed ? outcome : outcome.ifItFits()));
+        List<Column> columns = new ArrayList<>(
+                List.of(Column.text("cause"), Column.text("outcome").ifItFits()));
         columns.addAll(single ? List.of(Column.number("share"), Column.number("per trial")) : variants.columns());
-        columns.add(mixed ? key.ifItFits() : key);
+        columns.add(Column.text("key"));
         List<List<Cell>> rows = new ArrayList<>();
         for (CauseSummary cause : causes) {
             String owner = words.namesOwner(cause.of())
@@ -43,7 +40,7 @@ final class CauseTable {
                     ? cause.of().owner() + ": "
                     : "";
             List<Cell> row = new ArrayList<>(List.of(
-                    Cell.of(owner + cause.cause().title())
+                    Cell.of(owner + CauseWords.title(cause))
                             .withDetail(cause.cause().reason()),
                     Cell.of(CauseWords.fate(cause))));
             row.addAll(

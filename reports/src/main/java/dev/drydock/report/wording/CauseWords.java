@@ -38,7 +38,7 @@ public final class CauseWords {
 
     /** Returns what happened, such as {@code failed} or {@code never answered}; nothing if it is neither a loss nor a repetition. */
     public static String fate(CauseSummary cause) {
-        boolean message = cause.of().noun().equals("message");
+        boolean message = isOfMessages(cause);
         return switch (cause.fate()) {
             case FAILED -> "failed";
             case UNANSWERED -> message ? "never handled" : "never answered";
@@ -48,6 +48,16 @@ public final class CauseWords {
                         : cause.measure().endsWith(QueueMeasures.DUPLICATES) ? "handled again" : "delivered again";
             case HAPPENED -> "";
         };
+    }
+
+    /** Returns the label of a cause. Those of repeated messages say so themselves; requests have the labels of their losses. */
+    public static String title(CauseSummary cause) {
+        boolean retries = cause.fate() == Fate.REPEATED && !isOfMessages(cause);
+        return (retries ? "repeats of " : "") + cause.cause().title();
+    }
+
+    private static boolean isOfMessages(CauseSummary cause) {
+        return cause.of().noun().equals("message");
     }
 
     /** Returns what happened as a verb, such as {@code were never answered}. */

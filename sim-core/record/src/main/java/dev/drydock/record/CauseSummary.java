@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param cause in the words of the first trial in which it happened
  * @param perTrial the mean count
- * @param share the mean share of the population; 0 if a share makes no sense
+ * @param share the mean share of the population; 0 for repetitions, and where else a share makes no sense
  * @param standardError of the share, or of the count if there is no share; 0 with one trial
  * @param trials the number of trials in which it happened
  * @param firstTrial the number of the first of them

@@ -3,6 +3,7 @@ package dev.drydock.scenario.run;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseCount;
 import dev.drydock.record.CauseSummary;
+import dev.drydock.record.Fate;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
 import java.util.ArrayList;
@@ -55,11 +56,16 @@ final class CauseTally {
         }
 
         void add(CauseCount more) {
-            double each = (double) more.count() / Math.max(1, more.among());
+            double each = (double) more.count() / (hasShare() ? Math.max(1, more.among()) : 1);
             trials++;
             count += (double) more.count();
             value += each;
             squares += each * each;
+        }
+
+        /** One request can be repeated many times, so repetitions are no share of the requests. */
+        private boolean hasShare() {
+            return first.among() > 0 && first.fate() != Fate.REPEATED;
         }
 
         CauseSummary summary(int all) {
@@ -70,7 +76,7 @@ final class CauseTally {
                     first.measure(),
                     first.cause(),
                     count / all,
-                    first.among() == 0 ? 0 : value / all,
+                    hasShare() ? value / all : 0,
                     Math.sqrt(variance / all),
                     trials,
                     firstTrial,

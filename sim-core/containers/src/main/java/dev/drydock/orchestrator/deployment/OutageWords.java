@@ -97,7 +97,7 @@ final class OutageWords {
                     last,
                     new Cause(
                             "none-ready-" + id(last),
-                            "requests with only " + clause.adjective + " " + noun + "s",
+                            "requests while all " + noun + "s were " + clause.adjective,
                             "no " + noun + " of " + workload + " was ready: they " + clause.text,
                             clause.key));
         }

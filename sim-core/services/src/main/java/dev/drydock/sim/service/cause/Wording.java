@@ -74,7 +74,9 @@ final class Wording {
         Circumstance why = usual(blame, Circumstance.ONLY_SERVER, Circumstance.OVERDUE);
         DiscoverySpec registry = blame.owner.spec.balancer().discovery().orElse(null);
         if (blame.owner.facts.ejects() && (why == Circumstance.DEEMED_HEALTHY || blame.expiry != null)) {
-            return new Clause(", before or between ejections (balancer.health.outliers)", "health.outliers");
+            return new Clause(
+                    ", before or between ejections (balancer.health.outliers, its consecutiveErrors)",
+                    "health.outliers");
         }
         return switch (why == null ? Circumstance.UNWATCHED : why) {
             case ONLY_SERVER -> new Clause(", and there is no other server (servers.count)", "servers.count");
@@ -88,7 +90,9 @@ final class Wording {
                                 + ")",
                         "health.active.interval");
             case DEEMED_HEALTHY ->
-                new Clause(", but nothing ejected such servers (balancer.health.outliers)", "health.outliers");
+                new Clause(
+                        ", and ejections were rare or off (balancer.health.outliers, its consecutiveErrors)",
+                        "health.outliers");
             case REGISTERED -> new Clause(", but stayed listed: " + blame.expiry.rule(), blame.expiry.key());
             case RENEWED ->
                 new Clause(
