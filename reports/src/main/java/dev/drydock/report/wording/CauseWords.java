@@ -38,7 +38,7 @@ public final class CauseWords {
 
     /** Returns what happened, such as {@code failed} or {@code never answered}; nothing if it is neither a loss nor a repetition. */
     public static String fate(CauseSummary cause) {
-        boolean message = isOfMessages(cause);
+        boolean message = cause.of().noun().equals("message");
         return switch (cause.fate()) {
             case FAILED -> "failed";
             case UNANSWERED -> message ? "never handled" : "never answered";
@@ -50,14 +50,12 @@ public final class CauseWords {
         };
     }
 
-    /** Returns the label of a cause. Those of repeated messages say so themselves; requests have the labels of their losses. */
+    /** Returns the label of a cause. Those of a queue's repetitions say so themselves; retries have the labels of losses. */
     public static String title(CauseSummary cause) {
-        boolean retries = cause.fate() == Fate.REPEATED && !isOfMessages(cause);
-        return (retries ? "repeats of " : "") + cause.cause().title();
-    }
-
-    private static boolean isOfMessages(CauseSummary cause) {
-        return cause.of().noun().equals("message");
+        boolean ofQueue = cause.measure().endsWith(QueueMeasures.REDELIVERED)
+                || cause.measure().endsWith(QueueMeasures.DUPLICATES);
+        return (cause.fate() == Fate.REPEATED && !ofQueue ? "repeats of " : "")
+                + cause.cause().title();
     }
 
     /** Returns what happened as a verb, such as {@code were never answered}. */
