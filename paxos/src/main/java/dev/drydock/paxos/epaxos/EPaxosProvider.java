@@ -47,7 +47,8 @@ public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxo
 
     @Override
     public Tuning tuning(EPaxosOptions options) {
-        return new Tuning("recoveryTimeout", Optional.of(options.recoveryTimeout()), "", "", "maxPending");
+        return new Tuning("recoveryTimeout", Optional.of(options.recoveryTimeout()), "", "", "maxPending")
+                .withConflicts();
     }
 
     @Override

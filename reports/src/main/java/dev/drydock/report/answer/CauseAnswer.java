@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measure;
@@ -62,6 +63,11 @@ final class CauseAnswer {
                     .sorted(Comparator.comparing(measure -> !Delay.isOfSlowest(measure)))
                     .flatMap(measure -> Delay.of(measure, variants).stream())
                     .findFirst()
+                    .filter(delay -> losses.filter(blame -> blame.cause()
+                                    .cause()
+                                    .key()
+                                    .equals(delay.part().cause().key()))
+                            .isEmpty())
                     .map(this::sentence)
                     .or(() -> Blame.ofRepetitions(variants)
                             .filter(blame -> losses.isEmpty() && !measures.isEmpty())
@@ -76,7 +82,15 @@ final class CauseAnswer {
         String part = blame.part() >= NEARLY_ALL
                 ? " because "
                 : blame.part() > 0.5 ? ", mostly because " : ", most often because ";
-        return part + blame.cause().cause().reason();
+        return part + reason(blame.cause().cause(), blame.variant());
+    }
+
+    /** Too few replicas are half an answer if something kept the autoscaler from adding more. */
+    private static String reason(Cause cause, VariantRecord variant) {
+        return cause.reason()
+                + Blame.ofAutoscaler(cause, variant)
+                        .map(held -> ", and " + held.cause().cause().reason())
+                        .orElse("");
     }
 
     /** @param withShare false if the answer is about these losses, and so has their share already */
@@ -126,7 +140,7 @@ final class CauseAnswer {
         double nanos = delay.part().nanos(delay.slowest());
         String things = words.things(delay.time().of());
         String who = delay.slowest() ? "the slowest 1 % of the " + things : things + " near the median";
-        String reason = delay.part().cause().reason();
+        String reason = reason(delay.part().cause(), delay.variant());
         return delay.relief()
                 .map(relief -> with(delay.variant()) + who + " spent " + Quantities.time(nanos) + " " + reason
                         + "; with " + changed(delay.variant(), relief.variant()) + ", "

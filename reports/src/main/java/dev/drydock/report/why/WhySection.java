@@ -40,11 +40,15 @@ public final class WhySection implements SectionProvider {
     public List<Block> blocks(RunRecord run) {
         List<Block> blocks = new ArrayList<>(CauseTable.of(run));
         List<Times> times = Times.of(run);
+        // A short screen has only the first table, and the time says more than repetitions do.
+        boolean onlyRepeats = run.variants().stream()
+                .flatMap(variant -> variant.causes().stream())
+                .noneMatch(cause -> cause.share() > 0 || cause.fate().isLoss());
         for (int i = 0; i < times.size(); i++) {
             Block table = TimeTable.of(run, times.get(i));
             boolean tells =
                     i == 0 && (times.get(i).parts().size() > 1 || run.variants().size() > 1);
-            blocks.add(tells ? table : new Block.More(List.of(table)));
+            blocks.add(tells && onlyRepeats ? 0 : blocks.size(), tells ? table : new Block.More(List.of(table)));
         }
         return blocks;
     }

@@ -128,8 +128,8 @@ public final class Means {
                 .anyMatch(variant -> measures.stream()
                         .anyMatch(measure -> LeftOut.of(measure, variant).isPresent()
                                 && Variants.summary(variant, measure.name()).isPresent()))) {
-            notes.add(LeftOutWords.SIGN.strip() + " This leaves out enough lost "
-                    + (Variants.isOfServices(run) ? Variants.noun(run) : "request") + "s to be affected.");
+            notes.add(LeftOutWords.SIGN.strip() + " Counts successes only, and enough "
+                    + (Variants.isOfServices(run) ? Variants.noun(run) : "request") + "s were lost to change it.");
         }
         boolean missing = run.variants().stream()
                 .anyMatch(variant -> variant.summary().stream()

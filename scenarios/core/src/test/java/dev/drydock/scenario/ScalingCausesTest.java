@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.CauseCount;
 import dev.drydock.record.Fate;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.ScenarioText;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,25 @@ class ScalingCausesTest {
                 .containsExactly(
                         "3 web.replicas: CPU use was above its target (autoscale.cpu is 50 %)",
                         "3 : CPU use was below its target (autoscale.cpu is 50 %)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 10, new pods fit on no machine", "6, 2, autoscale.max is 2"})
+    void theAnswerSaysWhatKeptTheAutoscalerFromHelping(int machines, int max, String words) {
+        RunRecord run = ScenarioRun.of(new ScenarioText("x.yaml", """
+                scenario: x
+                duration: 3m
+                machines: { count: %d, cpu: 1.5 }
+                nodes:
+                  orchestrator: kubernetes
+                  containers: { web: { replicas: 2, cpu: 1, autoscale: { min: 2, max: %d, cpu: 70%% } } }
+                services:
+                  api: { traffic: { arrivals: { poisson: 30/s } }, work: 100ms, servers: { containers: web }, caller: { timeout: 2s } }
+                measure: { trials: 1 }
+                """.formatted(machines, max)))
+                .run();
+
+        assertThat(Answer.of(run).orElseThrow()).contains(words);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param limit sets how many requests a node accepts before it refuses more
  * @param election the nodes that an election needs
  * @param write the nodes that a write needs
+ * @param conflicts true if concurrent commands on the same key need further rounds
  */
 public record Tuning(
         String timeoutKey,
@@ -21,7 +22,8 @@ public record Tuning(
         String preVote,
         String limit,
         Quorum election,
-        Quorum write) {
+        Quorum write,
+        boolean conflicts) {
     /** Names no option. */
     public static final Tuning NONE = new Tuning("", Optional.empty(), "", "", "");
 
@@ -35,5 +37,22 @@ public record Tuning(
     /** Creates the tuning of a protocol whose quorums are majorities. */
     public Tuning(String timeoutKey, Optional<TimeRange> timeout, String stepDown, String preVote, String limit) {
         this(timeoutKey, timeout, stepDown, preVote, limit, new Quorum("", 0), new Quorum("", 0));
+    }
+
+    /** Creates the tuning of a protocol to which the keys of commands make no difference. */
+    public Tuning(
+            String timeoutKey,
+            Optional<TimeRange> timeout,
+            String stepDown,
+            String preVote,
+            String limit,
+            Quorum election,
+            Quorum write) {
+        this(timeoutKey, timeout, stepDown, preVote, limit, election, write, false);
+    }
+
+    /** Returns this tuning for a protocol in which commands on the same key conflict. */
+    public Tuning withConflicts() {
+        return new Tuning(timeoutKey, timeout, stepDown, preVote, limit, election, write, true);
     }
 }

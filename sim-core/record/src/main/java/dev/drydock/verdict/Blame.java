@@ -1,5 +1,6 @@
 package dev.drydock.verdict;
 
+import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measure;
@@ -24,6 +25,12 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
     private static final double NOTABLE_LOSS = 0.001;
 
     private static final double NOTABLE_REPETITION = 0.1;
+
+    /** The keys of what keeps an autoscaler from adding replicas. */
+    private static final List<String> SHORTAGES =
+            List.of("machines", "autoscale.max", "autoscale.stabiliseUp", "probes.readiness", "partitions");
+
+    private static final double OFTEN_HELD = 0.2;
 
     private static final double CONFIDENCE = 0.95;
     private static final double ROUNDING = 1e-9;
@@ -56,6 +63,17 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
         return largest(variants, lost.and(cause -> ofClients.contains(cause.measure())))
                 .filter(blame -> blame.whole() > NOTABLE_LOSS)
                 .or(() -> largest(variants, lost).filter(blame -> blame.whole() > NOTABLE_LOSS));
+    }
+
+    /** Returns what held an autoscaler back for much of the time, if a cause says that it had too few replicas. */
+    public static Optional<Blame> ofAutoscaler(Cause cause, VariantRecord variant) {
+        return !cause.key().equals("autoscale")
+                ? Optional.empty()
+                : largest(
+                        List.of(variant),
+                        each -> each.fate() == Fate.HAPPENED
+                                && SHORTAGES.contains(each.cause().key())
+                                && each.share() > OFTEN_HELD);
     }
 
     /** Returns the largest cause of repetitions, if they are notable. */

@@ -59,13 +59,16 @@ public record Delay(
         if (variants.size() == 1) {
             return alone(worst, time, bands.getLast());
         }
+        boolean seemsLower =
+                timed.stream().anyMatch(other -> seemsLower(summary(other, measure), summary(worst, measure)));
         return timed.stream()
                 .filter(other -> isClearlyLower(summary(other, measure), summary(worst, measure)))
                 .min(Variants.byCure(worst, time.largest().cause()).thenComparing(byLatency))
                 .flatMap(best -> bands.stream()
                         .flatMap(slowest ->
                                 against(worst, time, best, time(measure, best).orElseThrow(), slowest).stream())
-                        .findFirst());
+                        .findFirst())
+                .or(() -> seemsLower ? alone(worst, time, bands.getLast()) : Optional.empty());
     }
 
     /** Without a steady state, only a queue's time says more than that: it tells too few consumers from idle ones. */
@@ -103,10 +106,13 @@ public record Delay(
         return Variants.summary(variant, measure.name()).orElseThrow();
     }
 
+    private static boolean seemsLower(MeasureSummary lower, MeasureSummary higher) {
+        return lower.samples().size() > 1
+                && lower.mean().value() < CLEARLY_LOWER * higher.mean().value();
+    }
+
     private static boolean isClearlyLower(MeasureSummary lower, MeasureSummary higher) {
-        return lower.mean().value() < CLEARLY_LOWER * higher.mean().value()
-                && lower.samples().size() > 1
-                && lower.mean().high() < higher.mean().low();
+        return seemsLower(lower, higher) && lower.mean().high() < higher.mean().low();
     }
 
     private static Optional<Delay> alone(VariantRecord variant, TimeSpent time, boolean slowest) {

@@ -81,7 +81,9 @@ public final class OperationWords {
         String reason = switch (cause) {
             case PROCESSOR -> "waiting for the processors of the nodes" + words.rest();
             case DISK -> "waiting for the disks of the nodes" + words.rest();
-            case REPLICATION -> "waiting for messages between the nodes" + words.rest();
+            case REPLICATION ->
+                "waiting for messages between the nodes" + words.rest()
+                        + (tuning.conflicts() ? ", with further rounds where commands conflict (workload.keys)" : "");
             case CLIENT_NETWORK -> "in the network between client and node" + words.rest();
             case ANSWER -> "in the network and in the group";
             default -> "waiting because " + words.what() + words.rest();

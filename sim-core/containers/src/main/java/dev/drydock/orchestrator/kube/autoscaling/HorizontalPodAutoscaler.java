@@ -107,9 +107,20 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         boolean mayGrow = decisive.replicas() <= current && current < autoscaler.max();
         course.evaluated(
                 workload.name(),
-                blind.filter(any -> mayGrow).or(() -> ScalingCauses.limit(autoscaler, decisive.replicas(), outcome)));
+                withoutRoom(workload)
+                        .or(() -> blind.filter(any -> mayGrow))
+                        .or(() -> ScalingCauses.limit(autoscaler, decisive.replicas(), outcome)));
         explain(workload, autoscaler, opinions, decisive, outcome.replicas());
         scale(workload, normalisation, outcome.replicas(), decisive.why());
+    }
+
+    /** While a pod fits on no machine, more replicas would not help, whatever else holds the autoscaler back. */
+    private Optional<Cause> withoutRoom(Workload workload) {
+        return api.pods(workload.name()).stream()
+                .filter(pod ->
+                        !pod.isPlaced() && !pod.isEnding() && !pod.refusal().isEmpty())
+                .findFirst()
+                .map(pod -> ScalingCauses.noRoom(pod.refusal()));
     }
 
     /** Reports the causes of a change. Replicas beyond those that warm pods would need are due to the warm-up. */

@@ -83,6 +83,14 @@ final class ScalingCauses {
                 key);
     }
 
+    static Cause noRoom(String refusal) {
+        return held(
+                "machines",
+                "pending pods",
+                "new pods fit on no machine (machines): " + refusal.replaceFirst("(?s)\\.( .*)?$", ""),
+                "machines");
+    }
+
     static Cause noMetric(String reason) {
         return held("no-metric", "missing metrics", "the autoscaler had no value: " + reason, "");
     }

@@ -8,6 +8,7 @@ import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.workload.ArrivalSpec;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
 record DelayWords(String name, String title, String place, String reason, String key) {
     /** From this utilisation on, no policy avoids long queues. */
     private static final double BUSY = 0.8;
+
+    private static final double SATURATED = 0.95;
 
     /** Returns the words for a delay, of the service itself or of one that it calls. */
     static DelayWords of(RequestBlame blame) {
@@ -125,6 +128,16 @@ record DelayWords(String name, String title, String place, String reason, String
             return waste(service);
         }
         if (spec.calls().holdsCore() && 2 * facts.offered() < facts.utilisation()) {
+            Optional<ServiceCauses> saturated = saturatedCallee(service);
+            if (saturated.isPresent()) {
+                String callee = saturated.get().spec.name();
+                String key = saturated.get().facts.countKey();
+                return new Clause(
+                        ", whose cores were mostly waiting for " + callee + ", which is "
+                                + Wording.percent(saturated.get().facts.utilisation()) + " busy (" + key + " of "
+                                + callee + ")",
+                        key);
+            }
             String callees = spec.calls().calls().stream()
                     .map(CallSpec::service)
                     .distinct()
@@ -152,6 +165,16 @@ record DelayWords(String name, String title, String place, String reason, String
                         + (peaks ? " on average, and busier at the peak" : faults || !fixed ? " on average" : "")
                         + " (" + facts.countKey() + (mayBalance ? ", balancer.policy)" : ")"),
                 facts.countKey());
+    }
+
+    /** Returns a service down the chain that is busy with its own work all the time, so that freeing cores would not help. */
+    private static Optional<ServiceCauses> saturatedCallee(ServiceCauses service) {
+        return service.blames.stream()
+                .filter(blame -> blame.what == null)
+                .map(blame -> blame.inner.owner)
+                .filter(callee -> callee.facts != null
+                        && Math.min(callee.facts.offered(), callee.facts.utilisation()) >= SATURATED)
+                .findFirst();
     }
 
     private static Clause waste(ServiceCauses service) {

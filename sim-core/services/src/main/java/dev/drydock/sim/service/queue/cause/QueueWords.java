@@ -201,7 +201,7 @@ public class QueueWords {
     final Cause rebalance(Reason reason) {
         return reason == Reason.REBALANCE
                 ? new Cause(reason.id, "rebalances for joins and leaves", reason.event, "")
-                : repeated("rebalances", reason);
+                : cause(reason, "rebalances due to ", waited(reason));
     }
 
     final Cause time(Reason reason) {
