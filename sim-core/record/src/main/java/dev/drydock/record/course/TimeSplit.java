@@ -20,17 +20,20 @@ import java.util.function.IntFunction;
  * }</pre>
  *
  * <p>Requests are added up in bins of about 4 % of their latency. To cost little, a long trial takes all of its slow
- * requests but only a sample of the others, each of which then stands for those that were skipped.
+ * requests but only a sample of the others, each of which also counts for those that were skipped.
  */
 public final class TimeSplit {
     private static final int BITS_PER_OCTAVE = 4;
     private static final int OCTAVES = Long.SIZE;
 
     /** Requests that are taken between two revisions of what is slow. All are slow before the first. */
-    private static final int REVISE_AFTER = 4096;
+    private static final int REVISE_AFTER = 1024;
 
-    /** One in this many of the requests that are not slow is taken. A prime avoids the period of a round robin. */
-    private static final int SAMPLE = 61;
+    /** The gap between the samples of requests that are not slow grows by one for each this many requests. */
+    private static final int GAP_GROWS_AFTER = 256;
+
+    /** The largest gap. A prime avoids the period of a round robin. */
+    private static final int MAX_GAP = 61;
 
     private static final double SLOW_FROM = 0.98;
     private static final double SLOWEST_FROM = 0.99;
@@ -54,7 +57,8 @@ public final class TimeSplit {
     private final Bin[][] bins = new Bin[OCTAVES][];
 
     private long slowNanos;
-    private int untilSample = SAMPLE;
+    private int gap = 1;
+    private int untilSample = 1;
     private int untilRevision = REVISE_AFTER;
     private long requests;
     private int parts;
@@ -75,8 +79,9 @@ public final class TimeSplit {
 
     private void take(long beganNanos, long latencyNanos) {
         if (latencyNanos < slowNanos) {
-            untilSample = SAMPLE;
-            weight = SAMPLE;
+            weight = gap;
+            gap = (int) Math.min(MAX_GAP, (requests / GAP_GROWS_AFTER) | 1);
+            untilSample = gap;
         } else {
             weight = 1;
         }
