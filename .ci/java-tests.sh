@@ -48,8 +48,9 @@ long_class() {
   echo "${classes[16#${hash:0:7} % ${#classes[@]}]}"
 }
 
+# Searches over many seeds make a tenth of their tries: whole, a single class can take half an hour.
 long_tests() {
-  long_class | tests_of long -Dgroups=long -Dexcluded.test.groups=none "-Dsurefire.jvm.args=@$PWD/.mvn/jvm.config -Xmx1g"
+  long_class | tests_of long -Dgroups=long -Dexcluded.test.groups=none "-Dsurefire.jvm.args=@$PWD/.mvn/jvm.config -Xmx1g -Ddrydock.long.percent=10"
 }
 
 one_long_class() {

@@ -27,6 +27,7 @@ import dev.drydock.sim.workload.ClientSpec;
 import dev.drydock.sim.workload.KeySpec;
 import dev.drydock.sim.workload.OperationMix;
 import dev.drydock.sim.workload.WorkloadSpec;
+import dev.drydock.testing.FixedSeeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ class RandomFaultsSimulationTest {
     @Test
     @Tag("long")
     void tenThousandSeeds() {
-        assertThat(failures(1_001, 11_000)).isEmpty();
+        assertThat(failures(1_001, 1_000 + FixedSeeds.ofLongSearch(10_000))).isEmpty();
     }
 
     @Test
@@ -66,7 +67,7 @@ class RandomFaultsSimulationTest {
     void membersChangeMeanwhileInManySeeds() {
         assertThat(failures(
                         1_001,
-                        Integer.getInteger("drydock.seeds", 10_000) + 1_000,
+                        Integer.getInteger("drydock.seeds", FixedSeeds.ofLongSearch(10_000)) + 1_000,
                         RandomFaultsSimulationTest::changing))
                 .isEmpty();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.RandomSchedule;
+import dev.drydock.testing.FixedSeeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,7 +28,7 @@ class EPaxosSimulationTest {
     @Test
     @Tag("long")
     void tenThousandSchedules() {
-        assertThat(failures(1_000, 11_000)).isEmpty();
+        assertThat(failures(1_000, 1_000 + FixedSeeds.ofLongSearch(10_000))).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static dev.drydock.paxos.Clusters.randomFaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.paxos.Clusters;
+import dev.drydock.testing.FixedSeeds;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,8 @@ class RandomFaultsSimulationTest {
     @Test
     @Tag("long")
     void thousandsOfSeeds() {
-        String[] range = System.getProperty("drydock.seeds", "1001-11000").split("-", 2);
+        String[] range = System.getProperty("drydock.seeds", "1001-" + (1_000 + FixedSeeds.ofLongSearch(10_000)))
+                .split("-", 2);
         assertThat(failures(Integer.parseInt(range[0]), Integer.parseInt(range[1])))
                 .isEmpty();
     }

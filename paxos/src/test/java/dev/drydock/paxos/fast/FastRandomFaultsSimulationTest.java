@@ -3,6 +3,7 @@ package dev.drydock.paxos.fast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.paxos.Clusters;
+import dev.drydock.testing.FixedSeeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,7 @@ class FastRandomFaultsSimulationTest {
     @Test
     @Tag("long")
     void tenThousandSeeds() {
-        assertThat(Clusters.failures(new FastProvider(), 1_001, 11_000)).isEmpty();
+        assertThat(Clusters.failures(new FastProvider(), 1_001, 1_000 + FixedSeeds.ofLongSearch(10_000)))
+                .isEmpty();
     }
 }

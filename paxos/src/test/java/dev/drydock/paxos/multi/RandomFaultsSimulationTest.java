@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.paxos.Clusters;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.fault.RandomFault;
+import dev.drydock.testing.FixedSeeds;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class RandomFaultsSimulationTest {
     @Test
     @Tag("long")
     void tenThousandSeeds() {
-        assertThat(failures(1_001, 11_000)).isEmpty();
+        assertThat(failures(1_001, 1_000 + FixedSeeds.ofLongSearch(10_000))).isEmpty();
     }
 
     private static List<String> failures(int first, int last) {

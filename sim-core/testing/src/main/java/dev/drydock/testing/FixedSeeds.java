@@ -1,6 +1,8 @@
 package dev.drydock.testing;
 
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
@@ -15,13 +17,21 @@ public final class FixedSeeds implements AroundPropertyHook {
     /** Name of the system property. */
     public static final String PROPERTY = "drydock.seed";
 
-    /** Its value for seeds that jqwik draws. */
+    /** Name of the system property with the percentage of their tries that long searches make. */
+    public static final String PERCENT = "drydock.long.percent";
+
+    /** The value of {@value #PROPERTY} for seeds that jqwik draws. */
     public static final String FRESH = "fresh";
 
     /** Returns the seed for a test that draws its own values: that of the system property, or a fresh one. */
     public static long root() {
         String root = System.getProperty(PROPERTY, "1");
         return root.equals(FRESH) ? ThreadLocalRandom.current().nextInt() : Long.parseLong(root);
+    }
+
+    /** Returns how many of its tries a long search makes: all, unless {@value #PERCENT} gives a smaller share. */
+    public static int ofLongSearch(int tries) {
+        return Math.max(1, tries * Integer.getInteger(PERCENT, 100) / 100);
     }
 
     @Override
@@ -32,6 +42,10 @@ public final class FixedSeeds implements AroundPropertyHook {
             String name = context.containerClass().getName() + "."
                     + context.targetMethod().getName();
             context.attributes().setSeed(Long.toString((Long.parseLong(root) << Integer.SIZE) + name.hashCode()));
+        }
+        if (Stream.of(context.targetMethod().getAnnotationsByType(Tag.class))
+                .anyMatch(tag -> tag.value().equals("long"))) {
+            context.attributes().tries().ifPresent(tries -> context.attributes().setTries(ofLongSearch(tries)));
         }
         return property.execute();
     }

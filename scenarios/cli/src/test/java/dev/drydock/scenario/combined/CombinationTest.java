@@ -39,7 +39,7 @@ class CombinationTest {
     @Test
     @Tag("long")
     void featuresWorkTogetherInManyMoreScenarios() throws IOException {
-        check(FixedSeeds.root() << Integer.SIZE, 5_000);
+        check(FixedSeeds.root() << Integer.SIZE, FixedSeeds.ofLongSearch(5_000));
     }
 
     private void check(long firstSeed, int count) throws IOException {
