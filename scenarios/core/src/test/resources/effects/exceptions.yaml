@@ -97,4 +97,4 @@
 - reason: They choose what is written after the trials, which MonitorTest checks.
   keys: [monitor.scrape_interval, monitor.startTime, monitor.trials, monitor.write]
 - reason: They only change figures, which FigureKeysTest checks.
-  keys: [figures.width, figures.axes.*.label, figures.axes.*.from, figures.axes.*.to, figures.axes.*.scale, figures.names.*]
+  keys: [figures.width, figures.axes.time.label, figures.axes.time.from, figures.axes.time.to, figures.axes.time.scale, figures.names.raft]
