@@ -126,7 +126,7 @@ public class QueueWords {
         if (inContainers()) {
             return new Why(
                     clause + " (replicas or autoscale of "
-                            + spec.servers().containers().orElseThrow() + ")",
+                            + spec.servers().containers().orElseThrow().workload() + ")",
                     "replicas");
         }
         return named(clause, count(), spec.servers().servers().size());
