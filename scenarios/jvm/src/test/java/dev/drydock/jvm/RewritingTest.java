@@ -13,11 +13,18 @@ import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.example.library.Careless;
 import dev.example.library.CarelessProvider;
+import dev.example.library.Tickets;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,11 +35,18 @@ class RewritingTest {
     private static Function<String, Object> library;
 
     @BeforeAll
-    @SuppressWarnings("unchecked") // The type of Careless.
     static void load() throws ReflectiveOperationException {
-        ClassLoader own = RewritingTest.class.getClassLoader();
-        library = (Function<String, Object>) new RewritingLoader(own, own, List.of())
-                .loadClass(Careless.class.getName())
+        library = newLibrary();
+    }
+
+    @SuppressWarnings("unchecked") // The type of Careless.
+    private static Function<String, Object> newLibrary() throws ReflectiveOperationException {
+        return (Function<String, Object>) rewritten(Careless.class, RewritingTest.class.getClassLoader());
+    }
+
+    private static Object rewritten(Class<?> type, ClassLoader source) throws ReflectiveOperationException {
+        return new RewritingLoader(source, RewritingTest.class.getClassLoader(), List.of())
+                .loadClass(type.getName())
                 .getConstructor()
                 .newInstance();
     }
@@ -109,6 +123,39 @@ class RewritingTest {
     void allProcessesSeeWhatAClassRegistersWhenItIsLoaded() {
         assertThat(ask(process(1), "registry")).isEqualTo(List.of("registered"));
         assertThat(ask(process(2), "registry")).isEqualTo(List.of("registered"));
+    }
+
+    @Test
+    void aFieldThatOneVersionOfALibrarySharesIsNotSharedInAnother() throws ReflectiveOperationException {
+        ask(process(1), "registry");
+        Function<String, Object> other = newLibrary();
+
+        for (long seed : new long[] {1, 2}) {
+            assertThat(process(seed).call(() -> other.apply("entry in the registry")))
+                    .isEqualTo(List.of("entry"));
+        }
+    }
+
+    @Test
+    void aClassOfJava14HasStaticFieldsForEachProcess(@TempDir Path folder)
+            throws IOException, ReflectiveOperationException {
+        String name = Tickets.class.getName().replace('.', '/') + ".class";
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        try (InputStream in = Tickets.class.getResourceAsStream("/" + name)) {
+            byte[] bytes = in.readAllBytes();
+            // The major version.
+            bytes[7] = 48;
+            Files.write(file, bytes);
+        }
+        try (URLClassLoader source =
+                new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
+            IntSupplier tickets = (IntSupplier) rewritten(Tickets.class, source);
+            VirtualProcess one = process(1);
+
+            assertThat(Stream.of(one, one, process(2)).map(each -> each.call(tickets::getAsInt)))
+                    .containsExactly(1, 2, 1);
+        }
     }
 
     @ParameterizedTest

@@ -121,6 +121,10 @@ public final class Careless implements Function<String, Object> {
                         LOCAL.get().size(),
                         SEEDED.nextInt());
             }
+            case "entry in the registry" -> {
+                REGISTRY.add("entry");
+                yield List.copyOf(REGISTRY);
+            }
             case "registry" -> {
                 REGISTRY.remove("other");
                 Registered.load();

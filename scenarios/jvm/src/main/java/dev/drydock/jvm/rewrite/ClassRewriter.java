@@ -32,6 +32,7 @@ final class ClassRewriter extends ClassVisitor {
     private final List<Field> perProcess = new ArrayList<>();
     private String name;
     private boolean hasFrames;
+    private boolean hasClassConstants;
     private boolean extendsObject;
     private boolean hasHashCode;
 
@@ -69,6 +70,7 @@ final class ClassRewriter extends ClassVisitor {
     public void visit(int version, int access, String name, String generic, String superName, String[] interfaces) {
         this.name = name;
         hasFrames = (version & 0xFFFF) >= Opcodes.V1_6;
+        hasClassConstants = (version & 0xFFFF) >= Opcodes.V1_5;
         extendsObject = OBJECT.equals(superName) && (access & Opcodes.ACC_INTERFACE) == 0;
         super.visit(version, access, name, generic, superName, interfaces);
     }
@@ -121,9 +123,13 @@ final class ClassRewriter extends ClassVisitor {
         MethodVisitor code = begin(accessOf(field), GETTER + field.name(), Type.getMethodDescriptor(type));
         code.visitFieldInsn(Opcodes.GETSTATIC, name, field.name(), type.getDescriptor());
         box(code, type);
-        code.visitLdcInsn(name + "." + field.name());
+        pushOwnerAndName(code, field);
         code.visitMethodInsn(
-                Opcodes.INVOKESTATIC, HOOKS, "read", "(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;", false);
+                Opcodes.INVOKESTATIC,
+                HOOKS,
+                "read",
+                "(Ljava/lang/Object;Ljava/lang/Class;Ljava/lang/String;)Ljava/lang/Object;",
+                false);
         code.visitTypeInsn(Opcodes.CHECKCAST, boxed(type));
         if (type.getSort() < Type.ARRAY) {
             code.visitMethodInsn(
@@ -143,8 +149,13 @@ final class ClassRewriter extends ClassVisitor {
         Label done = new Label();
         code.visitVarInsn(type.getOpcode(Opcodes.ILOAD), 0);
         box(code, type);
-        code.visitLdcInsn(name + "." + field.name());
-        code.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "write", "(Ljava/lang/Object;Ljava/lang/String;)Z", false);
+        pushOwnerAndName(code, field);
+        code.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                HOOKS,
+                "write",
+                "(Ljava/lang/Object;Ljava/lang/Class;Ljava/lang/String;)Z",
+                false);
         code.visitJumpInsn(Opcodes.IFNE, done);
         code.visitVarInsn(type.getOpcode(Opcodes.ILOAD), 0);
         code.visitFieldInsn(Opcodes.PUTSTATIC, name, field.name(), type.getDescriptor());
@@ -153,6 +164,17 @@ final class ClassRewriter extends ClassVisitor {
             code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
         }
         end(code, Opcodes.RETURN);
+    }
+
+    private void pushOwnerAndName(MethodVisitor code, Field field) {
+        if (hasClassConstants) {
+            code.visitLdcInsn(Type.getObjectType(name));
+        } else {
+            code.visitLdcInsn(name.replace('/', '.'));
+            code.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, "java/lang/Class", "forName", "(Ljava/lang/String;)Ljava/lang/Class;", false);
+        }
+        code.visitLdcInsn(name + "." + field.name());
     }
 
     private static int accessOf(Field field) {

@@ -4,18 +4,13 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Protocols;
 import java.lang.reflect.InvocationTargetException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Defines some classes of a library once more, so that their initializers run again and their singletons are new. */
 public final class FreshClasses extends ClassLoader {
-    /** The fields of these classes that all processes share; see {@link Statics}. */
-    final Set<String> sharedFields = new HashSet<>();
-
-    /** Tests the internal name of a class, or that of one of its fields. */
-    final Predicate<String> covers;
+    /** Tests the internal name of a class. */
+    private final Predicate<String> covers;
 
     private final RewritingLoader library;
     private final Map<String, Object> providers = new HashMap<>();

@@ -161,15 +161,15 @@ public final class Hooks {
     }
 
     /** Returns the current value of a static field, given that of the real one. */
-    public static Object read(Object initial, String field) {
+    public static Object read(Object initial, Class<?> owner, String field) {
         VirtualProcess process = VirtualProcess.current();
-        return process == null ? initial : process.statics.read(initial, field, process);
+        return process == null ? initial : process.statics.read(initial, owner, field, process);
     }
 
     /** Sets a static field; returns false if the caller must set the real one. */
-    public static boolean write(Object value, String field) {
+    public static boolean write(Object value, Class<?> owner, String field) {
         VirtualProcess process = VirtualProcess.current();
-        return process != null && process.statics.write(value, field, process);
+        return process != null && process.statics.write(value, owner, field, process);
     }
 
     /** Returns the hash code of a new object of a class that defines none. */

@@ -40,19 +40,27 @@ import java.util.concurrent.atomic.LongAdder;
  * nodes pass those to each other in messages.
  */
 final class Statics {
-    /** Fields that the initializer of another class may have changed, as in a registry. A copy could miss that change. */
-    private static final Set<String> SHARED = ConcurrentHashMap.newKeySet();
+    /**
+     * The fields of each class that the initializer of another class may have changed, as in a registry. A copy could miss
+     * that change. Classes of one name from different loaders, such as two versions of a library, each have their own.
+     */
+    private static final ClassValue<Set<String>> SHARED = new ClassValue<>() {
+        @Override
+        protected Set<String> computeValue(Class<?> owner) {
+            return ConcurrentHashMap.newKeySet();
+        }
+    };
 
     private final Map<String, Object> values = new HashMap<>();
 
-    Object read(Object initial, String field, VirtualProcess process) {
+    Object read(Object initial, Class<?> owner, String field, VirtualProcess process) {
         if (process.isInitializer()) {
             if (!process.initializes(field) && !(initial instanceof Random) && isCopied(initial)) {
-                share(field, process);
+                SHARED.get(owner).add(field);
             }
             return initial;
         }
-        if (isShared(field, process)) {
+        if (SHARED.get(owner).contains(field)) {
             return initial;
         }
         Object value = values.get(field);
@@ -64,28 +72,15 @@ final class Statics {
     }
 
     /** Returns false if the real field is to be written. */
-    boolean write(Object value, String field, VirtualProcess process) {
+    boolean write(Object value, Class<?> owner, String field, VirtualProcess process) {
         if (process.isInitializer() && !process.initializes(field)) {
-            share(field, process);
+            SHARED.get(owner).add(field);
         }
-        if (process.isInitializer() || isShared(field, process)) {
+        if (process.isInitializer() || SHARED.get(owner).contains(field)) {
             return false;
         }
         values.put(field, value);
         return true;
-    }
-
-    static void forgetShared() {
-        SHARED.clear();
-    }
-
-    private static void share(String field, VirtualProcess process) {
-        FreshClasses fresh = process.classes;
-        (fresh != null && fresh.covers.test(field) ? fresh.sharedFields : SHARED).add(field);
-    }
-
-    private static boolean isShared(String field, VirtualProcess process) {
-        return SHARED.contains(field) || (process.classes != null && process.classes.sharedFields.contains(field));
     }
 
     @SuppressWarnings("ReferenceEquality") // A copy is equal to its original.

@@ -176,10 +176,9 @@ public final class VirtualProcess {
         return (int) SplitMix.mix(seed + ((long) type.hashCode() << 32) + number) >>> 1;
     }
 
-    /** Forgets what static initializers have done, for when every library is loaded anew. It is known by names alone. */
+    /** Forgets the escapes of static initializers, which are known by name alone. Call it when all libraries are loaded anew. */
     public static void forgetInitializers() {
         OF_INITIALIZERS.clear();
-        Statics.forgetShared();
     }
 
     /** Remembers an escape here and in the processes that wait for this initializer, and returns it. */
