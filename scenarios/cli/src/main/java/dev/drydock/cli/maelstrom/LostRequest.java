@@ -6,38 +6,44 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.wording.Words;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 
 /** Names the first request of trial 1 that did not succeed, with its node and the faults at that time. */
 final class LostRequest {
-    private static final Pattern ROW =
-            Pattern.compile("(\\d+),\\d*,(\\d+),(n\\d+),(\\w+),(?:\"([^\"]*)\"|([^,]*)),(failed|unknown),");
-
+    private static final CSVFormat TABLE =
+            CSVFormat.RFC4180.builder().setHeader().get();
     private static final int LONGEST = 60;
 
     private LostRequest() {}
 
     /** Returns the sentences; empty if the folder has no table of the trial's operations, or all of them succeeded. */
     static Optional<String> of(RunFolder folder, List<FaultBand> faults) {
-        try (Stream<String> rows = Files.lines(folder.file(RunFolder.HISTORY_TABLE))) {
-            return rows.map(ROW::matcher).filter(Matcher::lookingAt).findFirst().map(row -> words(row, faults));
-        } catch (IOException | UncheckedIOException unreadable) {
+        try (Reader in = Files.newBufferedReader(folder.file(RunFolder.HISTORY_TABLE));
+                CSVParser rows = TABLE.parse(in)) {
+            return rows.stream()
+                    .filter(row ->
+                            !row.get("outcome").equals("ok"))
+                    .findFirst()
+                    .map(row -> words(row, faults));
+        } catch (IOException | UncheckedIOException | IllegalArgumentException missingOrEdited) {
             return Optional.empty();
         }
     }
 
-    private static String words(Matcher row, List<FaultBand> faults) {
-        long sent = Long.parseLong(row.group(1));
-        String request = (row.group(4) + " " + (row.group(5) == null ? row.group(6) : row.group(5))).strip();
-        return "For example, in trial 1 client " + row.group(2) + " sent \"" + ShortText.of(request, LONGEST) + "\" to "
-                + row.group(3) + " at " + TimeText.seconds(sent, 3)
-                + (row.group(7).equals("failed") ? ", and it failed." : ", and got no definite answer.")
+    private static String words(CSVRecord row, List<FaultBand> faults) {
+        long sent = Long.parseLong(row.get("invokedNanos"));
+        String request = (row.get("request") + " " + row.get("value")).strip();
+        return "For example, in trial 1 client " + row.get("client") + " sent \"" + ShortText.of(request, LONGEST)
+                + "\" to "
+                + row.get("node") + " at " + TimeText.seconds(sent, 3)
+                + (row.get("outcome").equals("failed") ? ", and it failed." : ", and got no definite answer.")
                 + faults(faults, sent);
     }
 
