@@ -25,8 +25,8 @@ import java.util.function.Predicate;
  * @param isProject true if that is the folder {@code src/main}
  */
 public record PlugInSources(Path top, boolean isProject) {
-    /** Folders of editors, builds and results. */
-    private static final String SKIPPED = "\\..*|target|build|runs";
+    /** Folders of builds and results. */
+    private static final String SKIPPED = "target|build|runs";
 
     /** Returns the sources that an argument of {@code --plugin} names; empty if it is anything else. */
     public static Optional<PlugInSources> of(Path plugin) {

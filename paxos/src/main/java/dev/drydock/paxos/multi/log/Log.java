@@ -69,8 +69,8 @@ public record Log(long trimmed, SharedList<Value> chosen, LongMap<Proposal> open
     }
 
     /**
-     * Returns the last slot up to which it {@link #hasAccepted} all from {@code first} on, but at most {@code last}; {@code
-     * first - 1} if there is none.
+     * Returns the end of the run of slots, from {@code first} to at most {@code last}, that were all accepted in this
+     * ballot; {@code first - 1} if the run is empty.
      *
      * @param first after {@link #decided}
      */
@@ -119,7 +119,7 @@ public record Log(long trimmed, SharedList<Value> chosen, LongMap<Proposal> open
     /**
      * Returns this log with all slots up to this one known to be chosen with their accepted values.
      *
-     * @throws java.util.NoSuchElementException if there is a gap
+     * @throws NoSuchElementException if there is a gap
      */
     public Log chooseAccepted(long slot) {
         if (slot <= decided()) {

@@ -28,8 +28,7 @@ final class LostRequest {
         try (Reader in = Files.newBufferedReader(folder.file(RunFolder.HISTORY_TABLE));
                 CSVParser rows = TABLE.parse(in)) {
             return rows.stream()
-                    .filter(row ->
-                            !row.get("outcome").equals("ok"))
+                    .filter(row -> !row.get("outcome").equals("ok"))
                     .findFirst()
                     .map(row -> words(row, faults));
         } catch (IOException | UncheckedIOException | IllegalArgumentException missingOrEdited) {

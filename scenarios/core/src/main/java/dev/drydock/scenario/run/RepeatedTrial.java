@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Simulates a trial. With guests or a user's gRPC balancer, the first trial runs twice, to check that its seed repeats it.
- * The result is a verdict of that trial,
- * so stores, shards and engines carry it like any other.
+ * The result is a verdict of that trial, so stores, shards and engines carry it like any other.
  *
  * <p>A difference leaves the check undecided, and fails no run. Both runs are executions of the guests, so what the other
  * checks found in the first is true; but something is outside the simulator's control, and no seed repeats it. A

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Places workloads by simulating Kubernetes, but if all are plain Deployments, asks only its scheduler whether machines
- * are enough, which a search for their number does many times.
+ * Places workloads by simulating Kubernetes. A search for the number of machines asks many times whether some are enough;
+ * if all workloads are plain Deployments, the scheduler alone answers that.
  *
  * <p>With the default options, the pods of such Deployments reach the scheduler in an order that does not depend on the
  * machines, every pod that gets a node runs, and none leaves. So the scheduler alone, with the same random numbers, makes
@@ -84,7 +84,10 @@ public record KubernetesPlacement(KubernetesFactory factory, long seed) implemen
                                 && each.rejection().isEmpty());
     }
 
-    /** Returns the pods as ReplicaSets create them: each a batch of one in the order of their names, then of two, of four. */
+    /**
+     * Returns the pods in the order in which they are created. The ReplicaSets take turns by name: each creates one pod,
+     * then each creates two, then four, and so on.
+     */
     private static List<PodClass> inOrder(List<WorkloadSpec> workloads) {
         record Batch(int size, List<PodClass> pods) {}
         List<Batch> batches = new ArrayList<>();
@@ -102,7 +105,7 @@ public record KubernetesPlacement(KubernetesFactory factory, long seed) implemen
                 .toList();
     }
 
-    /** True if a machine has a taint that means more than a refusal by the scheduler. */
+    /** True if a machine has a taint that evicts pods or cordons it, which the scheduler alone would not handle. */
     private static boolean hasTaintOfControllers(MachineSpec machine) {
         return machine.taints().stream()
                 .anyMatch(taint ->

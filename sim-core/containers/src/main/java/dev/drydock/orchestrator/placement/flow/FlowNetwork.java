@@ -30,7 +30,7 @@ public final class FlowNetwork {
     private long[] cost = new long[16];
     private int arcs;
 
-    /** At most 0; that of the sink stays the same, so that a search changes only those of the nodes that it visits. */
+    /** Never above 0. The sink's potential is fixed, so a search need update only the nodes that it has reached. */
     private final long[] potential;
 
     private final long[] distance;
