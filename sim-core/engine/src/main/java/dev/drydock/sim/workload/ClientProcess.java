@@ -117,7 +117,7 @@ final class ClientProcess extends StoreClient {
 
     @Override
     protected boolean resends() {
-        return afterFinalRead == null && clients.spec.resend().orElse(true);
+        return afterFinalRead == null && clients.resend;
     }
 
     @Override

@@ -65,6 +65,9 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     /** True if each operation goes to one node only. */
     final boolean stay;
 
+    /** True if a request goes to another node after a failed attempt. */
+    final boolean resend;
+
     /** True if that is another node each time, because a closed loop has too few clients to reach all nodes. */
     final boolean roam;
 
@@ -133,6 +136,7 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
                 .orElse(null);
         ArrivalSpec starts = spec.starts();
         this.stay = spec.stays();
+        this.resend = spec.resend().orElse(true);
         this.roam = spec.isKeyless()
                 && spec.clients().stay().isEmpty()
                 && starts instanceof ArrivalSpec.Closed few
