@@ -55,6 +55,15 @@ drydock_classpath=$(
   printf '%s' "${drydock_others%:}"
 )
 
+# Java uses an ahead-of-time cache only if this option is the same as when the cache was made.
+drydock_native=--enable-native-access=ALL-UNNAMED
+
+# Runs the commands whose classes are archived, in a JVM with these options.
+drydock_train() {
+  "$JAVA_HOME/bin/java" "$@" -Xlog:disable -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Ddrydock.home="$drydock_home" \
+    -Ddrydock.app="$drydock_app" -cp "$drydock_classpath" dev.drydock.cli.ClassArchive "$drydock_draft/run" >/dev/null 2>&1 </dev/null
+}
+
 # Makes the archive of loaded classes $drydock_archive; "$@" are the user's arguments. The folder beside it keeps others from
 # making it too; one that a killed process left behind is ignored after ten minutes. An archive without content says that this JVM
 # cannot make one.
@@ -68,9 +77,15 @@ drydock_make_archive() {
     *' --quiet '*) ;;
     *) echo "Preparing faster starts (once, some seconds) ..." >&2 ;;
   esac
-  "$JAVA_HOME/bin/java" -XX:ArchiveClassesAtExit="$drydock_draft/classes" -Xlog:disable -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-    -Ddrydock.home="$drydock_home" -Ddrydock.app="$drydock_app" -cp "$drydock_classpath" dev.drydock.cli.ClassArchive "$drydock_draft/run" \
-    >/dev/null 2>&1 </dev/null
+  case $drydock_archive in
+    *.jsa) drydock_train -XX:ArchiveClassesAtExit="$drydock_draft/classes" ;;
+    *)
+      # Without machine code, because machines with different processors may share a home folder.
+      set -- -XX:AOTConfiguration="$drydock_draft/list" "$drydock_native" -XX:+UnlockDiagnosticVMOptions -XX:+IgnoreUnrecognizedVMOptions \
+        -XX:-AOTAdapterCaching
+      drydock_train "$@" -XX:AOTMode=record && drydock_train "$@" -XX:AOTMode=create -XX:AOTCache="$drydock_draft/classes"
+      ;;
+  esac || rm -f "$drydock_draft/classes"
   [ -f "$drydock_draft/classes" ] || : >"$drydock_draft/classes"
   # Those of former versions, unless they are still in use.
   find "${drydock_archive%/*}" -name 'classes-*' -prune -atime +30 -exec rm -rf {} + 2>/dev/null
@@ -80,27 +95,34 @@ drydock_make_archive() {
 }
 
 # An archive of loaded classes makes every start several times faster; without it everything works. It belongs to one build and one
-# Java, and is beside the jars or, when nobody may write there, in the user's cache.
+# Java, and is beside the jars or, when nobody may write there, in the user's cache. From Java 25 on it is an ahead-of-time cache,
+# which starts faster still. Packages cannot carry one, because it has other bytes in every build.
 drydock_build=
 [ ! -r "$drydock_app/built" ] || read -r drydock_build <"$drydock_app/built" || :
 drydock_release=$(cksum <"$JAVA_HOME/release")
 drydock_name=classes-${drydock_build:-0}-${drydock_release%% *}.jsa
+[ "$drydock_version" -lt 25 ] || [ -r "$drydock_app/$drydock_name" ] || drydock_name=${drydock_name%.jsa}.aot
 drydock_archive=$drydock_app/$drydock_name
 if [ ! -r "$drydock_archive" ] && [ ! -w "$drydock_app" ]; then
   drydock_archive=${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/drydock/$drydock_name
   [ -r "$drydock_archive" ] || mkdir -p "${drydock_archive%/*}" 2>/dev/null
 fi
 
-# The ahead-of-time cache of JDK 25 is left to the user, and Java refuses it beside the archive or -Xshare. It saves more of a short run,
-# but takes twice as long to make, slows the shortest commands, is not used with --add-opens, and has other bytes in every build.
+# Java refuses to start with an ahead-of-time cache beside any other option for sharing classes, so the user's own options win.
 drydock_sharing=
-case ${DRYDOCK_OPTS-} in
+case "${DRYDOCK_OPTS-} ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-} ${_JAVA_OPTIONS-} ${drydock_archive##*.}" in
   *-XX:AOTCache* | *-XX:AOTMode* | *-XX:AOTConfiguration*) ;;
+  *-Xshare*aot | *SharedArchive*aot | *ClassList*aot | *ArchiveClassesAtExit*aot) ;;
   *)
     if [ ! -r "$drydock_archive" ] && [ -w "${drydock_archive%/*}" ]; then
       drydock_make_archive "$@"
     fi
-    [ ! -s "$drydock_archive" ] || drydock_sharing=-XX:SharedArchiveFile=$drydock_archive
+    if [ -s "$drydock_archive" ]; then
+      case $drydock_archive in
+        *.jsa) drydock_sharing=-XX:SharedArchiveFile=$drydock_archive ;;
+        *) drydock_sharing=-XX:AOTCache=$drydock_archive ;;
+      esac
+    fi
     ;;
 esac
 
@@ -139,18 +161,20 @@ case "$* " in
 esac
 
 # The supervisor of programs makes system calls through a native library, of which Java 24 and newer would warn.
-case " $* " in
-  ' maelstrom '* | *' --allow-programs'*) drydock_kind="$drydock_kind --enable-native-access=ALL-UNNAMED" ;;
+case " $* $drydock_sharing" in
+  ' maelstrom '* | *' --allow-programs'* | *' -XX:AOTCache='*) drydock_kind="$drydock_kind $drydock_native" ;;
 esac
 
 # Spark and the protocol buffers of grpc-java use sun.misc.Unsafe, of which Java 24 and newer would warn.
 drydock_kind="$drydock_kind -Dsun.misc.unsafe.memory.access=allow"
 
 # Spark loads native libraries, of which Java 24 and newer would warn. Kryo needs the packages that
-# Spark's own launcher opens (JavaModuleOptions); Spark opens them for its executors by itself.
+# Spark's own launcher opens (JavaModuleOptions); Spark opens them for its executors by itself. With them, Java cannot use an
+# ahead-of-time cache.
 case " $* " in
   *' --engine spark '* | *' --engine=spark '*)
-    drydock_kind="$drydock_kind --enable-native-access=ALL-UNNAMED"
+    drydock_kind="$drydock_kind $drydock_native"
+    [ "${drydock_sharing%%=*}" != -XX:AOTCache ] || drydock_sharing=
     for drydock_package in java.lang java.lang.invoke java.lang.reflect java.io java.net java.nio java.util java.util.concurrent \
       java.util.concurrent.atomic jdk.internal.ref sun.nio.ch sun.nio.cs sun.util.calendar; do
       drydock_kind="$drydock_kind --add-opens=java.base/$drydock_package=ALL-UNNAMED"
@@ -172,7 +196,7 @@ JAVA_HOME=$drydock_user_jdk
 
 # Words of these are options. A search throws the same exception often, and its story needs the stack trace.
 # shellcheck disable=SC2086
-exec "$drydock_java" ${drydock_sharing:+"$drydock_sharing" -Xshare:auto} -Xlog:disable -XX:-OmitStackTraceInFastThrow $drydock_heap \
+exec "$drydock_java" ${drydock_sharing:+"$drydock_sharing"} -Xlog:disable -XX:-OmitStackTraceInFastThrow $drydock_heap \
   $drydock_kind -Djava.awt.headless=true -Ddrydock.home="$drydock_home" -Ddrydock.app="$drydock_app" \
   -Ddrydock.user.java.home="$drydock_user_jdk" -Ddrydock.terminal="$drydock_terminal" \
   -Ddrydock.columns="${drydock_columns:-100}" -Ddrydock.rows="${drydock_rows:-24}" ${DRYDOCK_OPTS-} \

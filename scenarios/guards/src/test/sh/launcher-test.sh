@@ -63,6 +63,11 @@ grep -q 'raft/leader-crash-five-regions' "$work/out" || fail "list names the rea
 # Java 21 does not know the option, and Java 25 refuses it beside an archive of classes.
 DRYDOCK_OPTS='-XX:+IgnoreUnrecognizedVMOptions -XX:AOTCache=none.aot' "$tree/drydock" --version >"$work/out" 2>&1 ||
   fail "with an ahead-of-time cache: $(cat "$work/out")"
+for variable in DRYDOCK_OPTS JAVA_TOOL_OPTIONS; do
+  env "$variable=-Xshare:off" "$tree/drydock" --version >"$work/out" 2>&1 || fail "with -Xshare:off in $variable: $(cat "$work/out")"
+done
+DRYDOCK_OPTS=-Xlog:class+load "$tree/drydock" --version >"$work/out" || fail "with a log of classes"
+grep -q 'dev.drydock.cli.Drydock source: shared objects file' "$work/out" || fail "Java takes the classes from the archive"
 
 cp "$tree/scenarios/library/raft/elections-lan.yaml" "$work/Äpfel.yaml"
 "$tree/drydock" validate "$work/Äpfel.yaml" >"$work/out" 2>&1 || fail "a file with umlauts: $(cat "$work/out")"
@@ -80,7 +85,7 @@ ln -s "$tree/drydock" "$work/bin/first"
 without_archive() {
   echo "$archive" >"$work/no-archive"
 }
-archive=$(basename "$tree"/scenarios/target/app/classes-*.jsa)
+archive=$(basename "$tree"/scenarios/target/app/classes-*)
 without_archive
 
 sleep 1
@@ -111,7 +116,7 @@ done
 [ "$(builds)" = 5 ] || fail "two commands for Spark build once"
 
 rm -rf "$tree/scenarios/target" "$work/no-archive"
-# A JVM without its own archive gives up at once.
+# Without Java's own archive, none is made.
 JDK_JAVA_OPTIONS=-Xshare:off "$tree/drydock" validate elections-lan --quiet >/dev/null 2>"$work/err" || :
 ! grep -q 'Building\|Preparing' "$work/err" || fail "--quiet into a file is silent, even about a build"
 without_archive

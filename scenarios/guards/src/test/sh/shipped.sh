@@ -24,11 +24,11 @@ export DRYDOCK_OPTS=-XX:TieredStopAtLevel=1
 archives=$top/target/class-archives
 mkdir -p "$archives"
 of_this_build=classes-$(cat "$package/lib/built")-
-find "$archives" -name '*.jsa' ! -name "$of_this_build*" -delete
-cp "$archives/$of_this_build"*.jsa "$package/lib" 2>/dev/null || true
+find "$archives" -name 'classes-*' ! -name "$of_this_build*" -delete
+cp "$archives/$of_this_build"* "$package/lib" 2>/dev/null || true
 # It makes the archive for this JDK, unless that was among them.
 drydock --version >/dev/null
-for each in "$package"/lib/*.jsa; do
+for each in "$package"/lib/classes-*; do
   [ -e "$archives/${each##*/}" ] || { cp "$each" "$archives/$$" && mv "$archives/$$" "$archives/${each##*/}"; }
 done
 

@@ -32,13 +32,13 @@ final class ChildJvm implements AutoCloseable {
             "-XX:-UsePerfData",
             // Checks are short, and on one core the better compiler takes as much time as it saves.
             "-XX:TieredStopAtLevel=1",
-            "-Xshare:auto",
             "--enable-native-access=ALL-UNNAMED",
             "-Djava.awt.headless=true",
             "-Duser.language=en");
 
     /** Options of this JVM that the child gets too. */
-    private static final String INHERITED = "-XX:SharedArchiveFile=.*|-Ddrydock\\.(home|app|user\\.java\\.home)=.*";
+    private static final String INHERITED =
+            "-XX:(SharedArchiveFile|AOTCache)=.*|-Ddrydock\\.(home|app|user\\.java\\.home)=.*";
 
     /** Why a request has no answer. */
     enum Silence {
