@@ -14,10 +14,10 @@ trial_cost() {
   program study.WarmTrials "$@" | awk '{ print 1000 * $1 }'
 }
 
-# jmh_cost WARMUP BENCHMARK ARGUMENT...: the nanoseconds of an operation, after this many seconds.
+# jmh_cost WARMUP BENCHMARK ARGUMENT...: the nanoseconds of an operation, after this many seconds. The best of three, because other work only adds time.
 jmh_cost() {
-  jmh -f 1 -bm avgt -tu ns -wi 1 -w "$1" -i 1 -r 1 "${@:2}"
-  jq -e 'select(length == 1)[0].primaryMetric.score' "$work/jmh.json"
+  jmh -f 1 -bm avgt -tu ns -wi 1 -w "$1" -i 3 -r 500ms "${@:2}"
+  jq -e 'select(length == 1)[0].primaryMetric.rawData[0] | min' "$work/jmh.json"
 }
 
 search_cost() {
@@ -35,23 +35,23 @@ table_release() {
   beside_heading 'table and row'
   beside_row '`whole-runs`: 3 trials of `leader-crash-five-regions`, s' 3 run_cost leader-crash-five-regions --trials 3
   beside_row '`whole-runs`: 1 trial of `power-of-two-choices`, s' 3 run_cost power-of-two-choices --trials 1
-  beside_row '`warm-trials`: `raft` under random faults, ms' 3 trial_cost 12 "$faults;nodes.group.protocol=raft"
-  beside_row '`growth`: a rollout under `kubernetes`, ms' 3 trial_cost 6 "$here/rollout.yaml;nodes.orchestrator=kubernetes"
+  beside_row '`warm-trials`: `raft` under random faults, ms' 3 trial_cost 20 "$faults;nodes.group.protocol=raft"
+  beside_row '`growth`: a rollout under `kubernetes`, ms' 3 trial_cost 10 "$here/rollout.yaml;nodes.orchestrator=kubernetes"
   DRYDOCK_OPTS=-Xmx320m beside_row '`long-trials`: 5 minutes in a heap of 320 MB, s' 3 \
     run_cost leader-crash-five-regions --trials 1 --set duration=5m --no-report
   beside_row '`storing`, `many-trials`: 3,000 trials of a small service, s' 3 run_cost "$here/small-service.yaml" --trials 3000
-  beside_row '`peers`, `two-cores`, `delays`: PHOLD, 100,000 pending, ns an event' 3 jmh_cost 1 PholdBenchmark -p kernel=DRYDOCK -p pending=100000
-  beside_row '`peers`: Raft, 64 in flight, ns a commit' 3 jmh_cost 2 RaftThroughputBenchmark -p library=DRYDOCK -p inFlight=64
-  beside_row '`peers`: a single queue, ns a request' 3 jmh_cost 2 SingleQueueBenchmark -p engine=DRYDOCK
-  beside_row '`commits`: `multi-paxos`, 1 in flight, ns a commit' 3 jmh_cost 3 ConsensusThroughputBenchmark -p protocol=multi-paxos -p inFlight=1
-  beside_row '`two-choices`: 100 servers, ns a request' 3 jmh_cost 2 TwoChoicesBenchmark -p servers=100
-  beside_row '`discovery`: 10 clients and etcd, ns a request' 3 jmh_cost 1 DiscoveryBenchmark -p mode=client -p registry=etcd
-  beside_row '`queues`: Kafka at a load of 80 %, ns a message' 3 jmh_cost 1 MessageQueueBenchmark.flow -p policy=kafka
-  beside_row '`picks`: `peak-ewma`, 100 servers, ns a request' 3 jmh_cost 1 PickBenchmark.request -p policy=peak-ewma -p servers=100
+  beside_row '`peers`, `two-cores`, `delays`: PHOLD, 100,000 pending, ns an event' 5 jmh_cost 1 PholdBenchmark -p kernel=DRYDOCK -p pending=100000
+  beside_row '`peers`: Raft, 64 in flight, ns a commit' 5 jmh_cost 2 RaftThroughputBenchmark -p library=DRYDOCK -p inFlight=64
+  beside_row '`peers`: a single queue, ns a request' 5 jmh_cost 2 SingleQueueBenchmark -p engine=DRYDOCK
+  beside_row '`commits`: `multi-paxos`, 1 in flight, ns a commit' 5 jmh_cost 3 ConsensusThroughputBenchmark -p protocol=multi-paxos -p inFlight=1
+  beside_row '`two-choices`: 100 servers, ns a request' 5 jmh_cost 2 TwoChoicesBenchmark -p servers=100
+  beside_row '`discovery`: 10 clients and etcd, ns a request' 5 jmh_cost 1 DiscoveryBenchmark -p mode=client -p registry=etcd
+  beside_row '`queues`: Kafka at a load of 80 %, ns a message' 5 jmh_cost 1 MessageQueueBenchmark.flow -p policy=kafka
+  beside_row '`picks`: `peak-ewma`, 100 servers, ns a request' 5 jmh_cost 1 PickBenchmark.request -p policy=peak-ewma -p servers=100
   beside_row '`place`: `kubernetes`, 500 services, s' 3 \
     process_cost wall place "$work/compose.yaml" --machines 150,cpu=4,memory=16GiB --policy kubernetes
   beside_row '`schedulers`: 10,000 pods on 2,000 machines, s' 3 fill_cost 2000 10000
-  beside_row '`explore`: two-phase commit, 8 members, s' 3 search_cost two-phase-commit members=8
+  beside_row '`explore`: two-phase commit, 8 members, s' 5 search_cost two-phase-commit members=8
   beside_row '`histories`: 100,000 operations on 100 keys, s' 3 process_cost wall check "$work/keys100.edn"
 }
 
