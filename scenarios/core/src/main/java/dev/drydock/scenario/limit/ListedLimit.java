@@ -145,7 +145,7 @@ public record ListedLimit(Topic topic, String text) {
                     "If all attempts of a hedged request have failed, only `retries` send another; gRPC sends the next hedge at once."),
             new ListedLimit(
                     BALANCING,
-                    "Proxies and servers have no overhead. With requests of 60 ms, live latencies were 1 to 9 % higher behind nginx and HAProxy, and up to 31 % on a busy machine."),
+                    "Proxies and servers have no overhead. With requests of 60 ms, live latencies were 1 to 9 % higher behind nginx and HAProxy."),
             new ListedLimit(
                     GROUPS,
                     "etcd keeps a drawn timeout until its term or role changes; the model draws at every silence. This only shows if one leader falls silent repeatedly."),
