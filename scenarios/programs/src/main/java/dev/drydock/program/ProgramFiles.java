@@ -2,8 +2,8 @@ package dev.drydock.program;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.program.ProgramOptions;
-import dev.drydock.scenario.run.Digest;
 import dev.drydock.scenario.run.StoredInputs;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;

@@ -1,7 +1,7 @@
 package dev.drydock.cli.given;
 
+import dev.drydock.record.files.Digest;
 import dev.drydock.record.files.Gzip;
-import dev.drydock.scenario.run.Digest;
 import dev.drydock.scenario.text.YamlPrinter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.scenario.run.Digest;
+import dev.drydock.record.files.Digest;
 import dev.drydock.verdict.Variants;
 import java.util.Arrays;
 import java.util.BitSet;

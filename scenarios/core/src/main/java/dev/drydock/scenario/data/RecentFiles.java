@@ -1,13 +1,10 @@
 package dev.drydock.scenario.data;
 
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.text.Unclear;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.SoftReference;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +16,6 @@ import java.util.Optional;
  */
 public final class RecentFiles {
     private static final int MOST = 16;
-    private static final int PART = 1 << 13;
     private static final Map<Key, Kept> LAST = new LinkedHashMap<>(MOST, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
@@ -38,17 +34,7 @@ public final class RecentFiles {
     public record Key(String content, Object question) {
         /** Returns the key for a file with this content. */
         public static Key of(InputStream file, Object question) throws IOException {
-            try {
-                MessageDigest digest = MessageDigest.getInstance("SHA-256");
-                byte[] part = new byte[PART];
-                // Not readNBytes: in a browser, it does not advance a stream over an array.
-                for (int length = file.read(part); length > 0; length = file.read(part)) {
-                    digest.update(Arrays.copyOf(part, length));
-                }
-                return new Key(HexFormat.of().formatHex(digest.digest()), question);
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every JVM has SHA-256", e);
-            }
+            return new Key(Digest.of(file), question);
         }
     }
 

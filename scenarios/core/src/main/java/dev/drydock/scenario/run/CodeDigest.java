@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.library.CodeFolder;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.library.CodeFolder;
 import dev.drydock.scenario.text.TextFile;
 import java.io.ByteArrayOutputStream;

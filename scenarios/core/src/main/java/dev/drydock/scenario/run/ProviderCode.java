@@ -2,6 +2,7 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.record.MeasureProvider;
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.KeptCode;
 import dev.drydock.scenario.Libraries;
 import dev.drydock.scenario.Protocols;

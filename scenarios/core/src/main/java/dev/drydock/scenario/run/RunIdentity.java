@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.DeployedFiles;
 import java.util.ArrayList;
 import java.util.List;

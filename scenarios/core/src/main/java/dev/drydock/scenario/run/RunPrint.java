@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;

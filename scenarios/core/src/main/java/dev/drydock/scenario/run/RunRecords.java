@@ -3,6 +3,7 @@ package dev.drydock.scenario.run;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.files.Digest;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.IgnoredInFiles;
 import dev.drydock.scenario.LimitsAsRequests;

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.record.TrialId;
+import dev.drydock.record.files.Digest;
 import dev.drydock.record.files.TrialKey;
 import dev.drydock.record.files.TrialStore;
 import java.util.HexFormat;

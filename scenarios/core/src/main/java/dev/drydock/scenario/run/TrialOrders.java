@@ -2,6 +2,7 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.TrialId;
 import dev.drydock.record.TrialOrder;
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.text.Setting;
 import java.util.List;
 

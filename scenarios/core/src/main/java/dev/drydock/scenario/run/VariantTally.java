@@ -9,6 +9,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Variant;

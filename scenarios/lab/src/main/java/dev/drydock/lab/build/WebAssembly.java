@@ -1,7 +1,7 @@
 package dev.drydock.lab.build;
 
 import dev.drydock.lab.Lab;
-import dev.drydock.scenario.run.Digest;
+import dev.drydock.record.files.Digest;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,13 +1,17 @@
-package dev.drydock.scenario.run;
+package dev.drydock.record.files;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A hash over a sequence of texts. */
+/** SHA-256 of a sequence of texts, of one text, or of a stream. */
 public final class Digest {
     private static final int DIGITS = 16;
+    private static final int PART = 1 << 13;
 
     private final MessageDigest digest = sha256();
 
@@ -31,7 +35,19 @@ public final class Digest {
         return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static MessageDigest sha256() {
+    /** SHA-256 of the rest of a stream, in hexadecimal. The stream stays open. */
+    public static String of(InputStream in) throws IOException {
+        MessageDigest digest = sha256();
+        byte[] part = new byte[PART];
+        // In a browser, readNBytes does not advance a stream over an array, and a digest takes only whole arrays.
+        for (int length = in.read(part); length > 0; length = in.read(part)) {
+            digest.update(length == PART ? part : Arrays.copyOf(part, length));
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** Returns a new instance of the algorithm. */
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
