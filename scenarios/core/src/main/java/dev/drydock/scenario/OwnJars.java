@@ -1,13 +1,11 @@
 package dev.drydock.scenario;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.scenario.library.JarFiles;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +19,8 @@ final class OwnJars extends URLClassLoader {
     /** By the launcher's folder. Each loader keeps its jars open, and under {@code --watch} every save asks for one. */
     private static final Map<String, OwnJars> OPENED = new ConcurrentHashMap<>();
 
-    private OwnJars(List<URL> jars) {
-        super(jars.toArray(URL[]::new), OwnJars.class.getClassLoader());
+    private OwnJars(List<Path> jars) {
+        super(JarFiles.urls(jars), OwnJars.class.getClassLoader());
     }
 
     /**
@@ -35,13 +33,11 @@ final class OwnJars extends URLClassLoader {
     }
 
     private static OwnJars in(String folder) {
-        List<URL> jars = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of(folder), "drydock-*.jar")) {
-            for (Path file : files) {
-                jars.add(file.toUri().toURL());
-            }
-        } catch (IOException e) {
-            throw new EnvironmentException("cannot read " + folder, e);
+        List<Path> jars = JarFiles.in(Path.of(folder)).stream()
+                .filter(jar -> String.valueOf(jar.getFileName()).startsWith("drydock-"))
+                .toList();
+        if (jars.isEmpty()) {
+            throw new EnvironmentException("cannot find Drydock's jars in " + folder + "; install it again");
         }
         return new OwnJars(jars);
     }

@@ -6,6 +6,7 @@ import dev.drydock.course.grade.Points;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.files.PendingFile;
+import dev.drydock.scenario.library.JarFiles;
 import dev.drydock.scenario.program.ProgramProvider;
 import java.io.File;
 import java.io.IOException;
@@ -81,11 +82,10 @@ final class Autograder {
     /** The class path has folders only if Drydock runs from an editor or a test. Each stays apart, with its own lists. */
     private void addDrydock() throws IOException {
         int folders = 0;
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            Path path = Path.of(entry);
+        for (Path path : JarFiles.onClassPath()) {
             if (Files.isRegularFile(path)) {
                 copy("lib/" + path.getFileName(), path);
-            } else if (!entry.isEmpty() && Files.isDirectory(path)) {
+            } else if (Files.isDirectory(path)) {
                 String folder = "lib/classes-" + ++folders + "/";
                 try (Stream<Path> all = Files.walk(path)) {
                     for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {

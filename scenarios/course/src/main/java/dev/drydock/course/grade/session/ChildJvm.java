@@ -2,6 +2,7 @@ package dev.drydock.course.grade.session;
 
 import dev.drydock.course.grade.examine.Examination;
 import dev.drydock.record.files.FileTree;
+import dev.drydock.scenario.library.JarFiles;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -77,8 +78,8 @@ final class ChildJvm implements AutoCloseable {
     }
 
     private static String classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(entry -> new File(entry).getAbsolutePath())
+        return JarFiles.onClassPath().stream()
+                .map(entry -> entry.toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
     }
 

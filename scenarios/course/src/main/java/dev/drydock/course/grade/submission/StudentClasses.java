@@ -1,10 +1,12 @@
 package dev.drydock.course.grade.submission;
 
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.library.JarFiles;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -41,9 +43,10 @@ public final class StudentClasses {
 
     /** Returns the class path for the compiler. Libraries are left out, since they may change with any release. */
     static String forCompiler() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> new File(entry).isDirectory()
-                        || new File(entry).getName().matches("drydock-(?!raft|paxos).*"))
+        return JarFiles.onClassPath().stream()
+                .filter(entry -> Files.isDirectory(entry)
+                        || String.valueOf(entry.getFileName()).matches("drydock-(?!raft|paxos).*"))
+                .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
