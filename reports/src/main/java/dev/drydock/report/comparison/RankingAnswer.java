@@ -51,6 +51,11 @@ public final class RankingAnswer {
                 + (unranked.isEmpty() ? "" : " Nothing was ranked " + several.where(unranked) + why(run.comparing())));
     }
 
+    /** Names the best of a comparison in a few words, such as {@code jsq}, {@code jsq or random} or {@code no clear best}. */
+    public static String best(Contest contest) {
+        return RankingsAnswer.leader(contest);
+    }
+
     /** Returns the variants that are in no ranking, and whose losses the answer therefore does not name. */
     public static List<VariantRecord> unranked(List<Contest> all) {
         return all.stream()

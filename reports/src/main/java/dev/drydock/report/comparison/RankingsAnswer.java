@@ -73,7 +73,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
     }
 
     /** Names the best variant, and those that the trials do not tell from it. */
-    private static String leader(Contest contest) {
+    static String leader(Contest contest) {
         List<Row> competing = contest.rows().stream().filter(Row::competes).toList();
         List<String> best = competing.stream()
                 .filter(Row::isBesideBest)

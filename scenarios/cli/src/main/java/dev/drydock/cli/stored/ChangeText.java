@@ -14,6 +14,7 @@ import dev.drydock.report.block.BlockText;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Shortened;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.verdict.Variants;
@@ -28,17 +29,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What has changed since the last answer of {@code --watch}, in a few lines: the edit, then verdicts, then measures.
+ * What has changed since the last answer of {@code --watch}, in a few lines: the edit, the best variant, verdicts, then measures.
  *
  * @param pair empty if the measures of the two runs cannot be compared
  */
-record ChangeText(RunRecord before, RunRecord now, List<Change> changes, Optional<RunPair> pair) {
+record ChangeText(RunRecord before, RunRecord now, List<Change> changes, List<BestChange> best, Optional<RunPair> pair) {
 
     private static final String INDENT = "  ";
     private static final String ARROW = " → ";
     private static final int FEWEST_ROWS = 2;
     private static final int MOST_ROWS = 8;
     private static final int MOST_LISTED = 4;
+    private static final long TRIALS_AFTER_ONE = 10;
 
     /** A measure of a variant whose mean has moved. */
     private record Row(String variant, MeasurePair.Judged measure) {}
@@ -59,6 +61,8 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, Optiona
             Answer.of(before).ifPresent(was -> text.append(line("Before: " + was, style)));
             return text.toString();
         }
+        PairAnswer.replaced(variants()).ifPresent(sentence -> text.append(line(sentence, style)));
+        first(listed, best.stream().map(each -> line(words(each), style)).toList(), style).forEach(text::append);
         first(listed, verdicts(style), style).forEach(text::append);
         List<Row> shown = rows.subList(0, Math.min(count, rows.size()));
         if (!shown.isEmpty()) {
@@ -88,6 +92,11 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, Optiona
                 + (change.a().equals(Change.NONE)
                         ? " is new"
                         : change.b().equals(Change.NONE) ? " is no longer read" : " has changed");
+    }
+
+    private static String words(BestChange change) {
+        return "The best" + (change.ranking().isEmpty() ? "" : " with " + change.ranking()) + " has changed: " + change.a()
+                + ARROW + change.b();
     }
 
     /** Returns a line for each check whose status has changed, those that now fail first. */
@@ -164,10 +173,14 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, Optiona
 
     private static Cell word(MeasurePair.Judged measure) {
         Cell cell = Cell.of(
-                measure.result() == Result.UNDECIDED || measure.result() == Result.NOT_CHECKED
+                isOpen(measure)
                         ? measure.caveat().isEmpty() ? "may be noise" : "may mislead"
                         : PairSections.word(measure, RunPair.USUAL_MARGIN));
         return measure.result() == Result.WORSE ? cell.withMark() : cell;
+    }
+
+    private static boolean isOpen(MeasurePair.Judged measure) {
+        return measure.result() == Result.UNDECIDED || measure.result() == Result.NOT_CHECKED;
     }
 
     /** Returns sentences on what the table leaves out, and on what may mislead. */
@@ -191,47 +204,70 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, Optiona
         caveats.forEach((caveat, measures) ->
                 notes.add("Mind " + PairAnswer.some(measures.stream().distinct().toList()) + ": "
                         + caveat.replaceAll("\\bA\\b", "the last run").replaceAll("\\bB\\b", "this run") + "."));
-        noise(shown).ifPresent(notes::add);
-        coverage().ifPresent(notes::add);
+        notes.addAll(noise(shown));
+        notes.addAll(coverage());
         return notes;
     }
 
-    private Optional<String> noise(List<Row> shown) {
+    private List<String> noise(List<Row> shown) {
         List<VariantPair.Judged> moved =
                 variants().stream().filter(variant -> !variant.identical()).toList();
         if (moved.isEmpty()) {
-            return Optional.empty();
+            return List.of();
         }
         if (moved.stream().allMatch(variant -> Math.min(variant.trialsA(), variant.trialsB()) < 2)) {
-            return Optional.of("One trial cannot tell a change from noise; run 10 trials.");
+            return List.of("One trial cannot tell a change from noise: " + remedy(TRIALS_AFTER_ONE));
         }
+        List<String> sentences = new ArrayList<>();
         if (shown.stream().noneMatch(row -> row.measure.result().isDifference())) {
-            return Optional.of(
+            sentences.add(
                     pair.orElseThrow().outcome() == RunPair.Outcome.NO_DIFFERENCE
                             ? "No measure has changed by more than " + Quantities.percent(RunPair.USUAL_MARGIN) + "."
                             : "No change of a measure is significant.");
         }
-        return Optional.empty();
+        // The first row matters most. One that hardly matters might need thousands of trials.
+        shown.stream()
+                .map(Row::measure)
+                .filter(measure -> isOpen(measure) && measure.caveat().isEmpty())
+                .findFirst()
+                .ifPresent(measure -> sentences.add("To tell whether " + measure.measure() + " has changed, "
+                        + remedy(Math.max(TRIALS_AFTER_ONE, measure.trialsToDecide(RunPair.USUAL_MARGIN)))));
+        return sentences;
     }
 
-    /** Returns a sentence on the variants that are the same, new or gone. */
-    private Optional<String> coverage() {
+    /** Both sides of the edit need the trials. The command line overrides the file. */
+    private String remedy(long trials) {
+        boolean isTyped = now.command().contains("--trials") || now.command().contains("measure.trials");
+        return (isTyped
+                        ? "start again with " + MoreTrialsWords.option(trials)
+                        : "set measure.trials to " + MoreTrialsWords.roughly(trials))
+                + ", then undo and redo the edit.";
+    }
+
+    /** Returns sentences on the variants that are the same, and on what was not compared. */
+    private List<String> coverage() {
         long same = variants().stream().filter(VariantPair.Judged::identical).count();
-        int added = pair.orElseThrow().b().ownVariants().size();
-        int gone = pair.orElseThrow().a().ownVariants().size();
-        if (variants().isEmpty()) {
-            return Optional.of("The two runs have no variant in common.");
-        }
-        if (same == now.variants().size() && gone == 0) {
-            return Optional.of(
+        RunPair.Side was = pair.orElseThrow().a();
+        RunPair.Side is = pair.orElseThrow().b();
+        List<String> sentences = new ArrayList<>();
+        if (same == now.variants().size() && was.ownVariants().isEmpty()) {
+            sentences.add(
                     variants().stream().allMatch(variant -> variant.trialsA() == variant.trialsB())
                             ? "Every trial came out as before."
                             : "The trials that both runs have are identical.");
+        } else if (same > 0) {
+            sentences.add(CountText.grouped(same, "variant") + " " + CountText.form(same, "is", "are") + " unchanged.");
         }
-        List<String> counts = Stream.of(same + " unchanged", added + " new", gone + " gone")
-                .filter(count -> !count.startsWith("0 "))
-                .toList();
-        return Optional.of("Variants: " + String.join(", ", counts) + ".").filter(any -> !counts.isEmpty());
+        if (!is.ownVariants().isEmpty()) {
+            sentences.add("New, and not compared: " + PairAnswer.someVariants(is.ownVariants()) + ".");
+        }
+        if (!was.ownVariants().isEmpty()) {
+            sentences.add("Gone: " + PairAnswer.someVariants(was.ownVariants()) + ".");
+        }
+        if (!was.ownMeasures().isEmpty()) {
+            sentences.add("No longer measured: " + PairAnswer.some(was.ownMeasures()) + ".");
+        }
+        return sentences;
     }
 
     private static List<String> first(int count, List<String> lines, TextStyle style) {

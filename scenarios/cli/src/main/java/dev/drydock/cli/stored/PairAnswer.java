@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
         measures(all, "Worse in B: ", Result.WORSE);
         measures(all, "Better in B: ", Result.BETTER);
         measures(all, "Different in B: ", Result.DIFFERENT);
+        replaced(variants).ifPresent(all::add);
         long unpaired =
                 variants.stream().filter(variant -> !variant.sameSeeds()).count();
         if (unpaired > 0) {
@@ -51,7 +53,6 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
                 .sum();
         long all = count(result -> true);
         String within = "within " + Quantities.percent(margin) + " of A";
-        String common = a.ownVariants().isEmpty() && b.ownVariants().isEmpty() ? "" : " in the variants that both have";
         return switch (outcome) {
             case WORSE ->
                 count(Result.BETTER::equals) > 0
@@ -59,16 +60,14 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
                         : "B is worse than A.";
             case BETTER -> "B is better than A in some results, and not shown to be worse in any.";
             case DIFFERENT -> "B differs from A.";
-            case NO_DIFFERENCE ->
-                "No difference" + common + ": "
-                        + (variants.stream().allMatch(VariantPair.Judged::identical)
-                                ? trials == 1
-                                        ? "the only pair of trials is identical."
-                                        : "all " + Quantities.count(trials) + " pairs of trials are identical."
-                                : "in " + CountText.grouped(trials, "trial") + ", each of "
-                                        + CountText.grouped(all, "comparison") + " is equal or " + within + ".");
+            case NO_DIFFERENCE -> "No difference: " + sameness(trials, all, within);
             case UNDECIDED -> {
                 long open = count(result -> result == Result.UNDECIDED || result == Result.NOT_CHECKED);
+                int own = a.ownVariants().size() + b.ownVariants().size();
+                if (own > 0 && a.ownMeasures().isEmpty() && variants.stream().allMatch(VariantPair.Judged::isSame)) {
+                    yield "Undecided: " + CountText.grouped(own, "variant") + " " + CountText.form(own, "was", "were")
+                            + " not compared. The others show no difference: " + sameness(trials, all, within);
+                }
                 yield open == 0
                         ? "Undecided: the measures that both runs have are " + within + ", but B lacks some."
                         : "Undecided: no difference is significant, but " + Quantities.count(open) + " of "
@@ -84,6 +83,30 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
                                         ? "one trial does not show how much the results vary; run both with --trials 10."
                                         : "no compared measure has values from two trials in both runs.");
         };
+    }
+
+    private String sameness(long trials, long comparisons, String within) {
+        if (variants.stream().allMatch(VariantPair.Judged::identical)) {
+            return trials == 1
+                    ? "the only pair of trials is identical."
+                    : "all " + Quantities.count(trials) + " pairs of trials are identical.";
+        }
+        return "in " + CountText.grouped(trials, "trial") + ", each of " + CountText.grouped(comparisons, "comparison")
+                + " is equal or " + within + ".";
+    }
+
+    /** Returns a sentence on the variants that are compared with one of another name. */
+    static Optional<String> replaced(List<VariantPair.Judged> variants) {
+        List<VariantPair.Judged> all =
+                variants.stream().filter(each -> !each.replaces().isEmpty()).toList();
+        return all.stream()
+                .findFirst()
+                .map(first -> all.size() == 1
+                        ? "The new variant (" + first.label() + ") is compared with the one it replaces ("
+                                + first.replaces() + ")."
+                        : CountText.grouped(all.size(), "new variant")
+                                + " are compared with those they replace, such as (" + first.label() + ") with ("
+                                + first.replaces() + ").");
     }
 
     private String advice() {
@@ -142,14 +165,16 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
             all.add(name + " was interrupted.");
         }
         if (!side.ownVariants().isEmpty()) {
-            all.add("Variants that only " + name + " has: "
-                    + some(side.ownVariants().stream()
-                            .map(each -> "(" + each + ")")
-                            .toList()) + ".");
+            all.add("Variants that only " + name + " has: " + someVariants(side.ownVariants()) + ".");
         }
         if (!side.ownMeasures().isEmpty()) {
             all.add("Measures that only " + name + " has: " + some(side.ownMeasures()) + ".");
         }
+    }
+
+    /** Lists the first few variants in brackets, because their names may have commas. */
+    static String someVariants(List<String> labels) {
+        return some(labels.stream().map(each -> "(" + each + ")").toList());
     }
 
     /** Lists the first few items, and the number of the others. */

@@ -11,11 +11,10 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.stats.MeanDifference;
 import dev.drydock.verdict.Variants;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -62,11 +61,13 @@ public record RunPair(
     /** One of the runs. */
     @Json(name = "side", value = "One of the compared runs.")
     record Side(
+            @Json(value = "Absent for the last answer of --watch, whose files have been replaced.", omitEmpty = true)
             String folder,
+
             @Json("Title of its scenario.") String scenario,
             boolean interrupted,
 
-            @Json("Variants that the other run does not have, or without a trial.")
+            @Json("Variants that were not compared: the other run does not have them, or one has no trial.")
             List<String> ownVariants,
 
             @Json("Measures that the other run does not have in the same variant.")
@@ -81,13 +82,13 @@ public record RunPair(
     static RunPair of(GivenRun a, GivenRun b, List<String> measures, double margin) {
         checkMeasures(measures, a.record(), b.record());
         checkFirstService(a, b);
-        return of(Input.of(a), Input.of(b), Change.between(a, b), measures, margin);
+        return of(Input.of(a), Input.of(b), SettingsMatch::same, Change.between(a, b), measures, margin);
     }
 
-    /** A run to compare, which need not be stored. */
-    record Input(Path folder, StoredResults results) {
+    /** A run to compare, whose folder is empty if it is not stored. */
+    record Input(String folder, StoredResults results) {
         static Input of(GivenRun run) {
-            return new Input(run.folder().path(), StoredResults.of(run.record(), run.folder()));
+            return new Input(run.folder().path().toString(), StoredResults.of(run.record(), run.folder()));
         }
 
         RunRecord record() {
@@ -95,9 +96,14 @@ public record RunPair(
         }
     }
 
-    static RunPair of(Input a, Input b, List<Change> changes, List<String> measures, double margin) {
+    /** Says which variants are compared, as the methods of {@link SettingsMatch} do. */
+    interface Matching {
+        SortedMap<Integer, Integer> of(List<SortedMap<String, String>> a, List<SortedMap<String, String>> b);
+    }
+
+    static RunPair of(Input a, Input b, Matching matching, List<Change> changes, List<String> measures, double margin) {
         Predicate<String> wanted = name -> measures.isEmpty() || measures.contains(name);
-        List<VariantPair> pairs = matched(a, b, wanted);
+        List<VariantPair> pairs = matched(a, b, matching, wanted);
         double confidence = Math.max(Variants.confidence(a.record()), Variants.confidence(b.record()));
         Iterator<MeanDifference.Corrected> corrected = MeanDifference.corrected(
                         pairs.stream().flatMap(VariantPair::differences).toList(), confidence)
@@ -106,7 +112,7 @@ public record RunPair(
         pairs.forEach(pair -> variants.add(pair.judged(corrected, confidence, margin)));
         Side ofA = side(a, pairs, VariantPair::a, VariantPair::b, wanted);
         Side ofB = side(b, pairs, VariantPair::b, VariantPair::a, wanted);
-        Outcome outcome = outcome(variants, ofA, wanted);
+        Outcome outcome = outcome(variants, ofA, ofB, wanted);
         return new RunPair(
                 1,
                 ofA,
@@ -149,25 +155,31 @@ public record RunPair(
         }
     }
 
-    /** Matches variants by their settings. Two runs without a sweep have the same: none. */
-    private static List<VariantPair> matched(Input a, Input b, Predicate<String> wanted) {
+    /** Two runs of one variant each are compared whatever their settings. */
+    private static List<VariantPair> matched(Input a, Input b, Matching matching, Predicate<String> wanted) {
         List<VariantTrials> first = a.results().variants();
-        List<VariantTrials> others = new ArrayList<>(b.results().variants());
-        boolean single = first.size() == 1 && others.size() == 1;
-        List<String> labels = VariantNames.labels(a.record());
+        List<VariantTrials> second = b.results().variants();
+        boolean single = first.size() == 1 && second.size() == 1;
+        List<String> labelsA = VariantNames.labels(a.record());
+        List<String> labelsB = VariantNames.labels(b.record());
+        Map<Integer, Integer> positions = single ? Map.of(0, 0) : matching.of(settings(a), settings(b));
         List<VariantPair> pairs = new ArrayList<>();
-        for (int i = 0; i < first.size(); i++) {
-            VariantTrials one = first.get(i);
-            Optional<VariantTrials> other = others.stream()
-                    .filter(each -> single
-                            || each.record().settings().equals(one.record().settings()))
-                    .findFirst();
-            if (other.isPresent() && one.size() > 0 && other.get().size() > 0) {
-                others.remove(other.get());
-                pairs.add(new VariantPair(single ? "" : labels.get(i), one, other.get(), wanted));
+        positions.forEach((inA, inB) -> {
+            VariantTrials one = first.get(inA);
+            VariantTrials other = second.get(inB);
+            if (one.size() > 0 && other.size() > 0) {
+                String label = single ? "" : labelsB.get(inB);
+                boolean isReplaced = !single
+                        && !one.record().settings().equals(other.record().settings())
+                        && !label.equals(labelsA.get(inA));
+                pairs.add(new VariantPair(label, isReplaced ? labelsA.get(inA) : "", one, other, wanted));
             }
-        }
+        });
         return pairs;
+    }
+
+    private static List<SortedMap<String, String>> settings(Input run) {
+        return run.record().variants().stream().map(VariantRecord::settings).toList();
     }
 
     private static Side side(
@@ -180,7 +192,7 @@ public record RunPair(
         List<SortedMap<String, String>> matched =
                 pairs.stream().map(own).map(VariantRecord::settings).toList();
         return new Side(
-                run.folder().toString(),
+                run.folder(),
                 run.record().title(),
                 run.record().interrupted(),
                 IntStream.range(0, labels.size())
@@ -195,7 +207,7 @@ public record RunPair(
                         .toList());
     }
 
-    private static Outcome outcome(List<VariantPair.Judged> variants, Side a, Predicate<String> wanted) {
+    private static Outcome outcome(List<VariantPair.Judged> variants, Side a, Side b, Predicate<String> wanted) {
         List<VerdictPair> verdicts =
                 variants.stream().flatMap(each -> each.verdicts().stream()).toList();
         List<MeasurePair.Judged> measures =
@@ -218,12 +230,11 @@ public record RunPair(
             return Outcome.DIFFERENT;
         }
         // A measure that the second run has lost, such as the latency of reads that all fail, is no sign of equality.
+        // Nor is a variant that was not compared.
         boolean shown = a.ownMeasures().isEmpty()
-                && variants.stream()
-                        .allMatch(variant -> variant.identical()
-                                || variant.measures().stream()
-                                        .allMatch(each -> each.result() == Result.EQUAL
-                                                || each.result() == Result.WITHIN_MARGIN));
+                && a.ownVariants().isEmpty()
+                && b.ownVariants().isEmpty()
+                && variants.stream().allMatch(VariantPair.Judged::isSame);
         return shown ? Outcome.NO_DIFFERENCE : Outcome.UNDECIDED;
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.cli.stored;
 
+import dev.drydock.cli.stored.BestChange.Best;
 import dev.drydock.record.Json;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
@@ -34,17 +35,25 @@ public final class SinceLast {
                     "The last answer as the first run, and this one as the second; absent if there is none to compare with.")
             Optional<RunPair> sinceLast,
 
+            @Json(value = "The rankings whose best variant has changed since the last answer.", omitEmpty = true)
+            List<BestChange> bestChanged,
+
             @Json(inline = true) JsonReport results) {}
 
     /** The answer of one pass. */
     public static final class Answer {
-        private final RunPair.Input run;
+        private final Path folder;
+        private final StoredResults results;
+        private final List<Best> best;
         private final List<Entry> files;
         private Optional<RunPair> pair = Optional.empty();
+        private List<BestChange> bestChanged = List.of();
         private Optional<ChangeText> text = Optional.empty();
 
-        private Answer(RunPair.Input run, List<Entry> files) {
-            this.run = run;
+        private Answer(Path folder, StoredResults results, List<Entry> files) {
+            this.folder = folder;
+            this.results = results;
+            this.best = results.record().search() == null ? Best.of(results.record()) : List.of();
             this.files = files;
         }
 
@@ -55,7 +64,7 @@ public final class SinceLast {
 
         /** Returns it as one line of JSON. */
         public String json(long simulatedTrials) {
-            return JsonTree.text(new Output(simulatedTrials, pair, JsonReport.results(run.record(), run.folder())))
+            return JsonTree.text(new Output(simulatedTrials, pair, bestChanged, JsonReport.results(results.record(), folder)))
                     .lines()
                     .map(String::strip)
                     .collect(Collectors.joining());
@@ -77,16 +86,23 @@ public final class SinceLast {
         }
         RunRecord held = record.withVariants(
                 record.variants().stream().map(SinceLast::inMemory).toList());
-        Answer answer = new Answer(
-                new RunPair.Input(folder, StoredResults.of(held, () -> new StringReader(table.toString()))), files);
+        Answer answer = new Answer(folder, StoredResults.of(held, () -> new StringReader(table.toString())), files);
         if (last != null) {
-            RunRecord before = last.run.record();
+            RunRecord before = last.results.record();
             List<Change> changes = new ArrayList<>(FileChanges.between(last.files, files));
             changes.addAll(Change.ofKeys(before, record));
             if (!RunPair.isReordered(Change.services(before), Change.services(record))) {
-                answer.pair = Optional.of(RunPair.of(last.run, answer.run, changes, List.of(), RunPair.USUAL_MARGIN));
+                // This run replaces the last in their folder. The variants of a search are not the user's to edit.
+                answer.pair = Optional.of(RunPair.of(
+                        new RunPair.Input("", last.results),
+                        new RunPair.Input(folder.toString(), answer.results),
+                        record.search() == null ? SettingsMatch::edited : SettingsMatch::same,
+                        changes,
+                        List.of(),
+                        RunPair.USUAL_MARGIN));
             }
-            answer.text = Optional.of(new ChangeText(before, held, changes, answer.pair));
+            answer.bestChanged = BestChange.between(last.best, answer.best);
+            answer.text = Optional.of(new ChangeText(before, held, changes, answer.bestChanged, answer.pair));
         }
         return answer;
     }

@@ -19,20 +19,24 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A variant that two runs have in common. */
+/** A variant that two runs have in common, or one with the variant that it replaces. */
 final class VariantPair {
     private static final List<String> LOSSES = List.of(Measures.LOST, Measures.LOST_OPERATIONS, Measures.ERRORS);
 
     private final String label;
+    private final String replaces;
     private final VariantTrials a;
     private final VariantTrials b;
     private final boolean sameSeeds;
     private final List<MeasurePair> measures;
 
     /** A compared variant. */
-    @Json(name = "variantPair", value = "A variant that both runs have.")
+    @Json(name = "variantPair", value = "A variant that both runs have, or one with the variant that it replaces.")
     record Judged(
             @Json("Its name; empty without a sweep.") String label,
+
+            @Json(value = "Under --watch: the name of the first run's variant, if this one replaces it.", omitEmpty = true)
+            String replaces,
 
             @Json("Its values of the swept keys in the first run.")
             Map<String, String> settings,
@@ -51,14 +55,24 @@ final class VariantPair {
             @Json("Present if the second run loses significantly more requests.")
             Optional<Loss> loses,
 
-            List<MeasurePair.Judged> measures) {}
+            List<MeasurePair.Judged> measures) {
+
+        /** Returns true if each measure is shown to be equal or within the margin. */
+        boolean isSame() {
+            return identical
+                    || measures.stream()
+                            .allMatch(each -> each.result() == MeasurePair.Result.EQUAL
+                                    || each.result() == MeasurePair.Result.WITHIN_MARGIN);
+        }
+    }
 
     /** The mean shares of requests that are lost in two runs. */
     record Loss(String measure, double a, double b) {}
 
     /** @param wanted names of measures; the shares of lost requests are compared in any case */
-    VariantPair(String label, VariantTrials a, VariantTrials b, Predicate<String> wanted) {
+    VariantPair(String label, String replaces, VariantTrials a, VariantTrials b, Predicate<String> wanted) {
         this.label = label;
+        this.replaces = replaces;
         this.a = a;
         this.b = b;
         this.sameSeeds = a.record().trials().stream()
@@ -157,6 +171,7 @@ final class VariantPair {
         }
         return new Judged(
                 label,
+                replaces,
                 a().settings(),
                 a.size(),
                 b.size(),

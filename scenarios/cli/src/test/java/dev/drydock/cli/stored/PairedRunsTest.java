@@ -184,7 +184,7 @@ class PairedRunsTest {
             assertThat(done.status()).isEqualTo(1);
         }
         assertThat(flat(drydock("compare", low, high).out()))
-                .startsWith("No difference in the variants that both have")
+                .startsWith("Undecided: 2 variants were not compared. The others show no difference")
                 .contains("only A has: (count = 2)", "only B has: (count = 4)");
     }
 

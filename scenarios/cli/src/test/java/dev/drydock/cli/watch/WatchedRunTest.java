@@ -72,10 +72,15 @@ class WatchedRunTest {
             assertThat(after(saves, SERVICE + "# a comment")).contains("Every trial came out as before.");
             assertThat(after(saves, SERVICE + "seed: 2"))
                     .contains("seed: 1 → 2", "may be noise")
+                    .containsPattern("has changed, set measure.trials to \\d+, then undo and redo the edit")
                     .doesNotContain("worse", "better");
             after(saves, SERVICE + "sweep: { services.api.servers.count: [2, 3] }");
             assertThat(after(saves, SERVICE + "sweep: { services.api.servers.count: [2, 4] }"))
-                    .contains("Variants: 1 unchanged, 1 new, 1 gone.", "Simulated 6 of 12 trials");
+                    .contains("(count = 4) is compared with the one it replaces (count = 3).")
+                    .containsPattern("count = 4 utilisation [^a-z]+ lower")
+                    .contains("1 variant is unchanged.", "Simulated 6 of 12 trials");
+            assertThat(after(saves, SERVICE + "sweep: { services.api.servers.count: [2, 3, 5] }"))
+                    .contains("New, and not compared: (count = 3) and (count = 5). Gone: (count = 4).");
         }
     }
 
@@ -159,6 +164,37 @@ class WatchedRunTest {
             assertThat(second.at("/sinceLast/outcome").asString()).isEqualToIgnoringCase("worse");
             assertThat(second.at("/sinceLast/changes/0/b").asString()).isEqualTo("9ms");
             assertThat(second.get("simulatedTrials").asInt()).isPositive();
+        }
+    }
+
+    @Test
+    void theJsonSaysWhatWasReplacedAndWhatWasNotCompared() throws IOException {
+        String swept = SERVICE + "sweep: { services.api.servers.count: [2, 3] }";
+        Files.writeString(file, swept);
+        try (Saves saves = watched("run", "--json")) {
+            saves.answer();
+            Saves.save(file, swept.replace("3]", "1]"));
+            JsonNode replaced = json(saves.answer()).get("sinceLast");
+            assertThat(replaced.get("outcome").asString()).isEqualTo("worse");
+            assertThat(replaced.at("/variants/1/replaces").asString()).isEqualTo("count = 3");
+            assertThat(replaced.get("a").has("folder")).isFalse();
+            assertThat(replaced.at("/b/folder").asString()).isEqualTo(out.toString());
+            Saves.save(file, swept.replace("3]", "1, 3]"));
+            JsonNode added = json(saves.answer()).get("sinceLast");
+            assertThat(added.get("outcome").asString()).isEqualTo("undecided");
+            assertThat(added.at("/answer/0").asString()).contains("1 variant was not compared");
+        }
+    }
+
+    @Test
+    void compareSaysWhenTheBestHasChanged() throws IOException {
+        String busy = SERVICE.replace("2ms", "25ms").replace("two-choices", "[random, jsq]");
+        Files.writeString(file, busy);
+        try (Saves saves = watched("compare", "--no-references", "--trials", 10)) {
+            saves.answer();
+            assertThat(after(saves, busy + "# a comment")).doesNotContain("The best has changed");
+            assertThat(after(saves, busy.replace("jsq", "two-choices")))
+                    .contains("The best has changed: jsq → two-choices");
         }
     }
 
