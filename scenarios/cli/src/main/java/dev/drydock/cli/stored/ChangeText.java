@@ -20,6 +20,7 @@ import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, List<Be
         first(listed, verdicts(style), style).forEach(text::append);
         List<Row> shown = rows.subList(0, Math.min(count, rows.size()));
         if (!shown.isEmpty()) {
-            text.append(BlockText.of(List.of(table(shown)), INDENT, style).stripTrailing() + "\n");
+            lines(shown, style).forEach(line -> text.append(line).append('\n'));
         }
         String notes = String.join(" ", notes(shown, rows.subList(shown.size(), rows.size())));
         return text + (notes.isEmpty() ? "" : line(notes, style));
@@ -148,7 +149,34 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, List<Be
         return rows;
     }
 
-    private Block.Table table(List<Row> rows) {
+    /** Returns the table. If a column of variants makes it too wide, their names stand above their rows. */
+    private static List<String> lines(List<Row> rows, TextStyle style) {
+        boolean hasVariants = !rows.getFirst().variant.isEmpty();
+        List<String> whole = lines(table(rows, hasVariants), INDENT, style);
+        if (!hasVariants || whole.size() == rows.size() + 1) {
+            return whole;
+        }
+        Map<String, List<Row>> groups =
+                rows.stream().collect(Collectors.groupingBy(Row::variant, LinkedHashMap::new, Collectors.toList()));
+        List<String> narrow =
+                lines(table(groups.values().stream().flatMap(List::stream).toList(), false), INDENT + INDENT, style);
+        if (narrow.size() != rows.size() + 1) {
+            return whole;
+        }
+        Iterator<String> next = narrow.iterator();
+        List<String> grouped = new ArrayList<>(List.of(next.next()));
+        groups.forEach((variant, own) -> {
+            grouped.add(line(variant, style).stripTrailing());
+            own.forEach(row -> grouped.add(next.next()));
+        });
+        return grouped;
+    }
+
+    private static List<String> lines(Block.Table table, String indent, TextStyle style) {
+        return BlockText.of(List.of(table), indent, style).stripTrailing().lines().toList();
+    }
+
+    private static Block.Table table(List<Row> rows, boolean withVariants) {
         List<Column> columns = List.of(
                 Column.text("variant"),
                 Column.text("measure"),
@@ -156,7 +184,7 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, List<Be
                 Column.number("now"),
                 Column.number("change"),
                 Column.text(""));
-        int from = rows.getFirst().variant.isEmpty() ? 1 : 0;
+        int from = withVariants ? 0 : 1;
         return new Block.Table(
                 columns.subList(from, columns.size()),
                 rows.stream()
