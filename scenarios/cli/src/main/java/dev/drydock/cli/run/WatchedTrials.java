@@ -48,7 +48,9 @@ final class WatchedTrials implements AutoCloseable {
     }
 
     /** Returns the files, the newest first. */
-    List<Path> files() {
+    synchronized List<Path> files() {
+        // Systems remove old temporary files, and watching may go on for days.
+        kept.keySet().removeIf(Files::notExists);
         return List.copyOf(kept.sequencedKeySet().reversed());
     }
 
@@ -96,15 +98,22 @@ final class WatchedTrials implements AutoCloseable {
             if (size > MOST_BYTES) {
                 return null;
             }
-            if (temporary == null) {
+            if (temporary == null || Files.notExists(temporary)) {
+                kept.clear();
+                inherited.clear();
                 temporary = Files.createTempDirectory("drydock-watch-");
             }
             Path copy = temporary.resolve(name);
             kept.remove(copy);
             makeRoom(size);
-            // It is listed first, so that a part of a copy is deleted too.
+            try {
+                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            } catch (IOException inPart) {
+                Files.deleteIfExists(copy);
+                throw inPart;
+            }
             kept.put(copy, size);
-            return Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            return copy;
         } catch (IOException noRoom) {
             return null;
         }

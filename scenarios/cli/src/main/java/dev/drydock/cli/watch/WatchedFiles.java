@@ -1,6 +1,7 @@
 package dev.drydock.cli.watch;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,7 +28,10 @@ final class WatchedFiles {
 
     private final Map<Path, WatchedPath> paths = new LinkedHashMap<>();
     private final Set<Path> ignored = new HashSet<>();
-    private final Set<Path> ofPass = new HashSet<>();
+
+    /** The paths that the pass has named, each with its choices of files. */
+    private final Map<Path, Set<Predicate<Path>>> ofPass = new HashMap<>();
+
     private final Set<Path> touchedWhileRead = new LinkedHashSet<>();
 
     /** The paths that the pass is still reading, and those that it reads until it ends. */
@@ -52,11 +56,16 @@ final class WatchedFiles {
         ignored.add(path.toAbsolutePath().normalize());
     }
 
-    /** Adds a path that the pass is about to read. */
+    /** Adds a path that the pass is about to read. If it names a folder twice, the files of both choices are watched. */
     synchronized void add(Path path, Predicate<Path> selection) {
         Predicate<Path> wanted = selection.and(file -> !ignored.contains(file.normalize()));
         Path absolute = path.toAbsolutePath();
-        if (!ofPass.add(absolute)) {
+        Set<Predicate<Path>> selections = ofPass.computeIfAbsent(absolute, any -> new HashSet<>());
+        if (!selections.add(selection)) {
+            return;
+        }
+        if (selections.size() > 1) {
+            paths.get(absolute).widen(wanted);
             return;
         }
         reading.add(absolute);
@@ -97,7 +106,7 @@ final class WatchedFiles {
 
     /** Forgets the files of earlier passes, after one that has come to its answer without them. */
     synchronized void dropOthers() {
-        paths.keySet().retainAll(ofPass);
+        paths.keySet().retainAll(ofPass.keySet());
     }
 
     /** Looks at all files, and returns those that were saved since the pass has read them; none while a save goes on. */

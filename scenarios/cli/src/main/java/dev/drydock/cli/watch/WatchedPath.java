@@ -40,6 +40,23 @@ final class WatchedPath {
         accept();
     }
 
+    /** Adds more files of a folder, as they are now, to those that the pass reads. */
+    void widen(Predicate<Path> more) {
+        if (!Files.isDirectory(top)) {
+            wanted = wanted.or(more);
+            return;
+        }
+        Set<Path> known = inFolder();
+        wanted = wanted.or(more);
+        for (Path file : inFolder()) {
+            if (!known.contains(file)) {
+                FileState state = FileState.of(file, FileState.NONE);
+                read.put(file, state);
+                seen.put(file, state);
+            }
+        }
+    }
+
     /** Takes the files as they were last seen for those that the pass reads. */
     void accept() {
         read = seen;

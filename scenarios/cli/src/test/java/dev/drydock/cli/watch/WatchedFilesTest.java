@@ -43,6 +43,19 @@ class WatchedFilesTest {
     }
 
     @Test
+    void aFolderThatIsNamedTwiceHasTheFilesOfBothChoices() throws IOException {
+        Path code = Files.writeString(folder.resolve("node.py"), "pass");
+        files.begin();
+        files.add(folder, file::equals);
+        files.add(folder, code::equals);
+        files.end();
+        assertThat(saved()).isEmpty();
+        Saves.save(file, "a: 2");
+        Saves.save(code, "exit()");
+        assertThat(saved()).containsExactlyInAnyOrder(file, code);
+    }
+
+    @Test
     void onlyAnotherContentIsASave() throws IOException {
         pass(file);
         Saves.save(file, "a: 1");
