@@ -25,7 +25,8 @@ record BestChange(
         static List<Best> of(RunRecord run) {
             return Contest.of(run).stream()
                     .map(contest -> new Best(
-                            Ranking.sharedSettings(contest.terms(), contest.records().getFirst()),
+                            Ranking.sharedSettings(
+                                    contest.terms(), contest.records().getFirst()),
                             contest.label(),
                             RankingAnswer.best(contest)))
                     .toList();

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  *
  * @param pair empty if the measures of the two runs cannot be compared
  */
-record ChangeText(RunRecord before, RunRecord now, List<Change> changes, List<BestChange> best, Optional<RunPair> pair) {
+record ChangeText(
+        RunRecord before, RunRecord now, List<Change> changes, List<BestChange> best, Optional<RunPair> pair) {
 
     private static final String INDENT = "  ";
     private static final String ARROW = " → ";
@@ -63,7 +64,8 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, List<Be
             return text.toString();
         }
         PairAnswer.replaced(variants()).ifPresent(sentence -> text.append(line(sentence, style)));
-        first(listed, best.stream().map(each -> line(words(each), style)).toList(), style).forEach(text::append);
+        first(listed, best.stream().map(each -> line(words(each), style)).toList(), style)
+                .forEach(text::append);
         first(listed, verdicts(style), style).forEach(text::append);
         List<Row> shown = rows.subList(0, Math.min(count, rows.size()));
         if (!shown.isEmpty()) {
@@ -96,8 +98,8 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, List<Be
     }
 
     private static String words(BestChange change) {
-        return "The best" + (change.ranking().isEmpty() ? "" : " with " + change.ranking()) + " has changed: " + change.a()
-                + ARROW + change.b();
+        return "The best" + (change.ranking().isEmpty() ? "" : " with " + change.ranking()) + " has changed: "
+                + change.a() + ARROW + change.b();
     }
 
     /** Returns a line for each check whose status has changed, those that now fail first. */
@@ -173,7 +175,10 @@ record ChangeText(RunRecord before, RunRecord now, List<Change> changes, List<Be
     }
 
     private static List<String> lines(Block.Table table, String indent, TextStyle style) {
-        return BlockText.of(List.of(table), indent, style).stripTrailing().lines().toList();
+        return BlockText.of(List.of(table), indent, style)
+                .stripTrailing()
+                .lines()
+                .toList();
     }
 
     private static Block.Table table(List<Row> rows, boolean withVariants) {

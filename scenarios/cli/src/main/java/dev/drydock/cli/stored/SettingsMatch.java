@@ -19,11 +19,12 @@ final class SettingsMatch {
     private SettingsMatch(List<? extends Map<String, String>> a, List<? extends Map<String, String>> b) {
         this.a = a;
         this.b = b;
-        List<Integer> free = new ArrayList<>(IntStream.range(0, b.size()).boxed().toList());
+        List<Integer> free =
+                new ArrayList<>(IntStream.range(0, b.size()).boxed().toList());
         for (int i = 0; i < a.size(); i++) {
             for (int at = 0; at < free.size(); at++) {
                 if (a.get(i).equals(b.get(free.get(at)))) {
-                    pairs.put(i, free.remove(at));
+                    pairs.put(i, free.remove(/* index */ at));
                     break;
                 }
             }
@@ -45,7 +46,8 @@ final class SettingsMatch {
         Map<String, Map<String, String>> replaced = match.replacedValues();
         match.pair((was, is) -> was.keySet().equals(is.keySet())
                 && was.keySet().stream()
-                        .allMatch(key -> is.get(key).equals(replaced.get(key).getOrDefault(was.get(key), was.get(key)))));
+                        .allMatch(
+                                key -> is.get(key).equals(replaced.get(key).getOrDefault(was.get(key), was.get(key)))));
         // In a list of points, the old or the new value may also be that of another point.
         if (match.gone().size() == 1 && match.added().size() == 1) {
             match.pair((was, is) -> was.keySet().equals(is.keySet())
@@ -84,20 +86,28 @@ final class SettingsMatch {
         List<Integer> gone = gone();
         List<Integer> added = added();
         for (int was : gone) {
-            List<Integer> found =
-                    added.stream().filter(is -> fits.test(a.get(was), b.get(is))).toList();
+            List<Integer> found = added.stream()
+                    .filter(is -> fits.test(a.get(was), b.get(is)))
+                    .toList();
             if (found.size() == 1
-                    && gone.stream().noneMatch(rival -> rival != was && fits.test(a.get(rival), b.get(found.getFirst())))) {
+                    && gone.stream()
+                            .noneMatch(rival -> rival != was && fits.test(a.get(rival), b.get(found.getFirst())))) {
                 pairs.put(was, found.getFirst());
             }
         }
     }
 
     private List<Integer> gone() {
-        return IntStream.range(0, a.size()).filter(at -> !pairs.containsKey(at)).boxed().toList();
+        return IntStream.range(0, a.size())
+                .filter(at -> !pairs.containsKey(at))
+                .boxed()
+                .toList();
     }
 
     private List<Integer> added() {
-        return IntStream.range(0, b.size()).filter(at -> !pairs.containsValue(at)).boxed().toList();
+        return IntStream.range(0, b.size())
+                .filter(at -> !pairs.containsValue(at))
+                .boxed()
+                .toList();
     }
 }

@@ -64,7 +64,8 @@ public final class SinceLast {
 
         /** Returns it as one line of JSON. */
         public String json(long simulatedTrials) {
-            return JsonTree.text(new Output(simulatedTrials, pair, bestChanged, JsonReport.results(results.record(), folder)))
+            return JsonTree.text(new Output(
+                            simulatedTrials, pair, bestChanged, JsonReport.results(results.record(), folder)))
                     .lines()
                     .map(String::strip)
                     .collect(Collectors.joining());

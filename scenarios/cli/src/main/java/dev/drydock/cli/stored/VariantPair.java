@@ -35,7 +35,9 @@ final class VariantPair {
     record Judged(
             @Json("Its name; empty without a sweep.") String label,
 
-            @Json(value = "Under --watch: the name of the first run's variant, if this one replaces it.", omitEmpty = true)
+            @Json(
+                    value = "Under --watch: the name of the first run's variant, if this one replaces it.",
+                    omitEmpty = true)
             String replaces,
 
             @Json("Its values of the swept keys in the first run.")
