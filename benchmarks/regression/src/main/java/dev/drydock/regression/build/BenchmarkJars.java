@@ -17,6 +17,11 @@ import java.util.Set;
 
 /** Finds the jar with benchmarks after a build. */
 final class BenchmarkJars {
+    /** Where the manual says how to make such a jar; starts with a space. */
+    static final String HOW =
+            " \"Write your first benchmark\" in Drydock's docs/regressions.md shows how to build such a jar,"
+                    + " also from benchmarks in src/test/java.";
+
     private static final Set<String> SKIPPED = Set.of("node_modules", "src");
 
     private BenchmarkJars() {}
@@ -45,14 +50,12 @@ final class BenchmarkJars {
                             + " compiler plugin, or as an annotationProcessor in Gradle, and build from clean.");
         }
         if (all.isEmpty()) {
-            throw new InputException("The build of " + shown + " did not create a jar with JMH benchmarks"
-                    + " (META-INF/BenchmarkList). If another command creates it, use --build for the command and --jar"
-                    + " for the jar.");
+            throw new NoBenchmarksException("The build of " + shown + " did not create a jar with JMH benchmarks." + HOW
+                    + " If another command creates the jar, give it with --build.");
         }
         if (withJmh.isEmpty()) {
             throw new InputException("The benchmarks of " + shown + " are in " + names(folder, all)
-                    + ", but without JMH and their other dependencies. Build a jar that contains everything,"
-                    + " like projects created from JMH's archetype, and name it with --jar.");
+                    + ", but without JMH and their other dependencies. The jar must contain everything." + HOW);
         }
         List<Path> fresh = withJmh.stream()
                 .filter(jar -> !state(jar).equals(before.get(jar)))

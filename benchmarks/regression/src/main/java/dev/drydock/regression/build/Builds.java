@@ -144,7 +144,16 @@ public final class Builds {
                     "--against must be a jar, a folder of jars, a commit or a file written by --save, but there is"
                             + " no file or commit " + words + "." + checkout.hint(words));
         }
-        return finished(new ProjectBuilds(options, machine, project).commit(commit.get()));
+        try {
+            return finished(new ProjectBuilds(options, machine, project).commit(commit.get()));
+        } catch (NoBenchmarksException e) {
+            // If the new build has none either, this throws: the user must mend that first.
+            current();
+            throw new InputException("The new build has JMH benchmarks, but the build of " + words + " did not create"
+                    + " a jar with any, so nothing can be compared. If your change adds the first benchmarks, commit"
+                    + " it, and use that commit or a later one for --against. To run them without a comparison, leave"
+                    + " out --against.");
+        }
     }
 
     /** Checks the path of the other build before this one is built, which can take minutes. */
@@ -188,7 +197,8 @@ public final class Builds {
         if (!ClassPath.contains(classPath, Build.BENCHMARK_LIST)) {
             throw new InputException(
                     built.name() + " must contain JMH benchmarks, but has no META-INF/BenchmarkList, which"
-                            + " JMH's annotation processor creates; since JDK 23, javac needs -proc:full to run it.");
+                            + " JMH's annotation processor creates; since JDK 23, javac needs -proc:full to run it."
+                            + BenchmarkJars.HOW);
         }
         if (!ClassPath.contains(classPath, ClassPath.JMH)) {
             throw new InputException(built.name() + " contains benchmarks, but not JMH itself: name a jar that contains"

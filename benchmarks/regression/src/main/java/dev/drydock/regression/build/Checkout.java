@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,6 +22,10 @@ record Checkout(Path top, Git git) {
             "(^|.*/)src/.*|.*\\.(java|kt|kts|scala|groovy|gradle|xml|properties|toml)|.*/", Pattern.DOTALL);
 
     private static final Pattern FULL_NAME = Pattern.compile("[0-9a-f]{40,64}");
+    private static final Pattern ABBREVIATION = Pattern.compile("[0-9a-f]{7,39}");
+
+    /** A branch, tag or hash, and the steps to one of its ancestors, as in {@code main~2}. */
+    private static final Pattern NAME_AND_STEPS = Pattern.compile("(?!.*\\.\\.)(\\w[\\w./+-]*)([~^][~^\\d]*|)");
 
     /** Finds the checkout that contains a folder; empty if there is none or git is not installed. */
     static Optional<Checkout> around(Path folder) {
@@ -99,15 +104,33 @@ record Checkout(Path top, Git git) {
         if (commit("HEAD").isEmpty()) {
             return " This repository has no commits yet.";
         }
-        if (git.ask("rev-parse", "--is-shallow-repository").line().equals("true")) {
-            return " This is a shallow clone without older commits; git fetch --unshallow fetches them (in"
-                    + " GitHub Actions: fetch-depth: 0).";
-        }
-        for (String remote : git.ask("remote").lines()) {
+        List<String> remotes = git.ask("remote").lines();
+        for (String remote : remotes) {
             if (commit(remote + "/" + words).isPresent()) {
                 return " There is " + remote + "/" + words + ": use that name.";
             }
         }
+        Matcher named = NAME_AND_STEPS.matcher(words);
+        if (!remotes.isEmpty() && named.matches() && isUnknownName(named.group(1))) {
+            String name = named.group(1);
+            String remote = remotes.stream()
+                    .filter(each -> name.startsWith(each + "/"))
+                    .findFirst()
+                    .orElse(remotes.contains("origin") ? "origin" : remotes.getFirst());
+            // Unlike --unshallow, this also works in a clone of a single branch, and for tags as well as branches.
+            return " If " + remote + " has it, run git fetch " + remote + " "
+                    + name.replaceFirst("^" + Pattern.quote(remote + "/"), "") + ", and use --against FETCH_HEAD"
+                    + named.group(2) + ".";
+        }
+        if (git.ask("rev-parse", "--is-shallow-repository").line().equals("true")) {
+            return " This is a shallow clone without older commits; git fetch --unshallow fetches them (in"
+                    + " GitHub Actions: fetch-depth: 0).";
+        }
         return "";
+    }
+
+    /** Returns true if this clone lacks a name that git can fetch, which it cannot for an abbreviated hash. */
+    private boolean isUnknownName(String name) {
+        return !ABBREVIATION.matcher(name).matches() && commit(name).isEmpty();
     }
 }

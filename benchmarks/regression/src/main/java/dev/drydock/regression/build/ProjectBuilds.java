@@ -166,10 +166,12 @@ final class ProjectBuilds {
         try {
             found = BenchmarkJars.find(folder, shown, before);
         } catch (InputException | EnvironmentException e) {
-            throw jar.isEmpty()
-                    ? e
-                    : new InputException("The build of " + shown + " did not create " + named().orElse(jar.get()) + ". "
-                            + e.getMessage());
+            if (jar.isEmpty()) {
+                throw e;
+            }
+            String message =
+                    "The build of " + shown + " did not create " + named().orElse(jar.get()) + ". " + e.getMessage();
+            throw e instanceof NoBenchmarksException ? new NoBenchmarksException(message) : new InputException(message);
         }
         if (jar.isPresent()) {
             options.notes()

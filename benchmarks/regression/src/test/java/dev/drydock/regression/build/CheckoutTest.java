@@ -51,6 +51,32 @@ class CheckoutTest {
     }
 
     @Test
+    void aCloneOfOneBranchSaysHowToGetAnother() throws Exception {
+        repository.commit("one");
+        repository.git("tag", "--annotate", "--message=release", "v1.0");
+        repository.commit("two");
+        repository.git("checkout", "--quiet", "-b", "work");
+        repository.commit("three");
+        Path clone = place.resolve("clone");
+        Repository.run(place, "clone", "--quiet", "--depth=1", "file://" + repository.folder(), clone.toString());
+        Repository shallow = new Repository(clone, place.resolve("kept"), repository.notes());
+
+        assertAdviceWorks(shallow, "main", "main", "FETCH_HEAD", "two");
+        assertAdviceWorks(shallow, "v1.0", "v1.0", "FETCH_HEAD", "one");
+        shallow.git("fetch", "--quiet", "--unshallow");
+        assertAdviceWorks(shallow, "origin/main~1", "main", "FETCH_HEAD~1", "one");
+    }
+
+    private static void assertAdviceWorks(Repository clone, String typed, String fetch, String against, String version)
+            throws IOException {
+        assertThatThrownBy(() -> clone.builds().baseline(typed))
+                .hasMessageEndingWith("run git fetch origin " + fetch + ", and use --against " + against + ".");
+        clone.git("fetch", "--quiet", "origin", fetch);
+        assertThat(version(clone.builds().baseline(against).build().orElseThrow()))
+                .isEqualTo(version);
+    }
+
+    @Test
     void aBranchThatOnlyTheRemoteHas() throws Exception {
         repository.commit("one");
         repository.git("branch", "stable");

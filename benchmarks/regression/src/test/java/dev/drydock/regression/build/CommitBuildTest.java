@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.protocol.InputException;
 import dev.drydock.regression.Build;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,27 @@ class CommitBuildTest {
         assertThat(repository.built()).isEqualTo(1);
         assertThat(repository.git("worktree", "list").lines()).hasSize(1);
         assertThat(place.resolve("kept").resolve("worktrees")).isEmptyDirectory();
+    }
+
+    @Test
+    void theBuildWithoutBenchmarksIsNamed() throws Exception {
+        repository.git("rm", "--quiet", "bench.jar");
+        repository.commitAll("none");
+        String build = "test ! -f bench.jar || { " + Repository.BUILD + "; }";
+        Builds named = new Builds(repository.options(build), repository.machine());
+        Builds searched = new Builds(repository.options(repository.folder(), build, null), repository.machine());
+
+        for (Builds builds : List.of(named, searched)) {
+            assertThatThrownBy(() -> builds.baseline("main"))
+                    .hasMessageContaining("The build of project did not create a jar with JMH benchmarks")
+                    .hasMessageContaining("Write your first benchmark");
+        }
+        Repository.jar(repository.folder().resolve("bench.jar"), "first");
+        for (Builds builds : List.of(named, searched)) {
+            assertThatThrownBy(() -> builds.baseline("main"))
+                    .isInstanceOf(InputException.class)
+                    .hasMessageStartingWith("The new build has JMH benchmarks, but the build of main did not");
+        }
     }
 
     @Test

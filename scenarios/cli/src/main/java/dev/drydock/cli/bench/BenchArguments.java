@@ -16,6 +16,8 @@ import picocli.CommandLine.ParameterException;
  * look like options, such as {@code -jvmArgs --enable-preview}.
  */
 final class BenchArguments implements IParameterPreprocessor {
+    /** What other tools call the margin. */
+    private static final List<String> MARGIN = List.of("threshold", "tolerance");
 
     @Override
     public boolean preprocess(Stack<String> words, CommandSpec spec, ArgSpec argument, Map<String, Object> info) {
@@ -28,7 +30,7 @@ final class BenchArguments implements IParameterPreprocessor {
                 words.clear();
             } else if (word.startsWith("--") || spec.findOption(word) != null) {
                 left.add(word);
-                checkDashes(word, spec);
+                checkName(word, spec);
                 if (takesNext(word, spec)) {
                     if (words.isEmpty()) {
                         throw new ParameterException(spec.commandLine(), word + " needs a value");
@@ -55,9 +57,13 @@ final class BenchArguments implements IParameterPreprocessor {
         return option != null && option.arity().max() > 0;
     }
 
-    /** Rejects a JMH flag typed with two dashes, which JMH accepts but which are Drydock's options here. */
-    private static void checkDashes(String word, CommandSpec spec) {
+    /** Rejects another word for the margin, and a JMH flag typed with two dashes, which here mark Drydock's options. */
+    private static void checkName(String word, CommandSpec spec) {
         String name = word.replaceFirst("^--?", "").replaceFirst("=.*", "");
+        if (MARGIN.contains(name)) {
+            throw new ParameterException(
+                    spec.commandLine(), "unknown option '--" + name + "'; did you mean '--margin'?");
+        }
         if (word.startsWith("--") && BenchFlags.isFlag(name) && spec.findOption("--" + name) == null) {
             throw new ParameterException(
                     spec.commandLine(), "unknown option '--" + name + "'; did you mean JMH's '-" + name + "'?");

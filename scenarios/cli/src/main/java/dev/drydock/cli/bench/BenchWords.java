@@ -3,6 +3,7 @@ package dev.drydock.cli.bench;
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
+import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.text.Visible;
 import java.math.BigDecimal;
@@ -29,24 +30,25 @@ final class BenchWords {
             case NO_DIFFERENCE -> "no difference (within " + Quantities.percent(change.margin()) + ")";
             case SLOWER -> decided("slower", change);
             case FASTER -> decided("faster", change);
-            default -> {
-                int forks = 2 * change.morePairs();
-                yield "unclear: " + estimate(change) + ", about " + Quantities.count((long) forks) + " more forks ("
+            default ->
+                "unclear: " + estimate(change) + ", about " + Quantities.count((long) change.morePairs())
+                        + (change.morePairs() == 1 ? " more pair (" : " more pairs (")
                         + time(change.morePairs() * pairSeconds) + ")";
-            }
         };
     }
 
+    /** Describes a decided change. A range from the lowest pair to the highest is marked: it is no 99 % interval. */
     private static String decided(String word, Change change) {
+        String open = DecisionRule.isOverwhelming(change) ? " (pairs: " : " (";
         if (isManyTimes(change.value())) {
             double one = factor(change.low(), change);
             double other = factor(change.high(), change);
             return byFactor(word, change.value())
                     + (change.pairs().size() == 1
                             ? ""
-                            : " (" + rounded(Math.min(one, other)) + " to " + rounded(Math.max(one, other)) + ")");
+                            : open + rounded(Math.min(one, other)) + " to " + rounded(Math.max(one, other)) + ")");
         }
-        return word + " by " + size(change) + " " + interval(change);
+        return word + " by " + size(change) + open + interval(change) + ")";
     }
 
     /** Returns true if a change is so large that it is given as a factor. */
@@ -79,7 +81,7 @@ final class BenchWords {
         String words = size.matches("[0.]+ %") ? "about the same" : size + (change.value() > 0 ? " slower" : " faster");
         // An interval this wide only shows that there are too few pairs.
         boolean tells = change.pairs().size() > 1 && change.high() - change.low() < 1;
-        return tells ? words + " " + interval(change) : words + " so far";
+        return tells ? words + " (" + interval(change) + ")" : words + " so far";
     }
 
     private static String size(Change change) {
@@ -92,7 +94,7 @@ final class BenchWords {
         double low = faster ? -change.high() : change.low();
         double high = faster ? -change.low() : change.high();
         int decimals = decimals(change);
-        return "(" + number(low, decimals) + " to " + number(high, decimals) + " %)";
+        return number(low, decimals) + " to " + number(high, decimals) + " %";
     }
 
     private static int decimals(Change change) {

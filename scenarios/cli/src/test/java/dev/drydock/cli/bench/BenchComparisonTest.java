@@ -214,6 +214,8 @@ class BenchComparisonTest {
                         "new.jar --against old.jar | drydock bench --jar new.jar --against old.jar",
                         "--against x -f 0 | -f must be at least 1",
                         "--against x -wii 3 | did you mean '-wi'?",
+                        "--against x --threshold 5% | did you mean '--margin'?",
+                        "--tolerance=5% | did you mean '--margin'?",
                         "--wi 3 | did you mean JMH's '-wi'?",
                         "leader-partition | drydock run leader-partition",
                         "leader-partition Pick --against x | remove Pick")

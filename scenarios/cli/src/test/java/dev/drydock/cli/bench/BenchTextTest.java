@@ -94,7 +94,7 @@ class BenchTextTest {
                         EventQueue.events  no difference (within 3 %)                  6 pairs, 57 s
                         MapStep.steps      slower by 11 % (8 to 14 %)                  6 pairs, 57 s
                         MapStep.fewer      faster by 11 % (8 to 14 %)               16 pairs, 2 min 32 s
-                        Pick.pick          unclear: 3 % slower (-3 to 11 %), about 10 more forks (48 s)
+                        Pick.pick          unclear: 3 % slower (-3 to 11 %), about 5 more pairs (48 s)
                         SameWork.run       different work: 169,607 events before, 177,887 now
                         Other.broken       failed
                             the new build failed:
@@ -149,11 +149,20 @@ class BenchTextTest {
                 .isEqualTo("""
                         A.a  slower by a factor of 1,200                 1 pair, 10 s
                         B.b  faster by a factor of 25 (8.0 to 40)        2 pairs, 19 s
-                        C.c  unclear: slower by a factor of 15 so far, about 10 more forks (48 s)
+                        C.c  unclear: slower by a factor of 15 so far, about 5 more pairs (48 s)
                         """);
         assertThat(BenchWords.bytes(new Count(0.5, 4))).startsWith("allocates more: ");
         assertThat(BenchWords.bytes(new Count(2, 4_000))).isEqualTo("allocates more: 2 bytes before, 4,000 now");
         assertThat(BenchWords.bytes(new Count(4_000, 200))).startsWith("allocates 95 % less");
+    }
+
+    @Test
+    void theRangeOfAFewPairsDoesNotLookLikeAConfidenceInterval() {
+        Change few = new Change(BuildVerdict.SLOWER, "cpu", 0.8, 0.7, 0.9, 0.75, 0.03, List.of(0.7, 0.8, 0.9), 0);
+        Change far = new Change(BuildVerdict.SLOWER, "cpu", 24, 19, 29, 0.5, 0.03, List.of(19.0, 29.0), 0);
+
+        assertThat(BenchWords.change(few, 1)).isEqualTo("slower by 80 % (pairs: 70 to 90 %)");
+        assertThat(BenchWords.change(far, 1)).isEqualTo("slower by a factor of 25 (pairs: 20 to 30)");
     }
 
     @Test
