@@ -181,6 +181,34 @@ class PaperFiguresTest {
     }
 
     @Test
+    void aPercentileThatATrialHasTooFewRequestsForIsMarkedInPictureDataAndCaption() {
+        SampleSweep sweep = new SampleSweep();
+        for (String policy : List.of("random", "jsq")) {
+            sweep.at(POLICY, policy).p99(9).with("sojourn.p999", 1e7);
+        }
+        // Five trials of 200 requests reach the 99th percentile, but not the 99.9th.
+        PaperFigure figure = new LatencyFigure(knowing(sweep.run(), variant -> List.of()))
+                .ofAll("all")
+                .orElseThrow();
+        String few = "too few requests in a trial";
+
+        assertThat(FigureData.of(figure.chart()).lines().filter(row -> row.contains(few)))
+                .hasSize(2)
+                .allMatch(row -> row.contains(",mean,99.9,"));
+        assertThat(texts(figure)).contains(few);
+        assertThat(figure.caption()).contains("Hollow markers: " + few + " (?).");
+    }
+
+    @Test
+    void aMarkerThatAnotherWouldHideIsLarger() {
+        PaperFigure figure = figure(new SampleSweep().curve("random", 10, 20, 30).curve("jsq", 10, 5, 1).run());
+
+        assertThat(figure.picture().shapes())
+                .map(Picture.Shape::path)
+                .anyMatch(path -> path.matches("M[^M]*m-6.0 0.0c[^M]*(M[^M]*m-4 0c[^M]*){2}"));
+    }
+
+    @Test
     void linesDifferWithoutColour() {
         assertThat(IntStream.range(0, 24).mapToObj(Look::of).map(look -> look.dashes() + look.marker()))
                 .doesNotHaveDuplicates();

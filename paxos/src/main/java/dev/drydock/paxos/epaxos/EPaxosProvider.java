@@ -22,7 +22,7 @@ public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxo
 
     @Override
     public String summary() {
-        return "Egalitarian Paxos: no leader, one round trip without conflicts, recovery and checkpoints";
+        return "EPaxos: Egalitarian Paxos; no leader, one round trip without conflicts, recovery and checkpoints";
     }
 
     @Override

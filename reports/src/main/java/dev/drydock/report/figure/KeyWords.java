@@ -42,6 +42,10 @@ final class KeyWords {
         } else if (above.size() > 2 && List.of("mean", "median", "p99").contains(last)) {
             return last + " " + of(above.subList(0, above.size() - 1), withParent);
         }
+        // The names of regions are the user's, and say nothing about what is swept.
+        if (above.size() == 3 && above.subList(0, 2).equals(List.of("network", "regions")) && last.contains(" ")) {
+            return (above.getLast().equals("roundTrip") ? "round trip " : "one-way latency ") + last.replaceAll(" +", "–");
+        }
         String name = NOUNS.getOrDefault(last, words(last));
         boolean vague = !name.contains(" ") || name.matches("(per|at|between) .*") || last.equals("at");
         return withParent && vague && !above.isEmpty() ? singular(words(above.getLast())) + " " + name : name;

@@ -3,6 +3,7 @@ package dev.drydock.report.figure;
 import dev.drydock.record.Estimate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A series of a chart. The legend has one entry for all lines of a name, and none for an empty name.
@@ -10,6 +11,9 @@ import java.util.Optional;
  * @param boundaries the values of x at which a search found its conditions to stop holding
  */
 public record Line(String name, Style style, Look look, List<Point> points, List<Estimate> boundaries) {
+    /** A marker hides an earlier one whose centre is this near, in the units of a picture. */
+    private static final double HIDING = 2.5;
+
     /** Creates a line without boundaries. */
     public Line(String name, Style style, Look look, List<Point> points) {
         this(name, style, look, points, List.of());
@@ -82,6 +86,25 @@ public record Line(String name, Style style, Look look, List<Point> points, List
             until++;
         }
         return until;
+    }
+
+    /**
+     * Returns the outline of a point's marker. It is larger if markers of later lines lie on it, so that it shows around them.
+     *
+     * @param place returns x and y of a drawn point, in the units of a picture
+     */
+    public String marker(Point point, List<Line> later, Function<Point, double[]> place) {
+        double[] at = place.apply(point);
+        // The thin crosses of theory hide nothing.
+        long above = later.stream()
+                .filter(line -> look.legend().isEmpty() && line.look.legend().isEmpty())
+                .filter(line -> line.points.stream()
+                        .filter(Point::isDrawn)
+                        .map(place)
+                        .anyMatch(other -> Math.abs(other[0] - at[0]) < HIDING && Math.abs(other[1] - at[1]) < HIDING))
+                .limit(2)
+                .count();
+        return look.marker(1 + 0.5 * above);
     }
 
     /** Returns its entry in the legend. */

@@ -100,14 +100,25 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
         if (!spans.isEmpty()) {
             notes.add("fault", 18, (at, y) -> picture.fill(Paths.box(at, y - 6, 13, 12), Look.VERMILION, 0.12));
         }
-        Mark.explain(
-                picture,
-                notes,
-                lines().filter(line -> line.style().hasMarkers())
-                        .flatMap(line -> line.points().stream())
-                        .map(Line.Point::y)
-                        .toList());
+        Mark.explain(picture, notes, marked());
         notes.draw(picture, "", left);
+    }
+
+    private List<Value> marked() {
+        return lines().filter(line -> line.style().hasMarkers())
+                .flatMap(line -> line.points().stream())
+                .map(Line.Point::y)
+                .toList();
+    }
+
+    /** Returns a sentence for the caption about the hollow markers, with a space before it; empty if there are none. */
+    String hollowMarkers() {
+        List<String> reasons = marked().stream()
+                .flatMap(value -> value.marks().stream())
+                .distinct()
+                .map(mark -> mark.meaning() + " (" + mark.sign() + ")")
+                .toList();
+        return reasons.isEmpty() ? "" : " Hollow markers: " + String.join("; ", reasons) + ".";
     }
 
     private Stream<Line> lines() {

@@ -38,7 +38,7 @@ final class LinePainter {
         }
         Signs signs = new Signs(area.left(), picture.width(), area.bottom());
         for (int i = 0; i < marked.size(); i++) {
-            markers(marked.get(i), i, signs);
+            markers(marked, i, signs);
         }
         signs.draw(picture);
     }
@@ -135,7 +135,9 @@ final class LinePainter {
         picture.fill(bars, line.look().colour(), 1);
     }
 
-    private void markers(Line line, int index, Signs signs) {
+    private void markers(List<Line> lines, int index, Signs signs) {
+        Line line = lines.get(index);
+        List<Line> later = lines.subList(index + 1, lines.size());
         StringBuilder filled = new StringBuilder();
         StringBuilder hollow = new StringBuilder();
         StringBuilder crosses = new StringBuilder();
@@ -152,7 +154,7 @@ final class LinePainter {
             } else if (last == null || line.points().size() < MANY_POINTS || !isCrowded(last, point)) {
                 (point.isSound() ? filled : hollow)
                         .append("M" + Paths.point(xOf(point), yOf(point))
-                                + line.look().marker());
+                                + line.marker(point, later, some -> new double[] {xOf(some), yOf(some)}));
                 signs.add(xOf(point), yOf(point), Mark.signs(point.y().marks()), colour);
                 last = point;
             }

@@ -1,6 +1,7 @@
 package dev.drydock.report.figure;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * How a line is drawn.
@@ -17,6 +18,8 @@ public record Look(String colour, String dashes, String marker, double width, St
     public static final String ORANGE = "#e69f00";
     public static final String SKY = "#56b4e9";
     public static final String GREY = "#8a939e";
+
+    private static final Pattern NUMBER = Pattern.compile("\\d*\\.?\\d+");
 
     private static final String PLUS = "m-.5-6h1v5.5h5.5v1h-5.5v5.5h-1v-5.5h-5.5v-1h5.5z";
 
@@ -49,6 +52,14 @@ public record Look(String colour, String dashes, String marker, double width, St
                 MARKERS.get((index + 2 * round) % count),
                 1.8,
                 "");
+    }
+
+    /** Returns the marker's outline, enlarged by a factor. */
+    String marker(double factor) {
+        return factor == 1
+                ? marker
+                : NUMBER.matcher(marker)
+                        .replaceAll(number -> "" + Math.round(10 * factor * Double.parseDouble(number.group())) / 10.0);
     }
 
     /** Returns a look without a marker. */

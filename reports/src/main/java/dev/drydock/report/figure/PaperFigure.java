@@ -18,6 +18,7 @@ public record PaperFigure(String name, String title, String details, Chart chart
 
     /** Returns the caption, which is no part of the picture. */
     public String caption() {
-        return (title + ". " + details + " " + chart.beyondAxes()).strip();
+        String hollow = chart instanceof LineChart lines ? lines.hollowMarkers() : "";
+        return (title + ". " + details + hollow + " " + chart.beyondAxes()).strip();
     }
 }

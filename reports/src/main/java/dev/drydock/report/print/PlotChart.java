@@ -174,7 +174,7 @@ final class PlotChart {
         List<Line> marked =
                 plot.lines().stream().filter(line -> line.style().hasMarkers()).toList();
         for (int i = 0; i < marked.size(); i++) {
-            markers(marked.get(i), i);
+            markers(marked, i);
         }
     }
 
@@ -310,7 +310,9 @@ final class PlotChart {
         }
     }
 
-    private void markers(Line line, int index) {
+    private void markers(List<Line> lines, int index) {
+        Line line = lines.get(index);
+        List<Line> later = lines.subList(index + 1, lines.size());
         Line.Point last = null;
         for (Line.Point point : line.points()) {
             if (isShown(point)) {
@@ -321,7 +323,7 @@ final class PlotChart {
                 String signs = Mark.signs(point.y().marks());
                 boolean atEnd = (x.high() - place(point)[0]) * xStep < pen.pixels(8 * signs.length());
                 double shift = atEnd ? -6 - 8 * signs.length() : 6;
-                mark(place(point), pen.marker(line.look().marker(), colour(line), signs, shift));
+                mark(place(point), pen.marker(line.marker(point, later, this::inUnits), colour(line), signs, shift));
             } else if (!point.isDrawn()
                     && point.x().filter(at -> x.has(at.value())).isPresent()) {
                 // Stacked above the axis, so that the crosses of several lines do not hide each other.
@@ -329,6 +331,12 @@ final class PlotChart {
                 mark(place, pen.marker(Pen.CROSS, colour(line), "", 0));
             }
         }
+    }
+
+    private double[] inUnits(Line.Point point) {
+        double[] place = place(point);
+        double unit = pen.pixels(100) / 100.0;
+        return new double[] {place[0] * xStep / unit, place[1] * yStep / unit};
     }
 
     private boolean isCrowded(Line.Point last, Line.Point next) {

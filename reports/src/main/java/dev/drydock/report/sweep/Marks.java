@@ -16,6 +16,7 @@ import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.VariantWords;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Overload;
+import dev.drydock.verdict.PooledPercentile;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class Marks {
     private static final Mark LOWER_BOUND = new Mark("≥", "lower bound");
     private static final Mark OVERLOADED = new Mark(Means.RISING.strip(), "no steady state");
     private static final Mark LOSSES = new Mark(LeftOutWords.SIGN.strip(), "leaves out lost requests");
+    private static final Mark FEW = new Mark("?", "too few requests in a trial");
     private static final Mark PARTIAL = new Mark("*", "no value in some trials");
     private static final Mark SINGLE = new Mark("1", "one trial, no interval");
     private static final Mark BROKEN = new Mark("†", "a check failed");
@@ -56,6 +58,9 @@ public final class Marks {
         }
         if (LeftOut.of(measure, variant).isPresent()) {
             marks.add(LOSSES);
+        }
+        if (PooledPercentile.of(summary, variant.latencies()).filter(PooledPercentile::isOutOfReach).isPresent()) {
+            marks.add(FEW);
         }
         if (mean.samples() < variant.trialsDone()) {
             marks.add(PARTIAL);

@@ -226,7 +226,14 @@ final class ListCommand implements Callable<Integer> {
                     screen,
                     what,
                     "Topologies (network.topology)",
-                    NamedTopology.names().stream().map(each -> new Item(each, places(NamedTopology.of(each)))));
+                    NamedTopology.names().stream().map(each -> new Item(each, places(NamedTopology.of(each)), NamedTopology.source(each))));
+        }
+        if (what == What.TOPOLOGIES) {
+            for (String each : NamedTopology.names()) {
+                if (NamedTopology.of(each) instanceof Topology.Regions regions) {
+                    screen.add(Need.ESSENTIAL, RoundTrips.table(regions, screen.style()));
+                }
+            }
         }
         if (what == What.MEASURES) {
             section(
@@ -261,7 +268,7 @@ final class ListCommand implements Callable<Integer> {
         StringBuilder text = new StringBuilder(screen.style().bold(heading)).append('\n');
         for (Item item : all) {
             text.append(NameColumn.line(item.name(), width, item.about()));
-            if (sources && !item.source().isEmpty()) {
+            if ((sources || what == What.TOPOLOGIES) && !item.source().isEmpty()) {
                 text.append(NameColumn.line("", width, "  " + item.source()));
             }
         }

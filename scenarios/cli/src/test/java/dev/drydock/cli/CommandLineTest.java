@@ -262,6 +262,9 @@ class CommandLineTest {
     @Test
     void listNamesWhatThereIs() {
         assertThat(drydock("list").out()).contains("raft", "ibm-cloud-2024", "dallas");
+        assertThat(drydock("list", "topologies").out())
+                .contains("VPC documentation", "Between zones: 2.1;")
+                .containsPattern("dallas +34 +31 +123 +113 +120.5 ");
         assertThat(drydock("list", "measures").out()).contains("write.p99", "unavailability");
     }
 

@@ -80,8 +80,13 @@ public record PooledPercentile(MeasureSummary summary, double nanos, long reques
     }
 
     /** Returns true if a trial has too few requests to reach the percentile. */
+    public boolean isOutOfReach() {
+        return beyond() / summary.samples().size() < FEWEST_BEYOND;
+    }
+
+    /** Returns true if the percentile is out of a trial's reach, and the times vary enough for that to matter. */
     public boolean hasTooFew() {
-        return varies && beyond() / summary.samples().size() < FEWEST_BEYOND;
+        return varies && isOutOfReach();
     }
 
     /** Returns the larger of it and the measure's mean, divided by the smaller. */

@@ -104,11 +104,17 @@ final class GroupNeeds implements RemarkRule {
         }
     }
 
-    /** Finds a leader that is placed in a protocol without one. That is worth a warning even if other variants have one. */
-    static List<Remark> leaderless(VariantView view) {
-        return view.trial().cluster().map(ClusterSpec::group).stream()
-                .filter(group -> !group.leaders().isEmpty()
-                        && !HeadStart.hasLeader(group.protocol().create(), group.members()))
+    /** Finds leaders that are placed in protocols without one. That is worth a warning even if other variants have one. */
+    static List<Remark> leaderless(List<VariantView> views) {
+        var placed = views.stream()
+                .flatMap(view -> view.trial().cluster().stream())
+                .map(ClusterSpec::group)
+                .filter(group -> !group.leaders().isEmpty())
+                .toList();
+        var idle = placed.stream()
+                .filter(group -> !HeadStart.hasLeader(group.protocol().create(), group.members()))
+                .toList();
+        return idle.stream()
                 .map(group -> group.protocol().provider())
                 .map(protocol -> new Remark(
                         "nodes.group.leader",
@@ -118,7 +124,7 @@ final class GroupNeeds implements RemarkRule {
                                         : protocol.hostsGuests()
                                                 ? "the election timers of a library or a program cannot be shortened"
                                                 : "its nodes report no role when they start"),
-                        "remove the key unless another variant needs it"))
+                        idle.size() == placed.size() ? "remove the key" : "only the other variants use the key"))
                 .toList();
     }
 

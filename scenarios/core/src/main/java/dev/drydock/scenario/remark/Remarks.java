@@ -107,7 +107,6 @@ public final class Remarks {
                 .flatMap(List::stream)
                 .toList();
         ofValues.forEach(remark -> unclear.add(remark, earlier.size()));
-        GroupNeeds.leaderless(view).forEach(remark -> unclear.add(remark, SomeVariants.NAMED));
         rules.forEach(rule -> rule.check(view));
         overloads.check(view.trial(), key -> view.isSet(key) && !isDefault(key, document, variant));
         if (common == null) {
@@ -178,6 +177,7 @@ public final class Remarks {
                                 .filter(remark -> all.stream()
                                         .noneMatch(other -> remark.key().endsWith(other.key())))
                                 .forEach(all::add));
+        GroupNeeds.leaderless(earlier).forEach(remark -> unclear.add(remark, SomeVariants.NAMED));
         all.addAll(unclear.remarks(variants));
         all.addAll(overloads.remarks());
         return List.copyOf(all);

@@ -137,6 +137,8 @@ class FigureKeysTest {
         services.api.traffic.arrivals.poisson | Arrival rate
         network.latency.exponential        | Mean network latency
         nodes.containers.web.cpuLimit      | CPU limit
+        network.regions.roundTrip.eu us    | Round trip eu–us
+        network.regions.oneWay.eu us.exponential | Mean one-way latency eu–us
         faults[0].for                      | Fault duration
         """)
     void aKeyIsLabelledByItsDescriptionOrElseByItsName(String key, String label) {

@@ -14,6 +14,17 @@ public final class NamedTopology {
         return NAMES;
     }
 
+    /** Returns where the latencies of the topology with this name come from; empty if there is no such topology. */
+    public static String source(String name) {
+        return switch (name) {
+            case "ibm-cloud-2024" ->
+                "IBM Cloud's VPC documentation, \"Network latency\": mean round trips from 27 July to 25 August 2024,"
+                        + " averaged over both directions";
+            case "lan" -> "Not measured: a round trip of 0.1 ms; IBM publishes 0.09 ms inside a zone";
+            default -> "";
+        };
+    }
+
     /**
      * Returns the topology with this name.
      *
