@@ -148,6 +148,7 @@ expect 1 grep -c 'https://example.net/new/dock.git' docs/ci/Jenkinsfile
 cd "$home"
 version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
 expect "version: $version" grep '^version:' CITATION.cff
+expect "Software, version $version" grep -o 'Software, version [^}]*' docs/studies.md
 expect "$version" sort -u <(grep -ohE 'drydock[-_:][0-9]+\.[0-9]+\.[0-9]+' README.md docs/*.md docs/batch/* | cut -c9-)
 
 # All examples fetch the same thing: the main branch, or this version's tag once that exists.

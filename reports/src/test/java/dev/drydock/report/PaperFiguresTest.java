@@ -201,7 +201,10 @@ class PaperFiguresTest {
 
     @Test
     void aMarkerThatAnotherWouldHideIsLarger() {
-        PaperFigure figure = figure(new SampleSweep().curve("random", 10, 20, 30).curve("jsq", 10, 5, 1).run());
+        PaperFigure figure = figure(new SampleSweep()
+                .curve("random", 10, 20, 30)
+                .curve("jsq", 10, 5, 1)
+                .run());
 
         assertThat(figure.picture().shapes())
                 .map(Picture.Shape::path)

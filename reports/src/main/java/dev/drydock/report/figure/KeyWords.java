@@ -44,7 +44,8 @@ final class KeyWords {
         }
         // The names of regions are the user's, and say nothing about what is swept.
         if (above.size() == 3 && above.subList(0, 2).equals(List.of("network", "regions")) && last.contains(" ")) {
-            return (above.getLast().equals("roundTrip") ? "round trip " : "one-way latency ") + last.replaceAll(" +", "–");
+            return (above.getLast().equals("roundTrip") ? "round trip " : "one-way latency ")
+                    + last.replaceAll(" +", "–");
         }
         String name = NOUNS.getOrDefault(last, words(last));
         boolean vague = !name.contains(" ") || name.matches("(per|at|between) .*") || last.equals("at");

@@ -59,7 +59,9 @@ public final class Marks {
         if (LeftOut.of(measure, variant).isPresent()) {
             marks.add(LOSSES);
         }
-        if (PooledPercentile.of(summary, variant.latencies()).filter(PooledPercentile::isOutOfReach).isPresent()) {
+        if (PooledPercentile.of(summary, variant.latencies())
+                .filter(PooledPercentile::isOutOfReach)
+                .isPresent()) {
             marks.add(FEW);
         }
         if (mean.samples() < variant.trialsDone()) {

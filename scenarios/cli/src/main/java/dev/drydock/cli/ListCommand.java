@@ -226,7 +226,8 @@ final class ListCommand implements Callable<Integer> {
                     screen,
                     what,
                     "Topologies (network.topology)",
-                    NamedTopology.names().stream().map(each -> new Item(each, places(NamedTopology.of(each)), NamedTopology.source(each))));
+                    NamedTopology.names().stream()
+                            .map(each -> new Item(each, places(NamedTopology.of(each)), NamedTopology.source(each))));
         }
         if (what == What.TOPOLOGIES) {
             for (String each : NamedTopology.names()) {

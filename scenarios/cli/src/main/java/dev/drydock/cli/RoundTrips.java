@@ -23,10 +23,16 @@ final class RoundTrips {
         for (int from = 0; from < regions.size(); from++) {
             text.append('\n').append(String.format(Locale.ROOT, name, regions.get(from)));
             for (int to = 0; to < regions.size(); to++) {
-                text.append(cell(from == to ? "" : millis(topology.oneWay().get(from).get(to), topology.oneWay().get(to).get(from))));
+                text.append(cell(
+                        from == to
+                                ? ""
+                                : millis(
+                                        topology.oneWay().get(from).get(to),
+                                        topology.oneWay().get(to).get(from))));
             }
         }
-        return text.toString().stripTrailing() + "\n  Between zones: " + millis(topology.betweenZones(), topology.betweenZones())
+        return text.toString().stripTrailing() + "\n  Between zones: "
+                + millis(topology.betweenZones(), topology.betweenZones())
                 + "; between racks: " + millis(topology.betweenRacks(), topology.betweenRacks())
                 + "; inside a rack: " + millis(topology.withinRack(), topology.withinRack()) + ".\n";
     }
@@ -36,6 +42,8 @@ final class RoundTrips {
     }
 
     private static String millis(Distribution there, Distribution back) {
-        return BigDecimal.valueOf(Math.round(there.mean() + back.mean()), 6).stripTrailingZeros().toPlainString();
+        return BigDecimal.valueOf(Math.round(there.mean() + back.mean()), 6)
+                .stripTrailingZeros()
+                .toPlainString();
     }
 }

@@ -113,7 +113,9 @@ class PlacedLeaderTest {
                 .extracting(Remark::what)
                 .containsExactly(
                         "has no effect under epaxos: it has no leader", "has no effect under synod: it has no leader");
-        assertThat(run.loaded().remarks()).extracting(Remark::change).containsOnly("only the other variants use the key");
+        assertThat(run.loaded().remarks())
+                .extracting(Remark::change)
+                .containsOnly("only the other variants use the key");
         assertThat(read("nodes.group.protocol=epaxos").loaded().remarks())
                 .extracting(Remark::change)
                 .containsExactly("remove the key");
