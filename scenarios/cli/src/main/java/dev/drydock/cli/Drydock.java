@@ -10,6 +10,7 @@ import dev.drydock.cli.terminal.StandardOutput;
 import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.cli.terminal.Version;
 import dev.drydock.scenario.run.TooLittleMemory;
+import dev.drydock.scenario.text.Mistakes;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +162,7 @@ public final class Drydock implements Runnable {
         }
         Problem problem = Problem.of(thrown);
         if (problem.isWhole()) {
-            err.print(problem.text());
+            err.print(thrown instanceof Mistakes ? Console.located(problem.text()) : problem.text());
         } else {
             err.println(commandLine.getColorScheme().errorText(Console.error(problem.text())));
         }

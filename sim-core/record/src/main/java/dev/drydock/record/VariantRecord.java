@@ -149,6 +149,24 @@ public record VariantRecord(
                 refused);
     }
 
+    /** Returns this variant with its checks alone. */
+    public VariantRecord withoutExpectations() {
+        return new VariantRecord(
+                settings,
+                traceHash,
+                trialsDone,
+                summary,
+                verdicts,
+                List.of(),
+                trials,
+                latencies,
+                known,
+                durationNanos,
+                causes,
+                times,
+                refused);
+    }
+
     /** Returns this variant with other latencies. */
     public VariantRecord withLatencies(SortedMap<String, Histogram> other) {
         return new VariantRecord(

@@ -88,7 +88,8 @@ public final class Ranking {
         return shared;
     }
 
-    static boolean isReference(Comparing terms, VariantRecord variant) {
+    /** Returns true if a variant runs along without being ranked. */
+    public static boolean isReference(Comparing terms, VariantRecord variant) {
         String name = VariantNames.shown(Comparing.contender(terms.keys(), variant.settings()));
         return terms.references().stream().map(VariantNames::shown).anyMatch(name::equals);
     }

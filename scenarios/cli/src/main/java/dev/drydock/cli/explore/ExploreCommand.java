@@ -6,7 +6,6 @@ import dev.drydock.cli.given.ScenarioOptions;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.DurationConverter;
 import dev.drydock.cli.terminal.Exit;
-import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.cli.watch.Pass;
 import dev.drydock.cli.watch.WatchOption;
 import dev.drydock.program.Programs;
@@ -299,14 +298,11 @@ public final class ExploreCommand implements Callable<Integer> {
 
     /** Runs a search that Ctrl-C stops, and under {@code --watch} a save too. Returns its exit status. */
     private int search(ToIntFunction<Watch> search) {
-        Interruption.Work<RuntimeException> work = interruption -> {
+        return Pass.interruptible(pass, spec, "Stopped before the search began.", interruption -> {
             Watch watch = new Watch(spec.commandLine().getErr(), quiet, time, new MemoryGauge(memory));
             interruption.stopping("Stopping ...", watch::interrupt);
             return search.applyAsInt(watch);
-        };
-        return pass.isPresent()
-                ? work.run(pass.get().interruption())
-                : Interruption.during(spec, "Stopped before the search began.", work);
+        });
     }
 
     private Answer widened(Subject<?, ?, ?> subject, GivenBounds given, Watch watch) {

@@ -189,7 +189,7 @@ public final class GradeCommand implements Callable<Integer> {
                 !each && gradescope == null,
                 allowsPrograms,
                 Optional.of(spec.commandLine().getErr()).filter(any -> !quiet));
-        Interruption.Work<RuntimeException> work = interruption -> {
+        return Pass.interruptible(pass, spec, "Stopped before grading began.", interruption -> {
             interruption.stopping(Interruption.WRITING, grading::stop);
             Supplier<String> text = each ? all(grading, points, checks) : one(grading, points, checks, chosen);
             if (pass.isPresent()) {
@@ -203,10 +203,7 @@ public final class GradeCommand implements Callable<Integer> {
             boolean passed = !grading.isStopped() && grading.grades().stream().allMatch(Grade::isFull);
             print(json ? JsonTree.text(GradeJson.of(points.title(), passed, grading.grades())) + "\n" : text.get());
             return passed ? Exit.OK : Exit.FAILED;
-        };
-        return pass.isPresent()
-                ? work.run(pass.get().interruption())
-                : Interruption.during(spec, "Stopped before grading began.", work);
+        });
     }
 
     private void checkOptions() {

@@ -1,9 +1,7 @@
 package dev.drydock.cli.run;
 
-import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.watch.WatchOption;
-import dev.drydock.record.RunRecord;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,9 +55,8 @@ public final class RunCommand implements Callable<Integer> {
         return new SimulatedRun(spec, options, search)
                 .run(
                         watch,
-                        (given, run) -> run.ranking(given.run()
-                                .map(GivenRun::record)
-                                .map(RunRecord::comparing)
-                                .orElse(null)));
+                        (given, run) -> given.run()
+                                .map(stored -> run.rankedAs(stored.record()))
+                                .orElse(run));
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A difference in what went into two runs. */
@@ -41,12 +42,21 @@ record Change(
         return changes;
     }
 
-    /** Returns the keys whose values differ. */
-    static List<Change> ofKeys(RunRecord a, RunRecord b) {
+    /** Returns the keys whose values differ, with defaults and settings. */
+    private static List<Change> ofKeys(RunRecord a, RunRecord b) {
+        return ofKeys(a, b, RunRecord::scenario);
+    }
+
+    /** Returns the keys that were edited in the file, as they are written: no defaults, and no content of data files. */
+    static List<Change> ofEdit(RunRecord a, RunRecord b) {
+        return a.digest().equals(b.digest()) ? List.of() : ofKeys(a, b, RunRecord::source);
+    }
+
+    private static List<Change> ofKeys(RunRecord a, RunRecord b, Function<RunRecord, String> text) {
         Map<String, YamlValue> valuesA = new TreeMap<>();
         Map<String, YamlValue> valuesB = new TreeMap<>();
-        Map<String, String> ofA = keys(a, valuesA);
-        Map<String, String> ofB = keys(b, valuesB);
+        Map<String, String> ofA = keys(a, text.apply(a), valuesA);
+        Map<String, String> ofB = keys(b, text.apply(b), valuesB);
         return between(ofA, ofB).stream()
                 // Each version lists every key that it has.
                 .filter(change -> (ofA.containsKey(change.what) && ofB.containsKey(change.what))
@@ -136,12 +146,10 @@ record Change(
     }
 
     /** Reads the text only, because the scenario itself may need a plug-in. */
-    private static Map<String, String> keys(RunRecord run, Map<String, YamlValue> values) {
+    private static Map<String, String> keys(RunRecord run, String text, Map<String, YamlValue> values) {
         Map<String, String> keys = new TreeMap<>();
         try {
-            new ScenarioText(run.file(), run.scenario())
-                    .documents()
-                    .forEach(document -> collect(document.root(), values));
+            new ScenarioText(run.file(), text).documents().forEach(document -> collect(document.root(), values));
             keys.putAll(inline(values));
         } catch (Mistakes notYaml) {
             keys.put("text of the scenario", run.digest());

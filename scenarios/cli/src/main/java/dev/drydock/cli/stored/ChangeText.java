@@ -5,7 +5,6 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
-import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.TextReport;
@@ -16,8 +15,7 @@ import dev.drydock.report.block.Shortened;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.ShownMeasures;
-import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -26,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +32,12 @@ import java.util.stream.Stream;
  * @param pair empty if the measures of the two runs cannot be compared
  */
 record ChangeText(
-        RunRecord before, RunRecord now, List<Change> changes, List<BestChange> best, Optional<RunPair> pair) {
+        RunRecord before,
+        RunRecord now,
+        List<Change> changes,
+        List<BestChange.Best> best,
+        List<BestChange> bestChanged,
+        Optional<RunPair> pair) {
 
     private static final String INDENT = "  ";
     private static final String ARROW = " → ";
@@ -44,17 +46,14 @@ record ChangeText(
     private static final int MOST_LISTED = 4;
     private static final long TRIALS_AFTER_ONE = 10;
 
-    /** A measure of a variant whose mean has moved. */
-    private record Row(String variant, MeasurePair.Judged measure) {}
-
     void describe(Screen screen) {
-        List<Row> rows = rows();
+        List<ChangeRow> rows = ChangeRow.of(now, variants(), changes);
         screen.add(Screen.Need.ESSENTIAL, text(rows, MOST_ROWS, screen.style()))
                 .shortly(FEWEST_ROWS, MOST_ROWS, count -> text(rows, count, screen.style()))
                 .last(TextReport.OUTCOME + 1);
     }
 
-    private String text(List<Row> rows, int count, TextStyle style) {
+    private String text(List<ChangeRow> rows, int count, TextStyle style) {
         int listed = Math.min(count, MOST_LISTED);
         List<String> edits = edits(style);
         StringBuilder text = new StringBuilder(style.bold("Since the last answer:") + "\n");
@@ -64,10 +63,9 @@ record ChangeText(
             return text.toString();
         }
         PairAnswer.replaced(variants()).ifPresent(sentence -> text.append(line(sentence, style)));
-        first(listed, best.stream().map(each -> line(words(each), style)).toList(), style)
-                .forEach(text::append);
+        first(listed, rankings().map(each -> line(each, style)).toList(), style).forEach(text::append);
         first(listed, verdicts(style), style).forEach(text::append);
-        List<Row> shown = rows.subList(0, Math.min(count, rows.size()));
+        List<ChangeRow> shown = rows.subList(0, Math.min(count, rows.size()));
         if (!shown.isEmpty()) {
             lines(shown, style).forEach(line -> text.append(line).append('\n'));
         }
@@ -97,9 +95,20 @@ record ChangeText(
                         : change.b().equals(Change.NONE) ? " is no longer read" : " has changed");
     }
 
+    /** The answer of a failed run is about the failure, so the best is named here even if it is the same. */
+    private Stream<String> rankings() {
+        if (!bestChanged.isEmpty() || RunVerdict.status(now) != Verdict.Status.BROKEN) {
+            return bestChanged.stream().map(ChangeText::words);
+        }
+        return best.stream().map(each -> theBest(each.label()) + " now: " + each.words());
+    }
+
+    private static String theBest(String ranking) {
+        return "The best" + (ranking.isEmpty() ? "" : " with " + ranking);
+    }
+
     private static String words(BestChange change) {
-        return "The best" + (change.ranking().isEmpty() ? "" : " with " + change.ranking()) + " has changed: "
-                + change.a() + ARROW + change.b();
+        return theBest(change.ranking()) + " has changed: " + change.a() + ARROW + change.b();
     }
 
     /** Returns a line for each check whose status has changed, those that now fail first. */
@@ -126,40 +135,15 @@ record ChangeText(
         return pair.map(RunPair::variants).orElse(List.of());
     }
 
-    /** Returns the measures that the answer is about if they have moved at all, and others if that is significant. */
-    private List<Row> rows() {
-        List<String> main = Stream.of(
-                        Stream.ofNullable(now.comparing()).map(comparing -> comparing.measure()),
-                        Answer.stated(now).stream().map(Measure::name),
-                        ShownMeasures.headlines(Variants.begun(now)).stream().map(Measure::name))
-                .flatMap(names -> names)
-                .toList();
-        List<Row> rows = variants().stream()
-                .flatMap(variant -> variant.measures().stream().map(measure -> new Row(variant.label(), measure)))
-                .filter(row -> row.measure.result().isDifference()
-                        || (main.contains(row.measure.measure()) && row.measure.a() != row.measure.b()))
-                .sorted(Comparator.comparing((Row row) -> !row.measure.result().isDifference())
-                        .thenComparingInt(row -> main.contains(row.measure.measure())
-                                ? main.indexOf(row.measure.measure())
-                                : main.size()))
-                .collect(Collectors.toCollection(ArrayList::new));
-        // The measure that the question is about comes first, also if its change may be noise.
-        IntStream.range(0, rows.size())
-                .filter(at -> main.indexOf(rows.get(at).measure.measure()) == 0)
-                .findFirst()
-                .ifPresent(at -> rows.addFirst(rows.remove(at)));
-        return rows;
-    }
-
     /** Returns the table. If a column of variants makes it too wide, their names stand above their rows. */
-    private static List<String> lines(List<Row> rows, TextStyle style) {
-        boolean hasVariants = !rows.getFirst().variant.isEmpty();
+    private static List<String> lines(List<ChangeRow> rows, TextStyle style) {
+        boolean hasVariants = !rows.getFirst().variant().isEmpty();
         List<String> whole = lines(table(rows, hasVariants), INDENT, style);
         if (!hasVariants || whole.size() == rows.size() + 1) {
             return whole;
         }
-        Map<String, List<Row>> groups =
-                rows.stream().collect(Collectors.groupingBy(Row::variant, LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<ChangeRow>> groups = rows.stream()
+                .collect(Collectors.groupingBy(ChangeRow::variant, LinkedHashMap::new, Collectors.toList()));
         List<String> narrow =
                 lines(table(groups.values().stream().flatMap(List::stream).toList(), false), INDENT + INDENT, style);
         if (narrow.size() != rows.size() + 1) {
@@ -181,7 +165,7 @@ record ChangeText(
                 .toList();
     }
 
-    private static Block.Table table(List<Row> rows, boolean withVariants) {
+    private static Block.Table table(List<ChangeRow> rows, boolean withVariants) {
         List<Column> columns = List.of(
                 Column.text("variant"),
                 Column.text("measure"),
@@ -194,17 +178,19 @@ record ChangeText(
                 columns.subList(from, columns.size()),
                 rows.stream()
                         .map(row -> List.of(
-                                        Cell.of(row.variant),
-                                        Cell.of(row.measure.measure()),
-                                        Cell.of(row.measure.a(), row.measure.unit()),
-                                        Cell.of(row.measure.b(), row.measure.unit()),
-                                        Cell.of(PairSections.difference(row.measure)),
-                                        word(row.measure))
+                                        Cell.of(row.variant()),
+                                        Cell.of(row.measure().measure()),
+                                        Cell.of(row.measure().a(), row.measure().unit()),
+                                        Cell.of(row.measure().b(), row.measure().unit()),
+                                        Cell.of(PairSections.difference(row.measure())),
+                                        word(row))
                                 .subList(from, columns.size()))
                         .toList());
     }
 
-    private static Cell word(MeasurePair.Judged measure) {
+    private static Cell word(ChangeRow row) {
+        MeasurePair.Judged measure =
+                row.followsLoad() && row.isSignificant() ? row.measure().excused("") : row.measure();
         Cell cell = Cell.of(
                 isOpen(measure)
                         ? measure.caveat().isEmpty() ? "may be noise" : "may mislead"
@@ -217,32 +203,30 @@ record ChangeText(
     }
 
     /** Returns sentences on what the table leaves out, and on what may mislead. */
-    private List<String> notes(List<Row> shown, List<Row> hidden) {
+    private List<String> notes(List<ChangeRow> shown, List<ChangeRow> hidden) {
         if (pair.isEmpty()) {
             return List.of("The measures are not compared, because another service comes first now.");
         }
         List<String> notes = new ArrayList<>();
-        long more = hidden.stream()
-                .filter(row -> row.measure.result().isDifference())
-                .count();
+        long more = hidden.stream().filter(ChangeRow::isSignificant).count();
         if (more > 0) {
             notes.add(CountText.grouped(more, "other change") + " " + CountText.form(more, "is", "are")
-                    + " significant too.");
+                    + (shown.stream().anyMatch(ChangeRow::isSignificant) ? " significant too." : " significant."));
         }
         Map<String, List<String>> caveats = new LinkedHashMap<>();
         shown.stream()
-                .filter(row -> !row.measure.caveat().isEmpty())
-                .forEach(row -> caveats.computeIfAbsent(row.measure.caveat(), any -> new ArrayList<>())
-                        .add(row.measure.measure()));
+                .filter(row -> !row.measure().caveat().isEmpty())
+                .forEach(row -> caveats.computeIfAbsent(row.measure().caveat(), any -> new ArrayList<>())
+                        .add(row.measure().measure()));
         caveats.forEach((caveat, measures) ->
                 notes.add("Mind " + PairAnswer.some(measures.stream().distinct().toList()) + ": "
                         + caveat.replaceAll("\\bA\\b", "the last run").replaceAll("\\bB\\b", "this run") + "."));
-        notes.addAll(noise(shown));
+        notes.addAll(noise(shown, more > 0));
         notes.addAll(coverage());
         return notes;
     }
 
-    private List<String> noise(List<Row> shown) {
+    private List<String> noise(List<ChangeRow> shown, boolean hidesSignificant) {
         List<VariantPair.Judged> moved =
                 variants().stream().filter(variant -> !variant.identical()).toList();
         if (moved.isEmpty()) {
@@ -252,15 +236,16 @@ record ChangeText(
             return List.of("One trial cannot tell a change from noise: " + remedy(TRIALS_AFTER_ONE));
         }
         List<String> sentences = new ArrayList<>();
-        if (shown.stream().noneMatch(row -> row.measure.result().isDifference())) {
+        if (!hidesSignificant && shown.stream().noneMatch(ChangeRow::isSignificant)) {
             sentences.add(
                     pair.orElseThrow().outcome() == RunPair.Outcome.NO_DIFFERENCE
                             ? "No measure has changed by more than " + Quantities.percent(RunPair.USUAL_MARGIN) + "."
                             : "No change of a measure is significant.");
         }
-        // The first row matters most. One that hardly matters might need thousands of trials.
+        // A measure that nobody has asked about is not worth more trials.
         shown.stream()
-                .map(Row::measure)
+                .filter(row -> row.role() != ChangeRow.Role.OTHER && !row.isOfReference())
+                .map(ChangeRow::measure)
                 .filter(measure -> isOpen(measure) && measure.caveat().isEmpty())
                 .findFirst()
                 .ifPresent(measure -> sentences.add("To tell whether " + measure.measure() + " has changed, "
@@ -291,16 +276,24 @@ record ChangeText(
         } else if (same > 0) {
             sentences.add(CountText.grouped(same, "variant") + " " + CountText.form(same, "is", "are") + " unchanged.");
         }
+        if (variants().isEmpty() && hasSweep(before) != hasSweep(now)) {
+            return List.of("The measures are not compared, because only "
+                    + (hasSweep(now) ? "this run has" : "the last run had") + " a sweep.");
+        }
         if (!is.ownVariants().isEmpty()) {
             sentences.add("New, and not compared: " + PairAnswer.someVariants(is.ownVariants()) + ".");
         }
         if (!was.ownVariants().isEmpty()) {
-            sentences.add("Gone: " + PairAnswer.someVariants(was.ownVariants()) + ".");
+            sentences.add("No longer run: " + PairAnswer.someVariants(was.ownVariants()) + ".");
         }
         if (!was.ownMeasures().isEmpty()) {
             sentences.add("No longer measured: " + PairAnswer.some(was.ownMeasures()) + ".");
         }
         return sentences;
+    }
+
+    private static boolean hasSweep(RunRecord run) {
+        return run.variants().stream().anyMatch(variant -> !variant.settings().isEmpty());
     }
 
     private static List<String> first(int count, List<String> lines, TextStyle style) {

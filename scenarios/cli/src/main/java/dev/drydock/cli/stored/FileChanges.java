@@ -102,6 +102,11 @@ final class FileChanges {
         return change.what().startsWith(FILE) || change.what().startsWith(PLUGIN);
     }
 
+    /** Returns true if a change is that of a file that is no plug-in. */
+    static boolean isOfData(Change change) {
+        return change.what().startsWith(FILE);
+    }
+
     private static String name(Entry file) {
         return (file.kind() == InputIndex.Kind.PLUGIN ? PLUGIN : FILE) + file.shortName();
     }

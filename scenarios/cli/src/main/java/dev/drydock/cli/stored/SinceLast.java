@@ -91,7 +91,7 @@ public final class SinceLast {
         if (last != null) {
             RunRecord before = last.results.record();
             List<Change> changes = new ArrayList<>(FileChanges.between(last.files, files));
-            changes.addAll(Change.ofKeys(before, record));
+            changes.addAll(Change.ofEdit(before, record));
             if (!RunPair.isReordered(Change.services(before), Change.services(record))) {
                 // This run replaces the last in their folder. The variants of a search are not the user's to edit.
                 answer.pair = Optional.of(RunPair.of(
@@ -103,7 +103,8 @@ public final class SinceLast {
                         RunPair.USUAL_MARGIN));
             }
             answer.bestChanged = BestChange.between(last.best, answer.best);
-            answer.text = Optional.of(new ChangeText(before, held, changes, answer.bestChanged, answer.pair));
+            answer.text =
+                    Optional.of(new ChangeText(before, held, changes, answer.best, answer.bestChanged, answer.pair));
         }
         return answer;
     }

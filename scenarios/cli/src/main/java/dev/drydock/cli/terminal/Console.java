@@ -93,8 +93,16 @@ public final class Console {
 
     /** Returns an error as it is printed. Indented lines are commands or quotations, and stay whole. */
     public static String error(String text) {
-        return ("drydock: " + text)
-                .lines()
+        return wrappedLines("drydock: " + text);
+    }
+
+    /** Returns errors that begin with {@code file:line:column}. Editors parse those lines, so only a terminal gets them wrapped. */
+    public static String located(String text) {
+        return isTerminal("err") ? wrappedLines(text) + "\n" : text;
+    }
+
+    private static String wrappedLines(String text) {
+        return text.lines()
                 .map(line -> line.startsWith(" ") || line.length() <= width()
                         ? line
                         : wrapped(line, "  ").stripTrailing())

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** One execution of a watched command. The work names its files before it reads them, and stops when it is cancelled. */
 public final class Pass {
@@ -107,6 +108,17 @@ public final class Pass {
     /** Returns what stops the work, after a save as after Ctrl-C: give it the action with {@link Interruption#stopping}. */
     public Interruption interruption() {
         return interruption;
+    }
+
+    /**
+     * Runs work that Ctrl-C stops, and under {@code --watch} a save too. Returns its exit status.
+     *
+     * @param pass empty without {@code --watch}
+     * @param answer as for {@link Interruption#during}
+     */
+    public static int interruptible(
+            Optional<Pass> pass, CommandSpec command, String answer, Interruption.Work<RuntimeException> work) {
+        return pass.isPresent() ? work.run(pass.get().interruption) : Interruption.during(command, answer, work);
     }
 
     /** Returns true once its answer is no longer wanted. What the command prints from then on is dropped. */

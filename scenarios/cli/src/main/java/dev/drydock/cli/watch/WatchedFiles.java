@@ -134,7 +134,7 @@ final class WatchedFiles {
         return written;
     }
 
-    /** Returns the files that exist, in the order in which they were first read. */
+    /** Returns the files that exist or were deleted, in the order in which they were first read. */
     synchronized List<Path> files() {
         return List.copyOf(all(WatchedPath::files));
     }

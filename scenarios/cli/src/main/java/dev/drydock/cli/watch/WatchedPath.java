@@ -25,6 +25,7 @@ final class WatchedPath {
 
     private final Path top;
     private Predicate<Path> wanted;
+    private boolean wasFile;
     private SortedMap<Path, FileState> read;
     private SortedMap<Path, FileState> seen = new TreeMap<>();
 
@@ -70,6 +71,7 @@ final class WatchedPath {
             now.put(file, FileState.of(file, before.getOrDefault(file, FileState.NONE)));
         }
         seen = now;
+        wasFile = now.containsKey(top) && (wasFile || now.get(top).exists());
         return !differing(before, FileState::isUntouchedSince).isEmpty();
     }
 
@@ -130,10 +132,10 @@ final class WatchedPath {
         return files;
     }
 
-    /** Returns the files that exist. */
+    /** Returns the files that exist, or the one file that was deleted. */
     Set<Path> files() {
         Set<Path> files = new TreeSet<>(seen.keySet());
-        files.removeIf(file -> !seen.get(file).exists());
+        files.removeIf(file -> !wasFile && !seen.get(file).exists());
         return files;
     }
 }

@@ -100,6 +100,28 @@ class CompareCommandTest {
     }
 
     @Test
+    void expectationsDoNotApplyToAddedReferences() throws IOException {
+        String listed = SCENARIO.replace("random, two-choices", "jsq, two-choices");
+        Files.writeString(scenario, listed + "expect: [ sojourn.mean < 32ms ]");
+        Done done = compare("--no-report");
+        assertThat(done.status()).isZero();
+        assertThat(done.out()).contains("The expectations do not apply to random and clairvoyant");
+        assertThat(drydock("run", record, "--out", folder.resolve("again"), "--no-report")
+                        .status())
+                .isZero();
+        assertThat(compare("--no-report", "--policies", "random,jsq").status()).isEqualTo(1);
+
+        Files.writeString(scenario, listed.replace("jsq", "jsq, clairvoyant") + "expect: [ sojourn.mean < 1ms ]");
+        assertThat(compare("--no-report", "--json").json().path("variants"))
+                .extracting(variant -> variant.path("expectations").size())
+                .containsExactly(1, 1, 1, 0);
+
+        Files.writeString(scenario, SCENARIO + "expect: [ sojourn.mean < 32ms with random ]");
+        assertThat(compare("--no-report", "--policies", "jsq,two-choices").status())
+                .isEqualTo(1);
+    }
+
+    @Test
     void theReportIsMadeAgainFromTheRecord() {
         String out = compare().out();
 

@@ -71,17 +71,77 @@ class WatchedRunTest {
             assertThat(after(saves, SERVICE)).contains("9ms → 2ms", "broken → held", "Answered from stored trials");
             assertThat(after(saves, SERVICE + "# a comment")).contains("Every trial came out as before.");
             assertThat(after(saves, SERVICE + "seed: 2"))
-                    .contains("seed: 1 → 2", "may be noise")
+                    .contains("seed: none → 2", "may be noise")
                     .containsPattern("has changed, set measure.trials to \\d+, then undo and redo the edit")
                     .doesNotContain("worse", "better");
-            after(saves, SERVICE + "sweep: { services.api.servers.count: [2, 3] }");
+            assertThat(after(saves, SERVICE + "sweep: { services.api.servers.count: [2, 3] }"))
+                    .contains("not compared, because only this run has a sweep.");
             assertThat(after(saves, SERVICE + "sweep: { services.api.servers.count: [2, 4] }"))
                     .contains("(count = 4) is compared with the one it replaces (count = 3).")
                     .containsPattern("count = 4 utilisation [^a-z]+ lower")
                     .contains("1 variant is unchanged.", "Simulated 6 of 12 trials");
             assertThat(after(saves, SERVICE + "sweep: { services.api.servers.count: [2, 3, 5] }"))
-                    .contains("New, and not compared: (count = 3) and (count = 5). Gone: (count = 4).");
+                    .contains("New, and not compared: (count = 3) and (count = 5). No longer run: (count = 4).");
         }
+    }
+
+    @Test
+    void anEditOfTheLoadShowsWhatWasWrittenAndMakesGoodputNoBetter() throws IOException {
+        try (Saves saves = watched("run")) {
+            saves.answer();
+            assertThat(after(saves, SERVICE.replace("arrivals: { poisson: 50/s }", "load: 0.1")))
+                    .contains("poisson: 50/s → none", "load: none → 0.1")
+                    .containsPattern("change sojourn.mean ")
+                    .containsPattern("goodput [^a-z]+/s [^a-z]+/s [^a-z]+/s higher");
+        }
+    }
+
+    @Test
+    void measuresThatHaveVanishedAreNamed() throws IOException {
+        String api = SERVICE.substring(SERVICE.indexOf("  api:"), SERVICE.indexOf("expect:"));
+        Files.writeString(file, SERVICE.replace(api, api + api.replace("api", "db")));
+        try (Saves saves = watched("run")) {
+            assertThat(saves.answer()).contains("Passed");
+            assertThat(after(saves, SERVICE)).containsPattern("No longer measured: .*db\\.");
+        }
+    }
+
+    @Test
+    void aFailedComparisonNamesTheBestAndBeginsWithTheBrokenBound() throws IOException {
+        String two = SERVICE.replace("two-choices", "[round-robin, jsq]");
+        Files.writeString(file, two);
+        try (Saves saves = watched("compare")) {
+            saves.answer();
+            String changes = after(saves, two.replace("2ms", "20ms")).replaceFirst(".*Since the last answer", "");
+            assertThat(changes)
+                    .containsPattern(
+                            "change (policy = )?round-robin sojourn.mean [^a-z]+ms[^w]+worse (policy = )?jsq sojourn.mean")
+                    .doesNotContain("random", "clairvoyant");
+            assertThat(after(saves, two.replace("2ms", "20ms") + "# a comment")).contains("The best now: ");
+        }
+    }
+
+    @Test
+    void theJsonSaysWhenTheBestHasChanged() throws IOException {
+        String busy = SERVICE.replace("2ms", "25ms").replace("two-choices", "[random, jsq]");
+        Files.writeString(file, busy);
+        try (Saves saves = watched("compare", "--json", "--no-references", "--trials", 10)) {
+            assertThat(json(saves.answer()).has("bestChanged")).isFalse();
+            Saves.save(file, busy.replace("jsq", "two-choices"));
+            assertThat(json(saves.answer()).get("bestChanged"))
+                    .hasToString("[{\"ranking\":\"\",\"a\":\"jsq\",\"b\":\"two-choices\"}]");
+        }
+    }
+
+    @Test
+    void anErrorIsWrappedInATerminalAndOneLineForAnEditor() throws IOException {
+        Files.writeString(file, SERVICE.replace("2ms", "2"));
+        String headline = Done.drydock("run", file).err().lines().findFirst().orElseThrow();
+        assertThat(headline).startsWith(file + ":7:").hasSizeGreaterThan(80);
+        String shown = Done.inTerminal(80, 24, "run", file).out();
+        assertThat(shown.lines()).allMatch(line -> line.length() <= 80 || line.contains(file.toString()));
+        assertThat(shown).doesNotContain(headline).contains("  7 |     work: { exponential: 2 }\n");
+        assertThat(shown.replace("\n  ", " ")).startsWith(headline);
     }
 
     @Test
@@ -107,7 +167,11 @@ class WatchedRunTest {
             Saves.save(folder.resolve("times.csv"), "time\n1\n2\n");
             assertThat(saves.answer()).contains("times.csv changed.", "Passed");
             Saves.save(folder.resolve("times.csv"), "time\n8\n9\n");
-            assertThat(saves.answer()).contains("file times.csv has changed", "held → broken");
+            assertThat(saves.answer())
+                    .contains("file times.csv has changed", "held → broken")
+                    .doesNotContain("empirical");
+            Files.delete(folder.resolve("times.csv"));
+            assertThat(saves.answer()).contains("Watching my.yaml and 1 other file.");
         }
     }
 

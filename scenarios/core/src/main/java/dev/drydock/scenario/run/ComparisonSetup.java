@@ -38,6 +38,7 @@ final class ComparisonSetup {
     private final Document document;
 
     private final List<String> references = new ArrayList<>();
+    private final List<String> added = new ArrayList<>();
     private Loaded loaded;
     private String key;
 
@@ -83,6 +84,10 @@ final class ComparisonSetup {
     /** The settings of the user, and those that the comparison has added. */
     List<Setting> settings() {
         return List.copyOf(settings);
+    }
+
+    AddedReferences added() {
+        return AddedReferences.of(key, added, loaded);
     }
 
     /** What is ranked, for the record. */
@@ -274,6 +279,7 @@ final class ComparisonSetup {
                 if (!all.contains(name) && protocols.policies().containsKey(name)) {
                     all.add(name);
                     references.add(name);
+                    added.add(name);
                 }
             }
         }

@@ -34,7 +34,7 @@ final class RunRecords {
         Scenario scenario = loaded.scenario();
         ScenarioText text = asked.source();
         String resolved = asked.resolved();
-        List<VariantRecord> variants = run.allRecords();
+        List<VariantRecord> variants = asked.addedReferences().exempted(run.allRecords());
         RunRecord record = new RunRecord(
                 RunFolder.FORMAT,
                 DrydockVersion.number(),
@@ -64,6 +64,7 @@ final class RunRecords {
         return Stream.of(
                         warnings().stream(),
                         assumed().stream(),
+                        asked.addedReferences().note(loaded.variants()).stream(),
                         RunPrograms.note(loaded.variants()).stream(),
                         StartNotes.of(loaded.variants(), variants),
                         RepeatedTrial.notes(loaded.variants(), asked.protocols()),

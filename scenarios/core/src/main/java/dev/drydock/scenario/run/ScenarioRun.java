@@ -64,7 +64,7 @@ public final class ScenarioRun {
      * @param comparing null if nothing is
      * @param options of {@code drydock compare}, including the settings; null if it was not set up as by that command
      */
-    private record Ranking(Comparing comparing, List<String> options) {}
+    private record Ranking(Comparing comparing, List<String> options, AddedReferences added) {}
 
     private ScenarioRun(ScenarioText text, List<Setting> settings, Protocols protocols, Loaded loaded, Labels labels) {
         this(text, settings, protocols, loaded, labels, List.of(), false);
@@ -122,7 +122,7 @@ public final class ScenarioRun {
                 whole,
                 protocols,
                 loader.load(noting, whole),
-                new Labels(text, new Ranking(null, null), null, true));
+                new Labels(text, new Ranking(null, null, AddedReferences.NONE), null, true));
     }
 
     /** Returns the scenario without the model that it or a setting names, for the machine that the model describes. */
@@ -150,7 +150,7 @@ public final class ScenarioRun {
             options.add("--no-references");
         }
         return new ScenarioRun(text, setup.settings(), protocols, setup.loaded(), labels)
-                .ranked(new Ranking(setup.comparing(), options));
+                .ranked(new Ranking(setup.comparing(), options, setup.added()));
     }
 
     private List<String> settingWords() {
@@ -167,7 +167,12 @@ public final class ScenarioRun {
 
     /** Returns this run with the variants as they are, ranked as an earlier record says; null for no ranking. */
     public ScenarioRun ranking(Comparing comparing) {
-        return ranked(new Ranking(comparing, null));
+        return ranked(new Ranking(comparing, null, AddedReferences.NONE));
+    }
+
+    /** Returns this run ranked as an earlier run of it was, with expectations for the same reference policies. */
+    public ScenarioRun rankedAs(RunRecord earlier) {
+        return ranked(new Ranking(earlier.comparing(), null, AddedReferences.of(earlier)));
     }
 
     private ScenarioRun ranked(Ranking ranking) {
@@ -357,6 +362,10 @@ public final class ScenarioRun {
                         Stream.of("drydock", compared == null ? "run" : "compare"),
                         words.stream().map(CommandLineText::quoted))
                 .collect(Collectors.joining(" "));
+    }
+
+    AddedReferences addedReferences() {
+        return labels.ranking().added();
     }
 
     ScenarioText text() {
