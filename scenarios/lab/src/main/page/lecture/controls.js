@@ -48,7 +48,7 @@ export class Controls {
       deliver: button('Deliver all', () => lecture.perform('deliver')),
       write: button('Write', () => lecture.write(), { title: 'A client writes to the leader' }),
       undo: button('Undo', () => lecture.undo()),
-      next: button('', () => lecture.next(), { className: 'main' }),
+      next: button('', () => lecture.next(true), { className: 'main' }),
     };
     const { diagram, more, back, on, run, deliver, write, undo, next } = this.#buttons;
     this.#form = make('form', {}, this.#typed);

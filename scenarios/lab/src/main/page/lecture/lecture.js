@@ -221,7 +221,7 @@ export class Lecture {
    * Returns what the main button says and does.
    *
    * @param {Session} session
-   * @returns {[string, () => unknown]}
+   * @returns {[string, (mayLeave: boolean) => unknown]}
    */
   #onward(session) {
     const following = this.#lessons.after(session);
@@ -240,13 +240,17 @@ export class Lecture {
     if (following) {
       return ['Next lesson', () => this.#lessons.openReady(following.name)];
     }
-    return session.parts.length ? ['All lessons', () => this.leave()] : ['', () => this.toggleRunning()];
+    return session.parts.length ? ['All lessons', mayLeave => mayLeave && this.leave()] : ['', () => this.toggleRunning()];
   }
 
-  /** Goes on. While steps are being played, it goes to their end at once. */
-  next() {
+  /**
+   * Goes on. While steps are being played, it goes to their end at once.
+   *
+   * @param {boolean} mayLeave false for keys: one press too many must not close a story, because a remote cannot reopen it
+   */
+  next(mayLeave = false) {
     const target = this.#target;
-    return target === null ? this.session && this.#onward(this.session)[1]() : this.#change(session => { session.place = target; });
+    return target === null ? this.session && this.#onward(this.session)[1](mayLeave) : this.#change(session => { session.place = target; });
   }
 
   previous() {

@@ -182,6 +182,9 @@ class LectureBrowserTest {
         try (var solutions = Files.list(SOLUTIONS)) {
             assertThat(solutions).hasSize(goals);
         }
+        press("PageDown");
+        press("PageDown");
+        assertThat(count(".stages")).as("a remote stays on the last page").isOne();
         browser.evaluate("tap('.hall-foot > button')");
         await("one('#lecture').hidden");
         assertThat(browser.evaluate("document.querySelectorAll('#course-list em').length")
