@@ -112,7 +112,13 @@ public final class FailureAnswer {
         VariantRecord variant = run.variants().get(failure.variant());
         return WrittenBound.of(failure.what(), variant)
                 .flatMap(bound -> summary(variant, bound)
-                        .map(summary -> Findings.mean(variant, summary) + " instead of " + WrittenBound.words(bound)));
+                        .map(summary ->
+                                Findings.mean(variant, summary) + contrast(summary, WrittenBound.words(bound))));
+    }
+
+    /** "Instead of" must follow a value, and a time that never ended has none. */
+    private static String contrast(MeasureSummary summary, String bound) {
+        return Findings.isUnended(summary) ? " (expected: " + bound + ")" : " instead of " + bound;
     }
 
     private static Optional<MeasureSummary> summary(VariantRecord variant, Bound bound) {

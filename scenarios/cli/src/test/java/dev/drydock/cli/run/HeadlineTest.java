@@ -281,6 +281,19 @@ class HeadlineTest {
     }
 
     @Test
+    void aTimeThatNeverEndedIsSetApartFromItsBound() {
+        Answered run = run("""
+            duration: 3s
+            measure: { trials: 2, until: leader }
+            network: { latency: 5ms }
+            nodes: { group: { protocol: raft, count: 5 }, raft: { preVote: false, electionTimeout: 150ms } }
+            expect: [firstLeader < 2s]
+            """);
+
+        assertThat(run.answer()).contains("there was no leader within 3 s (expected: less than 2 s)");
+    }
+
+    @Test
     void aGroupWhoseNodesHaltMakesNoProgress() {
         Answered run = run("""
             duration: 20s

@@ -6,6 +6,7 @@ import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Nearest;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Decides which commands a student may give to a group on the way to a goal. */
@@ -28,8 +29,23 @@ final class AllowedCommands {
     }
 
     static boolean allows(Goal goal, String verb) {
-        return goal.forbidden().stream().noneMatch(name -> kind(name).equals(kind(verb)))
+        return forbiddenAs(goal, verb).isEmpty()
                 && (!UNUSUAL.contains(verb) || goal.allowed().contains(verb));
+    }
+
+    private static Optional<String> forbiddenAs(Goal goal, String verb) {
+        return goal.forbidden().stream()
+                .filter(name -> kind(name).equals(kind(verb)))
+                .findFirst();
+    }
+
+    /** Explains the refusal of a command that the goal does not list. */
+    private static String reason(Goal goal, String verb) {
+        return goal.forbidden().contains(verb)
+                ? ""
+                : forbiddenAs(goal, verb)
+                        .map(name -> ", which counts as '" + name + "'")
+                        .orElse(", which goals forbid by default");
     }
 
     /** Commands that do the same are forbidden together. */
@@ -51,7 +67,8 @@ final class AllowedCommands {
      */
     static void check(Goal goal, Group<?, ?> group, List<String> command) {
         if (!allows(goal, command.getFirst())) {
-            throw new InputException("this goal must be reached without '" + command.getFirst() + "'");
+            throw new InputException("this goal must be reached without '" + command.getFirst() + "'"
+                    + reason(goal, command.getFirst()));
         }
         if (command.getFirst().equals("timeout") && !CommandUse.isSet(group, command.get(1), command.get(2))) {
             throw new InputException("on the way to a goal only timers that are set can fire, and the " + command.get(2)

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the conditions about one node. */
 final class NodeConditions {
@@ -138,23 +138,30 @@ final class NodeConditions {
                         name + "'s log is not " + text,
                         () -> isLog(text.equals("empty") ? List.of() : rest),
                         this::log);
-            case "has" -> entry("has " + text, "does not have " + text, entry -> shows(entry, text));
-            case "committed" ->
-                entry(
-                        "knows that " + text + " is committed",
-                        "does not know that " + text + " is committed",
-                        entry -> shows(entry, text) && isCommitted(entry));
+            case "has" ->
+                new Condition(
+                        name + " has " + text,
+                        name + " does not have " + text,
+                        () -> copies(text).findAny().isPresent(),
+                        this::log);
+            case "committed" -> committed(text);
             default -> applied(rest.getFirst(), rest.subList(1, rest.size()));
         };
     }
 
-    private Condition entry(String claim, String denial, Predicate<Entry> test) {
+    private Condition committed(String write) {
+        BooleanSupplier holds = () -> copies(write).anyMatch(NodeConditions::isCommitted);
         return new Condition(
-                name + " " + claim,
-                name + " " + denial,
-                () -> entries().stream().anyMatch(test),
-                () -> log() + ", of which "
-                        + entries().stream().filter(NodeConditions::isCommitted).count() + " committed");
+                name + " knows that " + write + " is committed",
+                name + " does not know that " + write + " is committed",
+                holds,
+                () -> copies(write).findAny().isEmpty()
+                        ? log()
+                        : log() + ", with " + write + (holds.getAsBoolean() ? "" : " not") + " marked as committed");
+    }
+
+    private Stream<Entry> copies(String write) {
+        return entries().stream().filter(entry -> shows(entry, write));
     }
 
     private Condition applied(String text, List<String> count) {

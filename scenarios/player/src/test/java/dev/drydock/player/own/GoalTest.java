@@ -43,7 +43,8 @@ class GoalTest {
             n2 voted for n1                   | n2 voted for none          | n2's 'voted for' is n1
             n1 commit index >= 2              | n1 commit index < 2        | n1's commit index is 2
             n2 log 1 1:x=1                    | n3 log 1 1                 | n3's log is 1
-            any has x=1                       | all has x=1                | n3's log is 1, of which 0 committed
+            any has x=1                       | all has x=1                | n3's log is 1
+            n1 has x=1                        | not n1 committed x=1       | 1 1:x=1, with x=1 marked as committed
             n1 committed x=1                  | n3 committed x=1           | n3's log is 1
             n1 applied x=1 1                  | n1 applied x=1 2           | n1 has applied x=1 once
             leaders 1                         | leaders 0                  | 1 node acts as leader
@@ -91,6 +92,15 @@ class GoalTest {
                 .isInstanceOf(InputException.class)
                 .hasMessageStartingWith("line 10: ")
                 .hasMessageContaining(problem);
+    }
+
+    @Test
+    void aLogIsNotMistakenForCommitted() {
+        String written = "$ write n1 x=2\n";
+        assertThatThrownBy(() -> open(written + "$ expect n1 committed x=2"))
+                .hasMessageEndingWith("n1's log is 1 1:x=1 1:x=2, with x=2 not marked as committed");
+        assertThatThrownBy(() -> open(written + "$ expect not n1 has x=2"))
+                .hasMessageEndingWith("n1's log is 1 1:x=1 1:x=2");
     }
 
     @Test
@@ -160,8 +170,10 @@ class GoalTest {
     @Test
     void studentsCannotCheat() {
         String goal = "! Elect n2.\n! goal: n2 leader\n! forbid: cut\n";
-        assertThatThrownBy(() -> open(goal + "$ corrupt n3 0")).hasMessageContaining("without 'corrupt'");
-        assertThatThrownBy(() -> open(goal + "$ partition n1")).hasMessageContaining("without 'partition'");
+        assertThatThrownBy(() -> open(goal + "$ corrupt n3 0"))
+                .hasMessageContaining("without 'corrupt', which goals forbid by default");
+        assertThatThrownBy(() -> open(goal + "$ partition n1"))
+                .hasMessageContaining("without 'partition', which counts as 'cut'");
         assertThatThrownBy(() -> open(goal + "$ timeout n2 heartbeat")).hasMessageContaining("timers that are set");
         assertThat(open(goal).choices())
                 .extracting(Choice::command)

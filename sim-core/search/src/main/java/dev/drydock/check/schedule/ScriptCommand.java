@@ -27,7 +27,8 @@ public record ScriptCommand(String usage, String about) {
             new ScriptCommand("again NODE CLIENT", "A client, by its number, repeats its request."),
             new ScriptCommand("start [NODE]", "Starts a node, or all that are down."),
             new ScriptCommand("crash NODE", "Crashes a node."),
-            new ScriptCommand("corrupt NODE NUMBER", "Damages the journal of a node that is down after these records."),
+            new ScriptCommand(
+                    "corrupt NODE NUMBER", "Keeps only the first NUMBER records of a crashed node's journal."),
             new ScriptCommand("wipe NODE", "Crashes a node and empties its disk."),
             new ScriptCommand("lying-disk NODE", "From now on, a crash also loses synced writes."),
             new ScriptCommand("honest-disk NODE", "The disk writes all that it has confirmed."),
