@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 class SiteBrowserTest {
     private static final Path LAB = SiteOfCheckout.CHECKOUT.resolve("dist/lab.html");
+    private static final Path SEARCHES = Path.of("src/test/resources/dev/drydock/packages/searches.txt");
     private static final int PHONE = 390;
     private static final int DESK = 1400;
 
@@ -72,6 +74,25 @@ class SiteBrowserTest {
                 .isTrue();
         assertThat(browser.problems()).isEmpty();
         assertThat(browser.requests()).allMatch(address -> address.matches("(file|data):.*"));
+    }
+
+    @Test
+    void searchUnderstandsTheWordsOfReaders() throws Exception {
+        open(site.page("install.html"), DESK, "light");
+        press("/", 191);
+        List<String> missed = new ArrayList<>();
+
+        for (String line : Files.readAllLines(SEARCHES)) {
+            if (!line.isEmpty() && !line.startsWith("#")) {
+                String[] query = line.split(" \\| ", 2);
+                List<String> first = search(query[0]).stream().limit(5).toList();
+                if (first.stream().noneMatch(Pattern.compile(query[1]).asPredicate())) {
+                    missed.add(query[0] + " finds " + first);
+                }
+            }
+        }
+
+        assertThat(missed).isEmpty();
     }
 
     @Test

@@ -155,7 +155,7 @@ final class Article {
     }
 
     /** Returns what the search can find: each section, and each row with an anchor. {@code globals.d.ts} has their form. */
-    List<Object> searchEntries() {
+    List<Object> searchEntries(Keywords keywords) {
         List<Object> entries = new ArrayList<>();
         String page = title();
         String chapter = page;
@@ -173,19 +173,33 @@ final class Article {
                     if (piece instanceof TableRow row && anchors.containsKey(row)) {
                         String names = String.join(", ", names(row));
                         String meaning = Markdown.text(row).replaceFirst("^.*?( · |$)", "");
-                        entries.add(entry("row", row, names, above.isEmpty() ? page : page + " › " + title, meaning));
+                        entries.add(entry(
+                                keywords, "row", row, names, above.isEmpty() ? page : page + " › " + title, meaning));
                     } else {
                         text.add(Markdown.text(piece));
                     }
                 }
             }
-            entries.add(entry(above.isEmpty() ? "page" : "section", heading, title, above, String.join(" ", text)));
+            entries.add(entry(
+                    keywords, above.isEmpty() ? "page" : "section", heading, title, above, String.join(" ", text)));
         }
         return entries;
     }
 
-    private Object entry(String kind, Node node, String title, String above, String text) {
+    private Object entry(Keywords keywords, String kind, Node node, String title, String above, String text) {
         String address = kind.equals("page") ? address() : address() + "#" + anchors.get(node);
-        return JsonMap.of("kind", kind, "address", address, "title", title, "above", above, "text", text.strip());
+        return JsonMap.of(
+                "kind",
+                kind,
+                "address",
+                address,
+                "title",
+                title,
+                "keywords",
+                keywords.take(address),
+                "above",
+                above,
+                "text",
+                text.strip());
     }
 }

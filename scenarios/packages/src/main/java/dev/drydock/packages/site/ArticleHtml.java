@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TableHead;
@@ -13,6 +14,7 @@ import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
+import org.commonmark.node.Text;
 import org.commonmark.renderer.NodeRenderer;
 import org.commonmark.renderer.html.HtmlNodeRendererContext;
 import org.commonmark.renderer.html.HtmlRenderer;
@@ -24,7 +26,10 @@ record ArticleHtml(HtmlNodeRendererContext context, Function<Node, String> ancho
     /** Code up to this length is never broken at a hyphen or a blank. */
     private static final int SHORT_CODE = 28;
 
-    /** A cell with more characters makes its table scroll on a phone, rather than become a narrow column. */
+    /** The space between a number and its unit or bound, at which a line must not break. */
+    private static final Pattern INSIDE_QUANTITY = Pattern.compile("(?<=\\d) (?=%|(?:[nµm]?s|[KMG]i?B)\\b)|(?<=[≤≥]) ");
+
+    /** A cell with more characters never becomes a narrow column. On a phone, each row of its table is a paragraph. */
     private static final int LONG_CELL = 40;
 
     /**
@@ -52,12 +57,16 @@ record ArticleHtml(HtmlNodeRendererContext context, Function<Node, String> ancho
 
     @Override
     public Set<Class<? extends Node>> getNodeTypes() {
-        return Set.of(Heading.class, FencedCodeBlock.class, TableBlock.class, TableCell.class);
+        return Set.of(Heading.class, FencedCodeBlock.class, TableBlock.class, TableCell.class, Text.class);
     }
 
     @Override
     public void render(Node node) {
         HtmlWriter html = context.getWriter();
+        if (node instanceof Text text) {
+            html.text(INSIDE_QUANTITY.matcher(text.getLiteral()).replaceAll("\u00a0"));
+            return;
+        }
         html.line();
         if (node instanceof Heading heading) {
             heading(heading, html);
@@ -114,7 +123,10 @@ record ArticleHtml(HtmlNodeRendererContext context, Function<Node, String> ancho
         } else if (text.length() > LONG_CELL) {
             attributes.put("class", "long");
         }
-        if (!cell.isHeader() && cell.getPrevious() != null && cell.getNext() != null) {
+        // On a phone the title stands before the cell, except where a name and its description speak for themselves.
+        boolean needsTitle = cell.getAlignment() == TableCell.Alignment.RIGHT
+                || Markdown.children(cell.getParent()).size() > 2;
+        if (!cell.isHeader() && cell.getPrevious() != null && needsTitle) {
             attributes.put("data-column", columnTitle(cell));
         }
         html.tag(tag, attributes);

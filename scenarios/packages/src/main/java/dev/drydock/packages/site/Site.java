@@ -53,12 +53,14 @@ public record Site(Path installation, String version, Path checkout) {
                 "../" + lab,
                 Optional.of("../" + javadoc + "/index.html").filter(any -> hasJavadoc));
 
+        Keywords keywords = new Keywords();
         List<Object> entries = new ArrayList<>();
         for (String source : contents.sources()) {
             Article article = Article.read(installation, source, links, labLinks);
             Files.writeString(folder.resolve(article.address()), frame.around(article));
-            entries.addAll(article.searchEntries());
+            entries.addAll(article.searchEntries(keywords));
         }
+        keywords.requireAllTaken();
         for (Map.Entry<String, String> file : links.files().entrySet()) {
             Path copy = folder.resolve(file.getValue());
             if (Links.isImage(file.getKey())) {
@@ -79,6 +81,7 @@ public record Site(Path installation, String version, Path checkout) {
         Files.writeString(folder.resolve("entries.js"), "globalThis.manualEntries = " + JsonText.line(entries) + ";\n");
         copy(Site.class.getResource("site.css"), folder.resolve("site.css"));
         copy(Site.class.getResource("search.js"), folder.resolve("search.js"));
+        copy(Site.class.getResource("ranking.js"), folder.resolve("ranking.js"));
         copy(lunr(), folder.resolve("lunr.js"));
         Files.writeString(
                 folder.resolve(ThirdPartyList.FILE),

@@ -3,6 +3,8 @@ interface ManualEntry {
   kind: 'page' | 'section' | 'row';
   address: string;
   title: string;
+  /** Other words by which readers look for it, separated by commas. */
+  keywords: string;
   /** The page and the section that it is in. */
   above: string;
   text: string;
@@ -15,12 +17,20 @@ interface LunrIndex {
   query(build: (query: { term(term: string, options: object): void }) => void): { ref: string, score: number }[];
 }
 
+/** Set by ranking.js. */
+declare var ranking: {
+  WORD: RegExp;
+  termsOfWord(word: string): string[];
+  buildIndex(): Promise<LunrIndex>;
+  find(index: LunrIndex, query: string): ManualEntry[];
+};
+
 /** The parts of lunr that the search uses. */
 declare var lunr: {
   Builder: new () => {
     b(weightOfLength: number): void;
     field(name: string, options: { boost: number }): void;
-    add(document: Record<string, number | string[]>, options: { boost: number }): void;
+    add(document: Record<string, number | string | string[]>): void;
     build(): LunrIndex;
   };
   Token: new (word: string) => object;
