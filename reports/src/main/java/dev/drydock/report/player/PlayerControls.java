@@ -89,8 +89,8 @@ public final class PlayerControls {
                                         p(
                                                 text("In a copy of "),
                                                 code("lab.html"),
-                                                text(", which is in Drydock's package: paste this link into"
-                                                        + " “Find a scenario”.")),
+                                                text(", which is in Drydock's package: choose “Run a scenario”,"
+                                                        + " and paste this link into the search field.")),
                                         copied("player-link"))
                                 .withId("by-link"),
                         button("Close").withType("button").withId("player-close"))
