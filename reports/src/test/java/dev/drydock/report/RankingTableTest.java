@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class RankingTableTest {
     @Test
-    void aLongNameIsShortenedBeforeAColumnIsLeftOut() {
+    void longOptionsGoOnFurtherLinesBeforeAColumnIsLeftOut() {
         RunRecord run = SampleServices.compared();
         List<VariantRecord> variants = new ArrayList<>(run.variants());
         VariantRecord best = variants.get(4);
@@ -32,6 +32,7 @@ class RankingTableTest {
 
         assertThat(TextReport.render(run.withVariants(variants), TextStyle.PLAIN))
                 .containsPattern("vs. random +gap closed\n")
-                .contains("…");
+                .containsPattern("★ power-of-d .*\n {6}\\{d: 2,")
+                .doesNotContain("…");
     }
 }

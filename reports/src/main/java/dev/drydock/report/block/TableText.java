@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Fits a table into a terminal. As long as it is too wide, it leaves out spare columns, wraps columns of words, headings
@@ -45,8 +46,15 @@ final class TableText {
 
     private int cellWidth(int column) {
         return table.rows().stream()
-                .mapToInt(row -> length(Cells.text(row.get(column))))
+                .flatMap(row -> ownLines(row.get(column), column))
+                .mapToInt(this::length)
                 .reduce(0, Math::max);
+    }
+
+    /** The name of a row may go on in indented lines; every other line break is shown as a blank. */
+    private Stream<String> ownLines(Cell cell, int column) {
+        String text = Cells.text(cell);
+        return (column == 0 ? Stream.of(text.split("\n(?= )", -1)) : Stream.of(text)).map(style::shown);
     }
 
     private int length(String text) {
@@ -187,7 +195,7 @@ final class TableText {
     private String part(List<Integer> columns) {
         TextTable part = new TextTable(at -> !isText(columns.get(at)));
         add(part, columns, column -> new TextTable.Cell(style.shown(heading(column)), style::faint), true);
-        table.rows().forEach(row -> add(part, columns, column -> cell(row.get(column)), false));
+        table.rows().forEach(row -> add(part, columns, column -> cell(row.get(column), column), false));
         return part.render(indent);
     }
 
@@ -220,6 +228,9 @@ final class TableText {
 
     /** Continues a long name on further lines; only a word that fits on none is shortened. */
     private List<String> name(String text) {
+        if (text.contains("\n")) {
+            return text.lines().flatMap(line -> name(line).stream()).toList();
+        }
         // An ellipsis takes three characters in ASCII.
         int shortened = widths[0] - (style.unicode() ? 0 : 2);
         return length(text) <= widths[0]
@@ -231,9 +242,9 @@ final class TableText {
                         .toList();
     }
 
-    private TextTable.Cell cell(Cell cell) {
+    private TextTable.Cell cell(Cell cell, int column) {
         return new TextTable.Cell(
-                style.shown(Cells.text(cell)),
+                ownLines(cell, column).collect(Collectors.joining("\n")),
                 text -> Cells.status(cell)
                         .map(status -> style.of(status, text))
                         .orElse(cell.marked() ? style.bold(text) : text));

@@ -124,9 +124,12 @@ public final class RankingAnswer {
                     .min(Comparator.comparingDouble(Row::lost))
                     .orElseThrow();
             Row most = losing.getLast();
+            // Before "Of the other variants", a name would seem to be ruled out too.
+            String lowest = having(ranked, Drawback.NONE).size() > 1
+                    ? "against " + Contests.lost(least) + " at best"
+                    : "and " + least.name() + " loses " + Contests.lost(least);
             sentences.add(most.name() + " loses " + Contests.lost(most) + " of the "
-                    + contest.comparison().orElseThrow().measure().noun() + "s, and " + least.name() + " loses "
-                    + Contests.lost(least)
+                    + contest.comparison().orElseThrow().measure().noun() + "s, " + lowest
                     + alsoLosing(losing.subList(0, losing.size() - 1)) + ".");
         }
         List<String> overloaded =

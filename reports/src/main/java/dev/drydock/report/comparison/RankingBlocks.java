@@ -212,7 +212,7 @@ public final class RankingBlocks {
 
     /** Rank and name, with a sign for those that cannot be distinguished from the best. */
     private static Cell name(Ranking ranking, Row row, boolean star, int omitted, int width) {
-        String text = VariantWords.shortened(row.name().substring(row.isReference() ? 0 : omitted), width);
+        String text = fitted(row.name().substring(row.isReference() ? 0 : omitted), width);
         if (row.isReference()) {
             return Cell.of("  –   " + text).withDetail("reference");
         }
@@ -222,6 +222,18 @@ public final class RankingBlocks {
                         + (star ? "★ " : sign.isEmpty() ? "  " : sign) + text)
                 .withDetail(row.againstBest().isPresent() ? Contests.tag(ranking, row) : "");
         return star ? name.withMark() : name;
+    }
+
+    /** Options are often all that tells two variants apart, so they go on further lines instead of being cut. */
+    private static String fitted(String name, int width) {
+        int options = name.indexOf(" {");
+        if (name.length() <= width || options < 0) {
+            return VariantWords.shortened(name, width);
+        }
+        return (name.substring(0, options) + "\n" + TextStyle.wrap(name.substring(options + 1), width, ""))
+                .lines()
+                .map(line -> VariantWords.shortened(line, width))
+                .collect(Collectors.joining("\n      "));
     }
 
     private static Cell difference(Ranking ranking, Row row, Pair pair, Measure measure) {

@@ -9,6 +9,7 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.form.ProxyPolicies;
 import dev.drydock.scenario.keys.OptionText;
 import dev.drydock.scenario.text.Unknown;
 import java.util.List;
@@ -21,20 +22,22 @@ final class PolicyText {
         PolicyProvider<?> policy = protocols.policiesAndBrokers().get(name);
         if (policy == null) {
             throw new InputException("unknown policy '" + name + "'"
-                    + Unknown.question(name, protocols.policiesAndBrokers().keySet(), "policies"));
+                    + ProxyPolicies.question(name)
+                            .orElse(Unknown.question(
+                                    name, protocols.policiesAndBrokers().keySet(), "policies")));
         }
         screen.add(Need.ESSENTIAL, Console.wrapped(name + ": " + policy.summary(), ""))
                 .last();
         screen.add(Need.MAIN, Console.wrapped("Source: " + policy.source(), "")).joined();
-        screen.add(Need.MAIN, "Weights of servers: " + weights(policy)).joined();
+        screen.add(Need.MAIN, weights(policy)).joined();
         options(screen, "policy:", name, OptionText.of(policy));
     }
 
     private static <O extends Record> String weights(PolicyProvider<O> policy) {
         return switch (policy.weights(policy.defaults())) {
-            case IGNORED -> "ignored, as is slow start";
-            case CONFIGURED -> "used, but slow start is ignored";
-            case CURRENT -> "used, as is slow start";
+            case IGNORED -> "It ignores the weights of servers and slow start";
+            case CONFIGURED -> "It uses the weights of servers, but ignores slow start";
+            case CURRENT -> "It uses the weights of servers and supports slow start";
         };
     }
 

@@ -113,7 +113,7 @@ final class PoliciesPage {
             String weights = Done.of(drydock, "list", "policy", name)
                     .out()
                     .lines()
-                    .filter(line -> line.startsWith("Weights"))
+                    .filter(line -> line.matches("It \\w+ the weights of servers.*"))
                     .findFirst()
                     .orElseThrow();
             entry(POLICIES, name, policy.summary(), policy.source(), sentence(weights));

@@ -43,6 +43,22 @@ class RankingHeadlineTest {
     }
 
     @Test
+    void aPolicyThatStillCompetesIsNotNamedBesideThoseThatLoseMore() {
+        Answered run = Answered.by(
+                folder,
+                "compare",
+                "duration: 10s\nmeasure: { trials: 4 }\n"
+                        + service(
+                                "150/s",
+                                "balancer: { policy: [round-robin, weighted-round-robin, least-outstanding] }, servers: { count: 3, faults:"
+                                        + " [ { at: 0s, sinkhole: s1 } ] }"));
+
+        assertThat(run.answer())
+                .matches(
+                        "least-outstanding loses 5\\d.\\d % of the requests, against 33.3 % at best\\. Of the other variants, .*");
+    }
+
+    @Test
     void aPolicyThatLosesMoreGetsNoStar() {
         Answered run = Answered.by(
                 folder,

@@ -124,7 +124,9 @@ public final class Forms {
                                 return text;
                             }
                             throw new InputException("unknown " + what.replaceFirst("^an? ", "") + " '" + text + "'"
-                                    + Nearest.hint(text, words) + advice);
+                                    + ProxyPolicies.question(text)
+                                            .filter(any -> words.contains("weighted-round-robin"))
+                                            .orElse(Nearest.hint(text, words) + advice));
                         },
                         value -> value),
                 words);

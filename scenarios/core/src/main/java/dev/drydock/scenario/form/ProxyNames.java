@@ -1,11 +1,13 @@
 package dev.drydock.scenario.form;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The names under which operators know the settings of proxies and client libraries, and how a service has them. */
 final class ProxyNames {
@@ -15,8 +17,13 @@ final class ProxyNames {
             balancer.maxconn: 5 | and queueTimeout: 0s beside it, as nginx has no queue | max_conns
             balancer.queueTimeout: 5s | | timeout queue, queueTimeout
             balancer.hashPreserveAffinity: maxconn | | hash-preserve-affinity
-            balancer.policy: haproxy-leastconn | drydock list policies has all | balance, lb_policy
-            balancer.policy.bounded-ring-hash.balanceFactor: 1.25 | for 125 | hash-balance-factor
+            balancer.policy: nginx-least-conn | | least_conn
+            balancer.policy.envoy-least-request.choiceCount: 2 | | least_request_lb_config, choice_count
+            balancer.policy.envoy-least-request.activeRequestBias: 1.0 | | active_request_bias
+            balancer.policy.ring-hash.minimumRingSize: 1024 | | ring_hash_lb_config, minimum_ring_size
+            balancer.policy.maglev.tableSize: 65537 | | maglev_lb_config, table_size
+            servers.groups: [{ count: 2, weight: 3 }, { count: 4 }] | one group for each weight | load_balancing_weight
+            balancer.policy.bounded-ring-hash.balanceFactor: 1.25 | a factor, not percent | hash-balance-factor
             balancer.policy.random-subsetting.size: 20 | | subset_size
             balancer.policy.deterministic-aperture.size: 12 | | minDeterministicAperture
             balancer.health.active.interval: 2s | | health_checks
@@ -29,12 +36,13 @@ final class ProxyNames {
             balancer.health.outliers.consecutiveErrors: 5 | for Istio without minHealthPercent, also set health.panic.threshold to 0% | outlier_detection, consecutive_5xx, consecutive5xxErrors, consecutive_gateway_failure, consecutiveGatewayErrors
             balancer.health: { outliers: { consecutiveErrors: 7, baseEjectionTime: 1s, maxEjectionTime: 1m, interval: 1s, maxEjectionShare: 100% }, panic: { threshold: 0% } } | only roughly: Linkerd doubles the time, and tests a server with one request | failure-accrual, max-failures, min-penalty, max-penalty
             balancer.health.outliers.maxEjectionShare: 50% | | max_ejection_percent
+            balancer.health.outliers.baseEjectionTime: 30s | | base_ejection_time
             balancer.health.outliers.alwaysEjectOne: true | | always_eject_one_host
-            balancer.health.outliers.successRate.factor: 1.9 | for 1900 | success_rate_stdev_factor
+            balancer.health.outliers.successRate.factor: 1.9 | a factor, not thousandths | success_rate_stdev_factor
             balancer.health.outliers.failurePercentage.threshold: 85% | | failure_percentage_threshold
             balancer.health.panic.threshold: 50% | | healthy_panic_threshold, minHealthPercent
             balancer.health.panic.failTraffic: true | | fail_traffic_on_panic
-            balancer.health.slowStart.window: 30s | | slow_start, slow_start_config, slow_start_window, warmupDurationSecs
+            balancer.health.slowStart.window: 30s | | slow_start, round_robin_lb_config, slow_start_config, slow_start_window, warmupDurationSecs
             balancer.health.slowStart.minimumWeight: 10% | | min_weight_percent
             balancer.connections.size: 10 | with mode: http-proxy, for each server | max_connections
             balancer.connections.maxRequests: 1000 | | keepalive_requests, max_requests_per_connection, max-reuse
@@ -42,16 +50,16 @@ final class ProxyNames {
             balancer.connections.maxAge: 1h | | keepalive_time, max_connection_duration, max_connection_age
             balancer.connections: { protocol: http1, maxIdle: 8 } | | pool-max-conn
             balancer.connections.streams: 100 | | max_concurrent_streams
-            balancer.connections.connectTimeout: 5s | | timeout connect, proxy_connect_timeout
-            servers.overprovisioning: 1.4 | for 140 | overprovisioning_factor
+            balancer.connections.connectTimeout: 5s | | timeout connect, proxy_connect_timeout, connect_timeout
+            servers.overprovisioning: 1.4 | a factor, not percent | overprovisioning_factor
             caller.timeout: 1s | | timeout server, proxy_read_timeout, per_try_timeout
             caller.deadline: 5s | which also ends the attempt under way | proxy_next_upstream_timeout
             caller.limit.requests: 1024 | connections.maxRequests is the number of requests in a connection's life | max_requests, http2MaxRequests
             caller.limit: { requests: 100, queue: 1024 } | | circuit_breakers, max_pending_requests, http1MaxPendingRequests
             caller.limit: { requests: 100, queue: 1024 } | for all servers together; a server's own queue in HAProxy is not modelled | maxqueue
-            caller.retries.on: [failed, timed-out] | | proxy_next_upstream, retry_on, retryableStatusCodes
+            caller.retries.on: [failed, timed-out] | list only the outcomes that you retry | proxy_next_upstream, retry_on, retryableStatusCodes
             caller.retries.most: 2 | | num_retries, retry_policy
-            caller.retries.most: 2 | for 3 attempts in all | proxy_next_upstream_tries, maxAttempts
+            caller.retries.most: 2 | the first attempt does not count | proxy_next_upstream_tries, maxAttempts
             caller.retries.elsewhere: true | | redispatch, option redispatch, retry_host_predicate
             caller.retries.atOnce: 3 | for Envoy's limit on retries at a time; most limits those of one request | max_retries
             caller.retries.backoff.base: 25ms | | retry_back_off, base_interval, initialBackoff
@@ -66,7 +74,9 @@ final class ProxyNames {
             caller.breaker.probes: 10 | | permittedNumberOfCallsInHalfOpenState
             """;
 
-    private static final Pattern ONE_VALUE = Pattern.compile("([^,]*: )(\\w+)([ }]*)");
+    private static final Pattern ONE_VALUE = Pattern.compile("[^,]* (\\w+): [\\w.%]+[ }]*");
+
+    private static final String UNKNOWN = "unknown key; in a service, ";
 
     private ProxyNames() {}
 
@@ -76,28 +86,70 @@ final class ProxyNames {
      * @param example what to write in the service's map
      */
     record Entry(String example, String hint, List<String> names) {
-        /** Returns the example with a given value, unless its place is not known, or the hint is about particular numbers. */
-        String with(String name, GivenValue given) {
-            String keys = keysOf(name);
-            if (!keys.isEmpty()) {
-                return carrying(keys, given, name.equals("inter") ? GivenValue.MILLISECONDS : GivenValue.SECONDS);
-            }
-            Matcher value = ONE_VALUE.matcher(example);
-            return value.matches() && !hint.matches(".*\\d.*")
-                    ? value.group(1) + given.like(value.group(2), GivenValue.NO_UNIT) + value.group(3)
-                    : example;
+        /** Returns what to write for a setting; if its value cannot be carried over, the advice says that it is an example. */
+        String advice(String name, GivenValue given) {
+            return with(name, given)
+                            .map(setting -> "write " + setting)
+                            .orElse(name.equals("least_conn") ? "write " + example : "write, for example, " + example)
+                    + (hint.isEmpty() ? "" : " (" + hint + ")");
         }
 
-        private String carrying(String keys, GivenValue given, long unitNanos) {
-            String all = example;
+        private Optional<String> with(String name, GivenValue given) {
+            Matcher only = ONE_VALUE.matcher(example);
+            String keys = only.matches() ? only.group(1) : keysOf(plain(name));
+            // In a proxy, 0 switches these off.
+            if (given.text().equals("0")
+                    && keys.matches("maxconn|consecutiveErrors|weight|queue|.*Time|.*Threshold|interval")) {
+                return Optional.empty();
+            }
+            Optional<String> all = Optional.of(example);
             for (String key : keys.split(" ", -1)) {
-                Matcher value = Pattern.compile(" " + key + ": (\\w+)").matcher(all);
-                if (value.find() && !given.text().equals("0")) {
-                    all = all.replace(value.group(), " " + key + ": " + given.like(value.group(1), unitNanos));
-                }
+                Matcher old = Pattern.compile(" " + key + ": ([\\w.%]+)").matcher(example);
+                Optional<String> value = old.find() ? converted(name, given, old.group(1)) : Optional.empty();
+                all = all.flatMap(text -> value.map(ours -> text.replace(old.group(), " " + key + ": " + ours)));
             }
             return all;
         }
+    }
+
+    /** Returns the value of a setting in the unit of an example; empty if it is of another kind. */
+    private static Optional<String> converted(String name, GivenValue given, String example) {
+        String text = given.text();
+        if (example.equals("maxconn")) {
+            return Optional.of(text).filter(word -> word.matches("always|maxconn"));
+        }
+        if (example.endsWith("%") && text.matches(GivenValue.NUMBER + "%")) {
+            return Optional.of(text);
+        }
+        if (text.matches(GivenValue.NUMBER) && (example.endsWith("%") || example.contains("."))) {
+            int places = switch (plain(name)) {
+                case "retryratio", "percentcanretry" -> 2;
+                case "hashbalancefactor", "overprovisioningfactor" -> -2;
+                case "successratestdevfactor" -> -3;
+                default -> 0;
+            };
+            return Optional.of(new BigDecimal(text)
+                            .movePointRight(places)
+                            .stripTrailingZeros()
+                            .toPlainString()
+                    + (example.endsWith("%") ? "%" : ""));
+        }
+        if (plain(name).matches("proxynextupstreamtries|maxattempts")) {
+            return text.matches("[1-9]\\d{0,8}")
+                    ? Optional.of(Integer.toString(Integer.parseInt(text) - 1))
+                    : Optional.empty();
+        }
+        return given.as(example, unitOf(name));
+    }
+
+    /** Returns what a bare number means as a time: milliseconds in HAProxy, seconds in nginx. */
+    private static long unitOf(String name) {
+        if (name.equals("slowstart") || plain(name).matches("inter|timeout.+|poolpurgedelay")) {
+            return GivenValue.MILLISECONDS;
+        }
+        return plain(name).matches("proxy.+|keepalivetime.*|failtimeout|slowstart|m..penalty|.+secs")
+                ? GivenValue.SECONDS
+                : GivenValue.NO_UNIT;
     }
 
     /** Returns the keys that take the value of a setting, where its example has several. */
@@ -110,6 +162,9 @@ final class ProxyNames {
             case "inter" -> "interval";
             case "fall" -> "unhealthyThreshold";
             case "rise" -> "healthyThreshold";
+            case "loadbalancingweight" -> "weight";
+            case "poolmaxconn" -> "maxIdle";
+            case "maxpendingrequests", "http1maxpendingrequests", "maxqueue" -> "queue";
             default -> "";
         };
     }
@@ -149,12 +204,30 @@ final class ProxyNames {
         if (!(path.isEmpty() || (path.startsWith("services.") && !path.contains(".discovery")))) {
             return Optional.empty();
         }
+        if (plain(key).matches("lbpolicy|balance")) {
+            return Optional.of(UNKNOWN + ProxyPolicies.advice(plain(key).equals("lbpolicy"), given.text()));
+        }
+        return entry(key).map(entry -> {
+            List<String> parts = adviceOnParts(given).toList();
+            return UNKNOWN + (parts.isEmpty() ? entry.advice(key, given) : String.join("; ", parts));
+        });
+    }
+
+    /** Translates the known settings inside a block, such as {@code outlier_detection}. */
+    private static Stream<String> adviceOnParts(GivenValue block) {
+        return block.parts().entrySet().stream()
+                .flatMap(part -> part.getValue().text().isEmpty()
+                        ? adviceOnParts(part.getValue())
+                        : entry(part.getKey()).stream()
+                                .map(entry ->
+                                        "for " + part.getKey() + " " + entry.advice(part.getKey(), part.getValue())));
+    }
+
+    private static Optional<Entry> entry(String key) {
         return entries().stream()
                 .filter(entry ->
                         entry.names().stream().anyMatch(name -> plain(name).equals(plain(key))))
-                .findFirst()
-                .map(entry -> "unknown key; in a service, write " + entry.with(plain(key), given)
-                        + (entry.hint().isEmpty() ? "" : " (" + entry.hint() + ")"));
+                .findFirst();
     }
 
     private static String plain(String name) {

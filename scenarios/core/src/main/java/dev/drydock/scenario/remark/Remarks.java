@@ -40,6 +40,7 @@ public final class Remarks {
     private final Set<String> seen = new HashSet<>();
 
     private final CertainOverloads overloads = new CertainOverloads();
+    private final ComparedWeights weights = new ComparedWeights();
     private final List<VariantView> earlier = new ArrayList<>();
 
     /** Errors in every variant so far, by key. */
@@ -108,6 +109,7 @@ public final class Remarks {
                 .toList();
         ofValues.forEach(remark -> unclear.add(remark, earlier.size()));
         rules.forEach(rule -> rule.check(view));
+        weights.check(view);
         overloads.check(view.trial(), key -> view.isSet(key) && !isDefault(key, document, variant));
         if (common == null) {
             common = new TreeSet<>();
@@ -179,6 +181,7 @@ public final class Remarks {
                                 .forEach(all::add));
         GroupNeeds.leaderless(earlier).forEach(remark -> unclear.add(remark, SomeVariants.NAMED));
         all.addAll(unclear.remarks(variants));
+        all.addAll(weights.remarks());
         all.addAll(overloads.remarks());
         return List.copyOf(all);
     }

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.form.ProxyPolicies;
 import dev.drydock.scenario.text.Unknown;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,8 +28,8 @@ public final class PolicyList {
             }
             String name = choice.group(1);
             if (!known.contains(name)) {
-                throw new InputException(
-                        "--policies: unknown policy '" + name + "'" + Unknown.question(name, known, "policies"));
+                throw new InputException("--policies: unknown policy '" + name + "'"
+                        + ProxyPolicies.question(name).orElse(Unknown.question(name, known, "policies")));
             }
             String options = choice.group(2);
             // YAML needs a blank after the colon, the command line does not.

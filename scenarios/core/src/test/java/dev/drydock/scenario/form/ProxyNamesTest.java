@@ -48,7 +48,7 @@ class ProxyNamesTest {
             balancer: { policy: random, health: { maxFails: 1 } }               | consecutiveErrors: 1
             balancer: { policy: random, connections: { max_requests: 9 } }      | write caller: { limit: { requests: 9 } }
             balancer: { policy: random, timeout queue: 750ms }                  | write balancer: { queueTimeout: 750ms }
-            balancer: { policy: random }, caller: { proxy_next_upstream_tries: 5 } | most: 2 } } (for 3 attempts in all)
+            balancer: { policy: random }, caller: { proxy_next_upstream_tries: 5 } | most: 4 } } (the first attempt does not count)
             balancer: { policy: random, connections: { grpc.keepalive_time_ms: 20000 } } | keepalive: { time: 20s }
             balancer: { policy: random }, servers: { keepalive_timeout: 5s }    | servers.keepAliveTimeout
             balancer: { policy: random, connections: { keepalive: 24 } }        | protocol: http1, maxIdle: 24 }
@@ -57,14 +57,58 @@ class ProxyNamesTest {
             balancer: { policy: random, fail_timeout: 30 }                      | baseEjectionTime: 30s, maxEjectionTime: 30s, interval: 1s
             balancer: { policy: random, inter: 500 }                            | interval: 500ms,
             balancer: { policy: random, rise: 5 }                               | unhealthyThreshold: 3, healthyThreshold: 5,
+            balancer: { lb_policy: LEAST_REQUEST }                              | write balancer: { policy: envoy-least-request }
+            balancer: { lb_policy: ROUND_ROBIN }                                | policy: weighted-round-robin }
+            balancer: { lb_policy: RANDOM }                                     | policy: random }
+            balancer: { balance: random }                                       | policy: haproxy-random }
+            balancer: { balance: random(3) }                                    | haproxy-random: { draws: 3 }
+            balancer: { balance: first }                                        | no policy is known for 'first'
+            balancer: { policy: ROUND_ROBIN }                                   | did you mean 'weighted-round-robin'?
+            balancer: { policy: round_robin }                                   | did you mean 'round-robin'?
+            balancer: { least_request_lb_config: { choice_count: 3 } }          | envoy-least-request: { choiceCount: 3 }
+            balancer: { active_request_bias: { default_value: 1.5 } }           | activeRequestBias: 1.5 }
+            balancer: { load_balancing_weight: 7 }                              | groups: [{ count: 2, weight: 7 }
+            balancer: { outlier_detection: { consecutive_5xx: 7 } }             | consecutiveErrors: 7 }
+            balancer: { max_ejection_percent: 30 }                              | maxEjectionShare: 30% }
+            balancer: { hash-balance-factor: 150 }                              | balanceFactor: 1.5 }
+            balancer: { success_rate_stdev_factor: 2500 }                       | factor: 2.5 }
+            balancer: { hash-preserve-affinity: always }                        | write balancer: { hashPreserveAffinity: always }
+            balancer: { max_pending_requests: 7 }                               | queue: 7 }
+            balancer: { timeout server: 250 }                                   | timeout: 250ms }
+            balancer: { proxy_read_timeout: 25 }                                | timeout: 25s }
+            balancer: { per_try_timeout: 0.25s }                                | timeout: 0.25s }
+            balancer: { max_conns: 0 }                                          | write, for example, balancer
+            balancer: { retry_on: reset }                                       | write, for example, caller
             balancer: { policy: leastconn }                                     | did you mean 'haproxy-leastconn'?
             balancer: { policy: least_conn }                                    | did you mean 'nginx-least-conn'?
             balancer: { policy: LEAST_REQUEST }                                 | did you mean 'envoy-least-request'?
             balancer: { policy: random, maxRequests: 9 }                        | it belongs under 'connections'
-            balancer: { policy: random }, caller: { retries: { budget: { retryRatio: 0.2 } } } | tokens: { share: 20% }
+            balancer: { policy: random }, caller: { retries: { budget: { retryRatio: 0.3 } } } | tokens: { share: 30% }
             """)
     void leadsToTheKeyFromAnywhereInAService(String keys, String advice) {
         assertThatThrownBy(() -> variants(keys)).hasMessageContaining(advice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ROUND_ROBIN",
+                "LEAST_REQUEST",
+                "RANDOM",
+                "RING_HASH",
+                "MAGLEV",
+                "leastconn",
+                "least_conn",
+                "random(3)",
+                "random two",
+                "uri"
+            })
+    void everyTranslatedPolicyExists(String name) {
+        String policy = ProxyPolicies.ofEnvoy(name)
+                .or(() -> ProxyPolicies.ofOthers(name))
+                .orElseThrow();
+
+        assertThat(variants("balancer: { policy: " + policy + " }")).isOne();
     }
 
     /** Where Envoy ignores health, nginx answers "no live upstreams" and HAProxy 503. */

@@ -32,6 +32,8 @@ final class YamlKindTest {
         {"$schema": "http://json-schema.org/draft-07/schema#", "properties": {}} | a JSON schema
         nodes: { disk: { sync: 1ms } }                                         | a model
         # syntax=docker~FROM eclipse-temurin:21~RUN true                       | a Dockerfile
+        global~  maxconn 100~backend api~  balance leastconn                   | the configuration of a proxy
+        upstream api {~  least_conn;~}                                         | the configuration of a proxy
         time,work~1,2.5~2,3                                                    | a table (CSV)
         {:process 0, :type :invoke, :f :read, :value nil}                      | a history of operations
         """)
@@ -43,6 +45,7 @@ final class YamlKindTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+        static_resources: { clusters: [{ name: api }] }                     | the configuration of a proxy
         scenario: x~services: { api: { work: 1ms } }                        | a scenario
         kind: Kustomization~apiVersion: kustomize.config.k8s.io/v1beta1     | a kustomization
         apiVersion: v2~name: shop~version: 1.2.3                            | the description of a Helm chart

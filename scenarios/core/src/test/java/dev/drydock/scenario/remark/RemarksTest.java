@@ -121,6 +121,14 @@ class RemarksTest {
         balancer: { policy: { least: { metric: latency } } }, servers: { groups: [{ count: 1, weight: 2 }, { count: 1 }] } | services.api.servers.groups[0].weight
         balancer: { policy: round-robin }, servers: { groups: [{ count: 1, weight: 2 }, { count: 1 }] } | services.api.servers.groups[0].weight
         balancer: { policy: two-choices }, servers: { groups: [{ count: 1, weight: 2 }, { count: 1 }] } |
+        balancer: { policy: [round-robin, two-choices] }, servers: { groups: [{ count: 1, weight: 2 }, { count: 1 }] } | services.api.servers.groups
+        balancer: { policy: [random, two-choices] }, servers: { groups: [{ count: 1, weight: 2 }, { count: 1 }] } |
+        balancer: { policy: [round-robin, weighted-round-robin] }, servers: { count: 2 } | services.api.balancer.policy
+        balancer: { policy: weighted-round-robin }, servers: { count: 2 } |
+        balancer: { policy: [jsq, { envoy-least-request: { choiceCount: 5 } }] }, servers: { groups: [{ count: 1, weight: 2 }, { count: 1 }] } | services.api.balancer.policy.envoy-least-request.choiceCount
+        balancer: { policy: { envoy-least-request: { choiceCount: 5 } } }, servers: { count: 9 } |
+        balancer: { policy: [jsq, { envoy-least-request: { activeRequestBias: 2 } }] }, servers: { count: 2 } | services.api.balancer.policy.envoy-least-request.activeRequestBias
+        balancer: { policy: { envoy-least-request: { activeRequestBias: 2 } }, health: { slowStart: { window: 9s } } }, servers: { count: 2 } |
         balancer: { policy: random, health: { outliers: {} } }                      | services.api.balancer.health
         balancer: { policy: random, health: { outliers: {}, panic: { threshold: 0% } } } |
         balancer: { policy: random, health: { outliers: {} } }, servers: { count: 9 } | services.api.balancer.health.outliers

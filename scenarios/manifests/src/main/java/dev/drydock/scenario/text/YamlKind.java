@@ -28,7 +28,10 @@ public enum YamlKind {
     OPEN_API("a description of an HTTP interface (OpenAPI)", Advice.NONE),
     DOCKERFILE("a Dockerfile", "a Compose file names it below 'build'"),
     TABLE_OF_VALUES("a table (CSV)", "a scenario names it, such as arrivals: { trace: FILE }"),
-    HISTORY("a history of operations", "check it with 'drydock check FILE'");
+    HISTORY("a history of operations", "check it with 'drydock check FILE'"),
+    PROXY(
+            "the configuration of a proxy",
+            "Drydock cannot import it; docs/balancing.md shows how to translate its settings");
 
     /** Advice for files of other kinds. */
     private static final class Advice {
@@ -44,6 +47,8 @@ public enum YamlKind {
     private static final Pattern MANIFEST_START =
             Pattern.compile("(?m)^[{\\s]*['\"]?(services['\"]?\\s*:|kind['\"]?\\s*:(?!\\s*Kustomization\\b))");
     private static final Pattern DOCKER = Pattern.compile("(FROM|ARG) \\S+.*");
+    private static final Pattern PROXY_START = Pattern.compile(
+            "global|defaults|(backend|frontend|listen) \\S+|(events|http|upstream \\S+) ?\\{.*|(user|worker_processes) .*;");
     private static final Pattern OPERATION = Pattern.compile("\\[?\\s*(#\\S+\\s*)?\\{\\s*:[a-z].*");
     private static final Pattern TABLE = Pattern.compile("[^,;\t]+([,;\t]) ?[^,;\t]+(\\1[^,;\t]*)*");
     private static final Set<String> SERVICE_KEYS = Set.of(
@@ -151,6 +156,9 @@ public enum YamlKind {
         if (map.containsKey("apiVersion") && map.containsKey("name")) {
             return Optional.of(CHART);
         }
+        if (map.containsKey("static_resources") || map.containsKey("dynamic_resources")) {
+            return Optional.of(PROXY);
+        }
         if (isCompose(map)) {
             return Optional.of(COMPOSE);
         }
@@ -223,6 +231,9 @@ public enum YamlKind {
         String first = start.isEmpty() ? "" : start.get(0);
         if (DOCKER.matcher(first).matches()) {
             return Optional.of(DOCKERFILE);
+        }
+        if (PROXY_START.matcher(first).matches()) {
+            return Optional.of(PROXY);
         }
         if (OPERATION.matcher(first).matches()) {
             return Optional.of(HISTORY);
