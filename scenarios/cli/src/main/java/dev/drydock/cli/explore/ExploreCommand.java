@@ -344,14 +344,15 @@ public final class ExploreCommand implements Callable<Integer> {
     }
 
     private int print(Answer answer, List<String> next) {
+        String change = "";
         if (pass.isPresent()) {
-            pass.get().check();
-            last.map(before -> Console.wrapped(Visible.of(AnswerChange.between(before, answer)), "  "))
-                    .ifPresent(line -> Console.note(spec.commandLine(), line.stripTrailing()));
+            pass.get().answers();
+            change = last.map(before -> Console.wrapped(Visible.of(AnswerChange.between(before, answer)), "  "))
+                    .orElse("");
             last = Optional.of(answer);
         }
         PrintWriter out = spec.commandLine().getOut();
-        TextStyle style = Console.style(spec.commandLine());
+        TextStyle style = Console.style(spec.commandLine(), change);
         List<String> advice = json || quiet ? List.of() : next;
         out.print(json ? JsonTree.text(answer.json()) + "\n" : new AnswerText(style).of(answer, advice));
         out.flush();
@@ -364,6 +365,7 @@ public final class ExploreCommand implements Callable<Integer> {
                     spec.commandLine(),
                     new AnswerText(style).advice(Visible.of(line)).stripTrailing()));
         }
+        Console.notes(spec.commandLine(), change);
         return switch (answer.status()) {
             case HELD -> Exit.OK;
             case BROKEN -> Exit.FAILED;

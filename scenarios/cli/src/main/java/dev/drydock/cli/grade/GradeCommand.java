@@ -17,6 +17,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.program.ProgramProvider;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
@@ -26,7 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -153,6 +155,7 @@ public final class GradeCommand implements Callable<Integer> {
         Points points = Review.read(file, named -> pass.reads(named, any -> false));
         Path results = results().toAbsolutePath().normalize();
         pass.reads(folder, entry -> !entry.normalize().equals(results) && Submission.mayBeSource(points, entry));
+        pass.edited(source -> Submission.mayBeWhole(points, source));
         if (!points.programs().isEmpty()) {
             // A build that generates a source would otherwise cancel itself every time.
             pass.hasRead();
@@ -191,17 +194,20 @@ public final class GradeCommand implements Callable<Integer> {
                 Optional.of(spec.commandLine().getErr()).filter(any -> !quiet));
         return Pass.interruptible(pass, spec, "Stopped before grading began.", interruption -> {
             interruption.stopping(Interruption.WRITING, grading::stop);
-            Supplier<String> text = each ? all(grading, points, checks) : one(grading, points, checks, chosen);
-            if (pass.isPresent()) {
-                pass.get().check();
-                for (String line : changes.next(grading.grades(), each)) {
-                    Console.note(
-                            spec.commandLine(),
-                            Console.wrapped(Visible.of(line), "    ").stripTrailing());
-                }
-            }
+            Function<TextStyle, String> text =
+                    each ? all(grading, points, checks) : one(grading, points, checks, chosen);
+            pass.ifPresent(Pass::answers);
+            String change = pass.isEmpty()
+                    ? ""
+                    : changes.next(grading.grades(), each).stream()
+                            .map(line -> Console.wrapped(Visible.of(line), "    "))
+                            .collect(Collectors.joining());
             boolean passed = !grading.isStopped() && grading.grades().stream().allMatch(Grade::isFull);
-            print(json ? JsonTree.text(GradeJson.of(points.title(), passed, grading.grades())) + "\n" : text.get());
+            print(
+                    json
+                            ? JsonTree.text(GradeJson.of(points.title(), passed, grading.grades())) + "\n"
+                            : text.apply(Console.style(spec.commandLine(), change)));
+            Console.notes(spec.commandLine(), change);
             return passed ? Exit.OK : Exit.FAILED;
         });
     }
@@ -238,7 +244,7 @@ public final class GradeCommand implements Callable<Integer> {
     }
 
     /** Grades one submission. Its text is made later, because it depends on the rows that are left on the screen. */
-    private Supplier<String> one(Grading grading, Points points, List<Check> checks, List<Check> chosen) {
+    private Function<TextStyle, String> one(Grading grading, Points points, List<Check> checks, List<Check> chosen) {
         Path build = results();
         String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
         grading.grade(name, folder, build, "", gradescope != null, soFar -> {
@@ -247,12 +253,12 @@ public final class GradeCommand implements Callable<Integer> {
                 Grading.write(gradescope, JsonTree.text(GradescopeResults.of(soFar)) + "\n");
             }
         });
-        return () -> text(grading.grades().getFirst(), chosen);
+        return style -> text(grading.grades().getFirst(), chosen, style);
     }
 
-    private String text(Grade grade, List<Check> chosen) {
+    private String text(Grade grade, List<Check> chosen, TextStyle style) {
         if (only.isEmpty() && !FullOption.isGiven(spec.commandLine())) {
-            return new GradeText(new Feedback(grade, Console.style(spec.commandLine()), false)).brief(again());
+            return new GradeText(new Feedback(grade, style, false)).brief(again());
         }
         GradeText text = new GradeText(new Feedback(grade, Console.style(), false));
         return chosen.size() == 1 ? text.withDetails(chosen.getFirst()) : text.full();
@@ -273,7 +279,7 @@ public final class GradeCommand implements Callable<Integer> {
         return String.join(" ", words.stream().map(CommandLineText::quoted).toList());
     }
 
-    private Supplier<String> all(Grading grading, Points points, List<Check> checks) {
+    private Function<TextStyle, String> all(Grading grading, Points points, List<Check> checks) {
         Path results = results();
         Roster roster = Roster.of(folder, points, results);
         int count = roster.submissions().size();
@@ -295,8 +301,7 @@ public final class GradeCommand implements Callable<Integer> {
             notes.add("Left out: " + String.join(", ", roster.leftOut()) + ".");
         }
         String reports = "Reports: " + results.resolve("NAME").resolve(Grading.REPORT);
-        return () -> new GradeTable(points, checks, grading.grades())
-                .text(Console.style(spec.commandLine()), notes, reports);
+        return style -> new GradeTable(points, checks, grading.grades()).text(style, notes, reports);
     }
 
     private void writeFiles(GradeTable table) {

@@ -94,7 +94,7 @@ record WatchedEnding(RunEnding usual, Pass pass, SinceLast answers, WatchedTrial
         long simulated =
                 runner.done() - usual.store().reused().map(Reuse::trials).orElse(0L);
         SinceLast.Answer answer = answers.compare(record, runner, usual.origin().files(), folder.path());
-        pass.check();
+        pass.answers();
         if (results.json()) {
             PrintWriter out = results.spec().commandLine().getOut();
             out.println(answer.json(simulated));

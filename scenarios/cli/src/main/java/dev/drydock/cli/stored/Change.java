@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A difference in what went into two runs. */
@@ -64,6 +65,29 @@ record Change(
                         || isWritten(change.what, b))
                 .flatMap(change -> change.within(valuesA.get(change.what), valuesB.get(change.what)).stream())
                 .toList();
+    }
+
+    /** Returns the changes with one for each key whose value has become a mapping, or the other way round. */
+    static List<Change> joined(List<Change> changes) {
+        List<Change> joined = new ArrayList<>(changes);
+        for (Change whole : changes) {
+            boolean isNew = whole.a.equals(NONE);
+            List<Change> parts = changes.stream()
+                    .filter(part -> part.what.startsWith(whole.what + ".") && (isNew ? part.b : part.a).equals(NONE))
+                    .toList();
+            if ((isNew || whole.b.equals(NONE)) && !FileChanges.isOfFile(whole) && !parts.isEmpty()) {
+                String mapping = ShortText.of(
+                        parts.stream()
+                                .map(part ->
+                                        part.what.substring(whole.what.length() + 1) + ": " + (isNew ? part.a : part.b))
+                                .collect(Collectors.joining(", ", "{ ", " }")),
+                        LONGEST);
+                Change one = new Change(whole.what, isNew ? mapping : whole.a, isNew ? whole.b : mapping);
+                joined.removeAll(parts);
+                joined.replaceAll(each -> each.equals(whole) ? one : each);
+            }
+        }
+        return joined;
     }
 
     /** Names the few places that differ in two lists of one length, if the lists are too long to be shown. */

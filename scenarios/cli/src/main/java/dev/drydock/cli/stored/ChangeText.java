@@ -42,6 +42,10 @@ record ChangeText(
     private static final String INDENT = "  ";
     private static final String ARROW = " → ";
     private static final int FEWEST_ROWS = 2;
+
+    /** The count of the shortest form. It has the fewest rows and brief notes, to leave room for the run's own table. */
+    private static final int BRIEF = FEWEST_ROWS - 1;
+
     private static final int MOST_ROWS = 8;
     private static final int MOST_LISTED = 4;
     private static final long TRIALS_AFTER_ONE = 10;
@@ -49,11 +53,12 @@ record ChangeText(
     void describe(Screen screen) {
         List<ChangeRow> rows = ChangeRow.of(now, variants(), changes);
         screen.add(Screen.Need.ESSENTIAL, text(rows, MOST_ROWS, screen.style()))
-                .shortly(FEWEST_ROWS, MOST_ROWS, count -> text(rows, count, screen.style()))
+                .shortly(BRIEF, MOST_ROWS, count -> text(rows, count, screen.style()))
                 .last(TextReport.OUTCOME + 1);
     }
 
-    private String text(List<ChangeRow> rows, int count, TextStyle style) {
+    private String text(List<ChangeRow> rows, int form, TextStyle style) {
+        int count = Math.max(form, FEWEST_ROWS);
         int listed = Math.min(count, MOST_LISTED);
         List<String> edits = edits(style);
         StringBuilder text = new StringBuilder(style.bold("Since the last answer:") + "\n");
@@ -66,10 +71,14 @@ record ChangeText(
         first(listed, rankings().map(each -> line(each, style)).toList(), style).forEach(text::append);
         first(listed, verdicts(style), style).forEach(text::append);
         List<ChangeRow> shown = rows.subList(0, Math.min(count, rows.size()));
+        if (form == BRIEF && shown.size() > 1 && lines(shown, style).size() > shown.size() + 1) {
+            // The names of the variants take lines of their own.
+            shown = shown.subList(0, 1);
+        }
         if (!shown.isEmpty()) {
             lines(shown, style).forEach(line -> text.append(line).append('\n'));
         }
-        String notes = String.join(" ", notes(shown, rows.subList(shown.size(), rows.size())));
+        String notes = String.join(" ", notes(shown, rows.subList(shown.size(), rows.size()), form == BRIEF));
         return text + (notes.isEmpty() ? "" : line(notes, style));
     }
 
@@ -79,7 +88,8 @@ record ChangeText(
     }
 
     private List<String> edits(TextStyle style) {
-        return changes.stream()
+        return Change.joined(changes).stream()
+                .sorted(Comparator.comparing(FileChanges::isOfFile))
                 .filter(change -> !isSearch() || !change.what().startsWith("sweep"))
                 .map(change -> line(words(change), style))
                 .toList();
@@ -203,7 +213,7 @@ record ChangeText(
     }
 
     /** Returns sentences on what the table leaves out, and on what may mislead. */
-    private List<String> notes(List<ChangeRow> shown, List<ChangeRow> hidden) {
+    private List<String> notes(List<ChangeRow> shown, List<ChangeRow> hidden, boolean isBrief) {
         if (pair.isEmpty()) {
             return List.of("The measures are not compared, because another service comes first now.");
         }
@@ -221,12 +231,12 @@ record ChangeText(
         caveats.forEach((caveat, measures) ->
                 notes.add("Mind " + PairAnswer.some(measures.stream().distinct().toList()) + ": "
                         + caveat.replaceAll("\\bA\\b", "the last run").replaceAll("\\bB\\b", "this run") + "."));
-        notes.addAll(noise(shown, more > 0));
-        notes.addAll(coverage());
+        notes.addAll(noise(shown, more > 0, isBrief));
+        notes.addAll(coverage(isBrief));
         return notes;
     }
 
-    private List<String> noise(List<ChangeRow> shown, boolean hidesSignificant) {
+    private List<String> noise(List<ChangeRow> shown, boolean hidesSignificant, boolean isBrief) {
         List<VariantPair.Judged> moved =
                 variants().stream().filter(variant -> !variant.identical()).toList();
         if (moved.isEmpty()) {
@@ -242,14 +252,17 @@ record ChangeText(
                             ? "No measure has changed by more than " + Quantities.percent(RunPair.USUAL_MARGIN) + "."
                             : "No change of a measure is significant.");
         }
+        if (isBrief) {
+            return sentences;
+        }
         // A measure that nobody has asked about is not worth more trials.
         shown.stream()
                 .filter(row -> row.role() != ChangeRow.Role.OTHER && !row.isOfReference())
-                .map(ChangeRow::measure)
-                .filter(measure -> isOpen(measure) && measure.caveat().isEmpty())
+                .filter(row -> isOpen(row.measure()) && row.measure().caveat().isEmpty())
                 .findFirst()
-                .ifPresent(measure -> sentences.add("To tell whether " + measure.measure() + " has changed, "
-                        + remedy(Math.max(TRIALS_AFTER_ONE, measure.trialsToDecide(RunPair.USUAL_MARGIN)))));
+                .ifPresent(row -> sentences.add("To tell whether "
+                        + PairAnswer.placed(row.measure().measure(), List.of(row.variant())) + " has changed, "
+                        + remedy(Math.max(TRIALS_AFTER_ONE, row.measure().trialsToDecide(RunPair.USUAL_MARGIN)))));
         return sentences;
     }
 
@@ -263,7 +276,7 @@ record ChangeText(
     }
 
     /** Returns sentences on the variants that are the same, and on what was not compared. */
-    private List<String> coverage() {
+    private List<String> coverage(boolean isBrief) {
         long same = variants().stream().filter(VariantPair.Judged::identical).count();
         RunPair.Side was = pair.orElseThrow().a();
         RunPair.Side is = pair.orElseThrow().b();
@@ -281,15 +294,21 @@ record ChangeText(
                     + (hasSweep(now) ? "this run has" : "the last run had") + " a sweep.");
         }
         if (!is.ownVariants().isEmpty()) {
-            sentences.add("New, and not compared: " + PairAnswer.someVariants(is.ownVariants()) + ".");
+            sentences.add("New, and not compared: " + named(is.ownVariants(), isBrief) + ".");
         }
         if (!was.ownVariants().isEmpty()) {
-            sentences.add("No longer run: " + PairAnswer.someVariants(was.ownVariants()) + ".");
+            sentences.add("No longer run: " + named(was.ownVariants(), isBrief) + ".");
         }
         if (!was.ownMeasures().isEmpty()) {
             sentences.add("No longer measured: " + PairAnswer.some(was.ownMeasures()) + ".");
         }
         return sentences;
+    }
+
+    private static String named(List<String> variants, boolean isBrief) {
+        return isBrief && variants.size() > 1
+                ? CountText.grouped(variants.size(), "variant")
+                : PairAnswer.someVariants(variants);
     }
 
     private static boolean hasSweep(RunRecord run) {
@@ -300,8 +319,8 @@ record ChangeText(
         if (lines.size() <= count + 1) {
             return lines;
         }
-        String rest = BlockText.of(List.of(Shortened.rest(lines.size() - count)), INDENT, style);
-        return Stream.concat(lines.stream().limit(count), Stream.of(rest.stripTrailing() + "\n"))
+        String rest = BlockText.of(List.of(Shortened.rest(lines.size() - count)), "", style);
+        return Stream.concat(lines.stream().limit(count), Stream.of(INDENT + rest.strip() + "\n"))
                 .toList();
     }
 

@@ -61,13 +61,19 @@ public final class Console {
      * ask for it just before printing. Lines that have filled half of the screen may scroll away.
      */
     public static TextStyle style(CommandLine command) {
+        return style(command, "");
+    }
+
+    /** Like the other method, with room for lines that will follow the result. */
+    public static TextStyle style(CommandLine command, String following) {
         if (!isTerminal("out") || FullOption.isGiven(command)) {
             return style();
         }
         int known = Integer.getInteger("drydock.rows", 0);
         int rows = Math.max(1, (known > 0 ? known : DEFAULT_HEIGHT) - 1);
         int used = CountedRows.of(command.getOut()) + CountedRows.of(command.getErr());
-        return new TextStyle(isColoured(), true, width(), used > rows / 2 ? rows : rows - used);
+        int left = used > rows / 2 ? rows : rows - used;
+        return new TextStyle(isColoured(), true, width(), Math.max(1, left - style().rows(following)));
     }
 
     /** Starts to count the rows that a command prints on a terminal. */
@@ -118,6 +124,11 @@ public final class Console {
     public static void note(CommandLine command, String sentence) {
         command.getErr().println(sentence);
         command.getErr().flush();
+    }
+
+    /** Prints lines that end with a line break to standard error; nothing if there are none. */
+    public static void notes(CommandLine command, String lines) {
+        lines.lines().forEach(line -> note(command, line));
     }
 
     /**

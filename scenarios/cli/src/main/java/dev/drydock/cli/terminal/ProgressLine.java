@@ -21,6 +21,9 @@ public final class ProgressLine implements RunProgress, AutoCloseable {
 
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
+    /** The bar counts its colour codes as text, and cuts off that much at the end. */
+    private static final String CUT_OFF = " ".repeat(5);
+
     private final LongSupplier clock;
     private final PrintWriter err;
     private final boolean quiet;
@@ -88,8 +91,7 @@ public final class ProgressLine implements RunProgress, AutoCloseable {
             announceSecondRun(trial, now);
         }
         if (bar != null && now - lastDone >= SECOND) {
-            // The bar counts its colour codes as text, and cuts off that much at the end.
-            bar.setExtraMessage(nanos / SECOND + (again ? " s, second run" : " s simulated") + " ".repeat(5));
+            bar.setExtraMessage(nanos / SECOND + (again ? " s, second run" : " s simulated") + CUT_OFF);
         } else if (bar == null && now - Math.max(lastLine, lastDone) >= LINE_EVERY_NANOS) {
             lastLine = now;
             err.println("Trial " + trial + (again ? ", second run: " : ": ") + nanos / SECOND + " s"
@@ -117,7 +119,7 @@ public final class ProgressLine implements RunProgress, AutoCloseable {
     public synchronized void toSimulate(int left) {
         simulating.note(clock.getAsLong(), left);
         if (bar == null && !closed && !quiet && Console.showsProgress()) {
-            bar = bar(Math.max(1, left));
+            bar = bar(Math.max(1, left)).setExtraMessage(CUT_OFF);
         }
     }
 
@@ -146,7 +148,7 @@ public final class ProgressLine implements RunProgress, AutoCloseable {
         lastDone = now;
         merging.note(now, all - done);
         if (bar != null) {
-            bar.setExtraMessage("");
+            bar.setExtraMessage(CUT_OFF);
             bar.maxHint(all);
             bar.stepTo(done);
         } else if (!quiet && now - lastLine >= LINE_EVERY_NANOS && done < all) {

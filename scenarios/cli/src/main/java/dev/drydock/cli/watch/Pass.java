@@ -4,11 +4,13 @@ import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.Library;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.program.ProgramFiles;
+import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.PlugInSources;
 import dev.drydock.scenario.program.ProgramOptions;
 import dev.drydock.scenario.text.ScenarioFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -27,6 +29,8 @@ public final class Pass {
     private final WatchedFiles files;
     private final Interruption interruption;
     private final long beganNanos = System.nanoTime();
+    private Predicate<Path> isEdited = any -> false;
+    private boolean hasAnswered;
 
     Pass(WatchedFiles files, Interruption interruption) {
         this.files = files;
@@ -41,6 +45,18 @@ public final class Pass {
     /** Like the other method, with a choice of the files in a folder and of the folders that are entered. */
     public void reads(Path path, Predicate<Path> wanted) {
         files.add(path, wanted);
+    }
+
+    /** Says which of the watched files the user most likely edits, so that one of them is named. */
+    public void edited(Predicate<Path> selection) {
+        isEdited = selection;
+    }
+
+    /** Returns the watched files, beginning with those that the user most likely edits. */
+    List<Path> watched() {
+        return files.files().stream()
+                .sorted(Comparator.comparing(file -> !isEdited.test(file)))
+                .toList();
     }
 
     /** Names a file or folder of results, which is no save even within a watched folder. Call it first. */
@@ -83,7 +99,12 @@ public final class Pass {
     /** Reads the scenario that an argument names. It is watched, and so is each file that is looked for on its behalf. */
     public GivenScenario scenario(String word) {
         files.add(Path.of(word), any -> false);
-        files.add(Library.find(word), any -> false);
+        Path found = Library.find(word);
+        files.add(found, any -> false);
+        if (Files.notExists(found)
+                && files.files().contains(found.toAbsolutePath().normalize())) {
+            throw new InputException(word + " no longer exists; save it under that name to run it again");
+        }
         return GivenScenario.named(word).finding(this::noting);
     }
 
@@ -131,6 +152,16 @@ public final class Pass {
         if (isCancelled()) {
             throw new CancellationException();
         }
+    }
+
+    /** Says that the answer is printed next, so a later save does not count as cancelling it. Ends cancelled work. */
+    public void answers() {
+        check();
+        hasAnswered = true;
+    }
+
+    boolean hasAnswered() {
+        return hasAnswered;
     }
 
     /**

@@ -82,11 +82,12 @@ final class WatchLoop {
                 ended.complete(null);
             }
             files.end();
-            wasCancelled = pass.isCancelled();
+            boolean isCut = pass.isCancelled();
+            wasCancelled = isCut && !pass.hasAnswered();
             screen.end();
-            if (!wasCancelled && !isStopped) {
+            if (!isCut && !isStopped) {
                 status = outcome;
-                screen.waiting(files.files());
+                screen.waiting(pass.watched());
             }
             isStopped = isStopped || screen.isClosed();
             saved = next.join();

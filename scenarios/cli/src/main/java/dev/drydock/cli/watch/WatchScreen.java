@@ -6,6 +6,7 @@ import dev.drydock.protocol.text.CountText;
 import java.io.FilterWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -54,11 +55,17 @@ final class WatchScreen {
             Console.note(
                     command,
                     Console.wrapped(
-                                    "[" + time + "] " + named(saved) + " changed"
+                                    "[" + time + "] " + named(saved) + whatHappened(saved)
                                             + (hasCancelled ? "; the run before was cancelled." : "."),
                                     "  ")
                             .stripTrailing());
         }
+    }
+
+    private static String whatHappened(List<Path> saved) {
+        return saved.stream().allMatch(Files::notExists)
+                ? " " + CountText.form(saved.size(), "was", "were") + " deleted"
+                : " changed";
     }
 
     /** Says what is watched. On a terminal, that takes the row of the prompt. */

@@ -35,7 +35,9 @@ final class WatchedGradingTest {
         Path points = Labs.points(folder, "", Labs.ONE_LEADER);
         save("votes-twice", "");
         try (Saves saves = new Saves(points, "grade", folder)) {
-            assertThat(saves.answer()).contains("0 of 2").doesNotContain("Since");
+            assertThat(saves.answer())
+                    .contains("0 of 2", "Watching Student.java and ")
+                    .doesNotContain("Since");
 
             save("", "no Java");
             assertThat(saves.answer()).contains("it no longer builds; it had 0 of 2 points.", "Student.java:4");
@@ -50,7 +52,7 @@ final class WatchedGradingTest {
                     .toList();
             save("", "");
             assertThat(saves.answer())
-                    .contains("cancelled", "was 0 of 2 points, now 2 of 2.", "gained: 1.1 One leader");
+                    .contains("cancelled", "was 0 of 2 points, now 2 of 2.", "gained: 1.1 One leader\nWatching");
             assertThat(children).isNotEmpty().noneMatch(ProcessHandle::isAlive);
 
             Saves.save(points, Files.readString(Labs.points(drafts, "", "name: Later, scenario: later.yaml")));

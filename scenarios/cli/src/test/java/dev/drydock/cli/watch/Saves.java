@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
 /** A command under {@code --watch} in this process. It keeps only the output that was not yet asked for. */
@@ -53,6 +52,11 @@ public final class Saves implements AutoCloseable {
         save(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Waits until these words were printed since the last answer. */
+    void await(String words) {
+        HangGuard.await(words, () -> screen.toString().contains(words));
+    }
+
     /** Waits for the next answer, and returns all that was printed since the last. */
     public String answer() {
         HangGuard.await("an answer", () -> screen.toString().contains(LAST_LINE) || !thread.isAlive());
@@ -68,7 +72,7 @@ public final class Saves implements AutoCloseable {
     public void close() {
         isClosed = true;
         try {
-            Files.writeString(watched, "[", StandardOpenOption.TRUNCATE_EXISTING);
+            Files.writeString(watched, "[");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,6 +119,8 @@ class WatchedRunTest {
                             "change (policy = )?round-robin sojourn.mean [^a-z]+ms[^w]+worse (policy = )?jsq sojourn.mean")
                     .doesNotContain("random", "clairvoyant");
             assertThat(after(saves, two.replace("2ms", "20ms") + "# a comment")).contains("The best now: ");
+            assertThat(after(saves, two.replace("2ms", "20ms") + "seed: 2"))
+                    .containsPattern("To tell whether \\S+ \\((policy = )?(round-robin|jsq)\\) has changed");
         }
     }
 
@@ -171,7 +174,62 @@ class WatchedRunTest {
                     .contains("file times.csv has changed", "held → broken")
                     .doesNotContain("empirical");
             Files.delete(folder.resolve("times.csv"));
-            assertThat(saves.answer()).contains("Watching my.yaml and 1 other file.");
+            assertThat(saves.answer()).contains("times.csv was deleted.", "Watching my.yaml and 1 other file.");
+            Files.delete(file);
+            assertThat(saves.answer()).contains("my.yaml no longer exists").doesNotContain("did you mean");
+        }
+    }
+
+    @Test
+    void keysComeBeforeFilesAndAValueThatLosesItsMappingIsOneEdit() throws IOException {
+        Files.writeString(folder.resolve("times.csv"), "time\n1\n2\n");
+        try (Saves saves = watched("run")) {
+            saves.answer();
+            assertThat(after(saves, SERVICE.replace("{ exponential: 2ms }", "2ms")))
+                    .contains("services.api.work: { exponential: 2ms } → 2ms")
+                    .doesNotContain("none");
+            assertThat(after(saves, SERVICE)).contains("services.api.work: 2ms → { exponential: 2ms }");
+            Saves.save(
+                    file,
+                    SERVICE.replace("exponential: 2ms", "empirical: { file: times.csv, unit: 1ms }")
+                                    .replace("4s", "3s")
+                            + "seed: 2");
+            assertThat(saves.answer()).contains("answer:\n  duration: 4s → 3s\n", "\n  … and 2 more\n");
+        }
+    }
+
+    @Test
+    void aShortScreenKeepsTheRankingAndTheTableOfASweep() throws IOException {
+        String two = SERVICE.replace("two-choices", "[round-robin, two-choices]")
+                .replace("arrivals: { poisson: 50/s }", "load: 80%")
+                .replace("count: 2", "count: 4")
+                .replace("2ms", "10ms")
+                .replaceFirst("expect.*", "");
+        Files.writeString(file, two);
+        Properties before = (Properties) System.getProperties().clone();
+        System.setProperty("drydock.terminal", "out");
+        System.setProperty("drydock.columns", "80");
+        System.setProperty("drydock.rows", "23");
+        try (Saves saves = watched("compare")) {
+            saves.answer();
+            assertThat(after(saves, two.replace("{ exponential: 10ms }", "10ms")))
+                    .containsPattern("gap closed.*Since the last answer.* round-robin sojourn.p99 ");
+            after(saves, two + "sweep: { services.api.traffic.load: [50%, 90%] }");
+            assertThat(after(saves, two + "sweep: { services.api.traffic.load: [60%, 70%] }"))
+                    .contains("Sojourn time, p99", "New, and not compared: ");
+        } finally {
+            System.setProperties(before);
+        }
+    }
+
+    @Test
+    void aRunWhoseAnswerWasPrintedIsNotCalledCancelled() throws IOException {
+        try (Saves saves = new Saves(file, "run", file, "--out", out)) {
+            saves.await("Simulated 6 trials");
+            String next = after(saves, SERVICE.replace("2ms", "3ms"));
+            assertThat(next.contains("my.yaml changed") ? next : saves.answer())
+                    .contains("my.yaml changed.")
+                    .doesNotContain("cancelled");
         }
     }
 
