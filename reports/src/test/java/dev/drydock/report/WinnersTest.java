@@ -199,6 +199,15 @@ class WinnersTest {
     }
 
     @Test
+    void aKeyThatChangesTheLossesSaysSoBeforeWhatIsUndecided() {
+        variant("a", 10, 30, 20).with(Measures.LOST, 0.001);
+        variant("b", 31, 10, 20).with(Measures.LOST, 0.03);
+
+        assertThat(Answer.of(sweep.run()).orElseThrow())
+                .contains("policy changes the losses, but its effect on this measure needs more trials (try --trials ");
+    }
+
+    @Test
     void aSweepWithCloseMeansAndWideIntervalsIsUndecided() {
         variant("a", 10, 30, 20);
         variant("b", 31, 10, 20);

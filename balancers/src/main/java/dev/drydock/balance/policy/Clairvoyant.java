@@ -4,8 +4,9 @@ import dev.drydock.balance.metric.WorkAt;
 import dev.drydock.protocol.balance.Policy;
 
 /**
- * The oracle: it knows the speed and remaining work of every server and the size of the request, and chooses the server
- * that would finish the request first. Ties are broken at random. What it knows is never out of date.
+ * The oracle: it knows the usual speed and remaining work of every server and the size of the request, and chooses the
+ * server that would finish the request first. Ties are broken at random. What it knows is never out of date, but it does
+ * not see faults, noise or pauses change a speed.
  *
  * <p>What it bounds: with equal FIFO servers of one core, one balancer and no latency, requests start as in a
  * single queue for all servers, and no policy that ignores the size of the arriving request has a lower mean wait, for
@@ -28,7 +29,7 @@ public final class Clairvoyant {
         public Provider() {
             super(
                     "clairvoyant",
-                    "the oracle: knows all work and speeds, and picks the server that would finish first",
+                    "the oracle: knows all work and usual speeds, and picks the server that would finish first",
                     "Daley, Certain Optimality Properties of the First-Come First-Served Discipline for G/G/s Queues, "
                             + "Stochastic Processes and their Applications 25, 1987, section 2",
                     new NoOptions(),

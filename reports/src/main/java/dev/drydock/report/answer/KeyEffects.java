@@ -64,13 +64,17 @@ final class KeyEffects {
                             + (losses.isEmpty() ? " (within " + Quantities.percent(Margin.SHARE) + ")" : losses));
                 case UNDECIDED -> {
                     // The sentence has just listed the values of the only key.
-                    String question = ofPair && swept.size() == 1 && losses.isEmpty()
+                    String question = ofPair && swept.size() == 1
                             ? "rank them"
                             : "tell whether " + which + (one ? " matters" : " matter");
-                    clauses.add("the trials are too few to " + question + " (try " + advice + ")"
-                            + (losses.isEmpty()
-                                    ? ""
-                                    : one ? ", but it changes the losses" : ", but they change the losses"));
+                    List<String> losing =
+                            names.stream().filter(changingLosses::contains).toList();
+                    String open = losing.isEmpty()
+                            ? "the trials are too few to " + question
+                            : Words.listed(losing, "and") + (losing.size() == 1 ? " changes" : " change")
+                                    + " the losses, but " + (one ? "its effect" : "the effect of " + which)
+                                    + " on this measure needs more trials";
+                    clauses.add(open + " (try " + advice + ")");
                 }
                 case CHANGES -> {}
             }

@@ -34,8 +34,8 @@ import picocli.CommandLine.Spec;
             "",
             "Every policy gets the same requests in each trial. The ranking shows which differences are"
                     + " statistically significant, and how many more trials would separate the rest. The policies"
-                    + " random and clairvoyant are added as references: the gap between them is the most that any"
-                    + " policy can gain.",
+                    + " random and clairvoyant are added as references: the gap between them shows how much a"
+                    + " good policy can gain.",
             "",
             "Given the folders of two runs, it simulates nothing: it pairs their trials by seed, and says in which"
                     + " checks and measures the second is better or worse."

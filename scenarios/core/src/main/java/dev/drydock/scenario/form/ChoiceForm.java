@@ -102,7 +102,10 @@ public record ChoiceForm<T>(String what, String example, List<Alternative<? exte
                 alternatives.stream().flatMap(a -> namesOf(a.form()).stream()).toList();
         for (String name : names) {
             Optional<String> borrowed = ProxyNames.error(
-                    value.path(), name, GivenValue.of(value.entries().get(name)));
+                    value.path(),
+                    name,
+                    GivenValue.of(value.entries().get(name)),
+                    GivenValue.of(value).parts());
             if (borrowed.isPresent() && !known.contains(name)) {
                 value.mistakeAtKey(name, borrowed.get());
                 return Optional.empty();

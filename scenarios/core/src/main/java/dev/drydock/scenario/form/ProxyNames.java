@@ -2,8 +2,10 @@ package dev.drydock.scenario.form;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -86,29 +88,59 @@ final class ProxyNames {
      * @param example what to write in the service's map
      */
     record Entry(String example, String hint, List<String> names) {
-        /** Returns what to write for a setting; if its value cannot be carried over, the advice says that it is an example. */
-        String advice(String name, GivenValue given) {
-            return with(name, given)
-                            .map(setting -> "write " + setting)
-                            .orElse(name.equals("least_conn") ? "write " + example : "write, for example, " + example)
+        /**
+         * Returns what to write for a setting; if its value cannot be carried over, the advice says that it is an example.
+         *
+         * @param siblings the settings of the same map, whose values also go into the example so that all advice agrees
+         */
+        String advice(String name, GivenValue given, Map<String, GivenValue> siblings) {
+            Map<String, String> values = new LinkedHashMap<>();
+            siblings.forEach((sibling, its) -> entry(sibling)
+                    .ifPresent(other -> other.values(sibling, its).forEach((key, value) -> {
+                        if (other.parentOf(key).equals(parentOf(key))) {
+                            values.put(key, value);
+                        }
+                    })));
+            Map<String, String> own = values(name, given);
+            values.putAll(own);
+            String text = example;
+            for (Map.Entry<String, String> value : values.entrySet()) {
+                text = setting(value.getKey())
+                        .matcher(text)
+                        .replaceFirst(" " + value.getKey() + ": " + value.getValue());
+            }
+            return (own.isEmpty() && !name.equals("least_conn") ? "write, for example, " : "write ")
+                    + text
                     + (hint.isEmpty() ? "" : " (" + hint + ")");
         }
 
-        private Optional<String> with(String name, GivenValue given) {
+        /** Returns the keys of the example that a setting decides, with their values; none if it cannot be carried over. */
+        private Map<String, String> values(String name, GivenValue given) {
+            Map<String, String> values = new LinkedHashMap<>();
             Matcher only = ONE_VALUE.matcher(example);
             String keys = only.matches() ? only.group(1) : keysOf(plain(name));
             // In a proxy, 0 switches these off.
             if (given.text().equals("0")
                     && keys.matches("maxconn|consecutiveErrors|weight|queue|.*Time|.*Threshold|interval")) {
-                return Optional.empty();
+                return values;
             }
-            Optional<String> all = Optional.of(example);
             for (String key : keys.split(" ", -1)) {
-                Matcher old = Pattern.compile(" " + key + ": ([\\w.%]+)").matcher(example);
-                Optional<String> value = old.find() ? converted(name, given, old.group(1)) : Optional.empty();
-                all = all.flatMap(text -> value.map(ours -> text.replace(old.group(), " " + key + ": " + ours)));
+                Matcher old = setting(key).matcher(example);
+                if (old.find()) {
+                    converted(name, given, old.group(1)).ifPresent(value -> values.put(key, value));
+                }
             }
-            return all;
+            return values;
+        }
+
+        /** Returns the name of the map that has this key in the example; empty if there is none. */
+        private String parentOf(String key) {
+            Matcher map = Pattern.compile("(\\w+): \\[?\\{[^{}]* " + key + ": ").matcher(example);
+            return map.find() ? map.group(1) : "";
+        }
+
+        private static Pattern setting(String key) {
+            return Pattern.compile(" " + key + ": ([\\w.%]+)");
         }
     }
 
@@ -200,7 +232,7 @@ final class ProxyNames {
     }
 
     /** Returns the error about an unknown key of the map at this path, if it is one of these names, in any spelling. */
-    static Optional<String> error(String path, String key, GivenValue given) {
+    static Optional<String> error(String path, String key, GivenValue given, Map<String, GivenValue> siblings) {
         if (!(path.isEmpty() || (path.startsWith("services.") && !path.contains(".discovery")))) {
             return Optional.empty();
         }
@@ -209,7 +241,7 @@ final class ProxyNames {
         }
         return entry(key).map(entry -> {
             List<String> parts = adviceOnParts(given).toList();
-            return UNKNOWN + (parts.isEmpty() ? entry.advice(key, given) : String.join("; ", parts));
+            return UNKNOWN + (parts.isEmpty() ? entry.advice(key, given, siblings) : String.join("; ", parts));
         });
     }
 
@@ -219,8 +251,8 @@ final class ProxyNames {
                 .flatMap(part -> part.getValue().text().isEmpty()
                         ? adviceOnParts(part.getValue())
                         : entry(part.getKey()).stream()
-                                .map(entry ->
-                                        "for " + part.getKey() + " " + entry.advice(part.getKey(), part.getValue())));
+                                .map(entry -> "for " + part.getKey() + " "
+                                        + entry.advice(part.getKey(), part.getValue(), block.parts())));
     }
 
     private static Optional<Entry> entry(String key) {

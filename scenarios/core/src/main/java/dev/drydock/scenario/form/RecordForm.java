@@ -128,7 +128,14 @@ public record RecordForm<R>(
                 wrong = true;
                 GivenValue given = GivenValue.of(entries.get(name));
                 value.mistakeAtKey(
-                        name, misnomers.apply(name, given).orElseGet(() -> unknown(value.path(), name, given)));
+                        name,
+                        misnomers
+                                .apply(name, given)
+                                .orElseGet(() -> unknown(
+                                        value.path(),
+                                        name,
+                                        given,
+                                        GivenValue.of(value).parts())));
             }
         }
         Map<String, Object> values = new LinkedHashMap<>();
@@ -146,8 +153,8 @@ public record RecordForm<R>(
         }
     }
 
-    private String unknown(String path, String name, GivenValue given) {
-        Optional<String> borrowed = ProxyNames.error(path, name, given)
+    private String unknown(String path, String name, GivenValue given, Map<String, GivenValue> siblings) {
+        Optional<String> borrowed = ProxyNames.error(path, name, given, siblings)
                 .or(() -> AutoscalerNames.error(path, name, given))
                 .filter(any -> parentOf(name).isEmpty())
                 .or(() -> ProxyNames.keepalive(path + "." + name, given).map(advice -> "unknown key; " + advice));

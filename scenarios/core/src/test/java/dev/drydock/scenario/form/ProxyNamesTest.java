@@ -11,6 +11,7 @@ import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.trial.Trials;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,11 +112,27 @@ class ProxyNamesTest {
         assertThat(variants("balancer: { policy: " + policy + " }")).isOne();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            max_fails: 3, fail_timeout: 30s | consecutiveErrors: 3, baseEjectionTime: 30s, | consecutiveErrors: 1,|Time: 10s
+            inter: 500, fall: 4, rise: 5    | 500ms, unhealthyThreshold: 4, healthyThreshold: 5, | interval: 2s|Threshold: 3
+            fail_timeout: 30s, max_fails: 3 | consecutiveErrors: 3, baseEjectionTime: 30s, | consecutiveErrors: 1,|Time: 10s
+            error-limit: 4, inter: 500      | 500ms }, outliers: { consecutiveErrors: 4, | interval: 2s|Errors: 10
+            max_fails: 4, inter: 500        | maxEjectionTime: 10s, interval: 1s, | interval: 2s|10s, interval: 500ms
+            circuit_breakers: { max_requests: 9, max_pending_requests: 7 } | requests: 9, queue: 7 | requests: 100|1024
+            """)
+    void adviceForSettingsOfOneMapAgrees(String settings, String advice, String stale, String alsoStale) {
+        assertThatThrownBy(() -> variants("balancer: { policy: random, " + settings + " }"))
+                .hasMessageContaining(advice)
+                .hasMessageNotContainingAny(stale, alsoStale);
+    }
+
     /** Where Envoy ignores health, nginx answers "no live upstreams" and HAProxy 503. */
     @ParameterizedTest
     @ValueSource(strings = {"max_fails", "fail_timeout", "inter", "fall", "rise", "error-limit"})
     void healthOfNginxAndHaproxyHasNoPanicMode(String name) {
-        assertThat(ProxyNames.error("services.api", name, new GivenValue("1")).orElseThrow())
+        assertThat(ProxyNames.error("services.api", name, new GivenValue("1"), Map.of())
+                        .orElseThrow())
                 .contains("panic: { threshold: 0% }");
     }
 
@@ -144,8 +161,9 @@ class ProxyNamesTest {
 
     @Test
     void otherPartsOfAScenarioHaveNamesOfTheirOwn() {
-        assertThat(ProxyNames.error("queues.jobs", "maxAttempts", new GivenValue("1")))
+        assertThat(ProxyNames.error("queues.jobs", "maxAttempts", new GivenValue("1"), Map.of()))
                 .isEmpty();
-        assertThat(ProxyNames.error("", "maxconn", new GivenValue("1"))).isPresent();
+        assertThat(ProxyNames.error("", "maxconn", new GivenValue("1"), Map.of()))
+                .isPresent();
     }
 }

@@ -28,8 +28,8 @@ public interface Context {
     long workAt(int server);
 
     /**
-     * Returns a server's current speed: one second of work takes 1 / speed seconds. Only for policies that assume that
-     * speeds are known.
+     * Returns a server's usual speed, whatever faults or noise do to it: one second of work takes 1 / speed seconds. Only
+     * for policies that assume that speeds are known.
      */
     default double speedOf(int server) {
         return 1;
