@@ -90,8 +90,8 @@ public final class Opening {
         boolean isPath = word.contains("/") || word.contains(".");
         if (!isPath && !names.contains(word) && !Files.exists(Path.of(word))) {
             throw new InputException("there is no protocol, story, scenario or file '" + word + "'"
-                    + Nearest.to(word, names)
-                            .map(near -> "; did you mean '" + near + "'?")
+                    + Nearest.family(word, names)
+                            .or(() -> Nearest.to(word, names).map(near -> "; did you mean '" + near + "'?"))
                             .orElse("; 'drydock play' lists protocols and stories, 'drydock list' scenarios"));
         }
     }

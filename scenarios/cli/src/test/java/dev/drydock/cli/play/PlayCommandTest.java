@@ -311,6 +311,7 @@ class PlayCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rfat | there is no protocol, story, scenario or file 'rfat'; did you mean 'raft'?
+            paxos | there is no protocol, story, scenario or file 'paxos'; did you mean 'synod' (basic Paxos), 'multi-paxos', 'fast-paxos' or 'epaxos'?
             missing.txt | missing.txt: no such file
             missing.yaml | no such file
             raft --trial 2 | --trial, --variant, --at, --seed and --set need a scenario; raft is none

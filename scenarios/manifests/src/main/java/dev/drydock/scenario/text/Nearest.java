@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Finds the word that a misspelt one was probably meant to be. */
 public final class Nearest {
+    /** No protocol is called paxos, and the nearest spelling is the least likely to be meant. */
+    private static final List<String> PAXOS = List.of("synod", "multi-paxos", "fast-paxos", "epaxos");
+
     private Nearest() {}
 
     /** The candidate nearest to the word, if any is near enough to suggest. */
@@ -47,10 +50,18 @@ public final class Nearest {
 
     /** Returns {@code ; did you mean 'count'?} if a candidate is near, otherwise {@code ; expected one of ...}. */
     public static String hint(String word, Collection<String> candidates) {
-        return to(word, candidates)
-                .or(() -> endingWith(word, candidates))
-                .map(near -> "; did you mean '" + near + "'?")
+        return family(word, candidates)
+                .or(() -> to(word, candidates)
+                        .or(() -> endingWith(word, candidates))
+                        .map(near -> "; did you mean '" + near + "'?"))
                 .orElse("; expected " + oneOf(candidates));
+    }
+
+    /** Returns a hint with all members, if the word names a family of candidates. */
+    public static Optional<String> family(String word, Collection<String> candidates) {
+        return word.equalsIgnoreCase("paxos") && candidates.containsAll(PAXOS)
+                ? Optional.of("; did you mean 'synod' (basic Paxos), 'multi-paxos', 'fast-paxos' or 'epaxos'?")
+                : Optional.empty();
     }
 
     /** Returns the only candidate whose last parts are the word, as nginx-least-conn is for least_conn. */

@@ -50,8 +50,9 @@ final class Giveaway {
         if (!search.attempt().isReached()) {
             return Optional.empty();
         }
-        return Optional.of("line " + search.attempt().goal().line() + ": the goal "
-                + (WAITING.containsAll(search.given) ? "is reached by waiting" : "can be copied from its text") + ": "
+        return Optional.of("line " + search.attempt().goal().line() + ": the goal is too easy, because "
+                + (WAITING.containsAll(search.given) ? "just waiting reaches it" : "its text gives the answer away")
+                + ": "
                 + String.join(Spelling.SEPARATOR, search.given));
     }
 

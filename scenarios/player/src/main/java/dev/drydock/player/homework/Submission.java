@@ -13,6 +13,8 @@ import java.util.TreeMap;
 
 /** Finds the answers in a student's file: in its chapters, in commands that stand alone, and in links of the lab page. */
 final class Submission {
+    static final String NO_SET_UP = "the commands came without the set-up";
+
     private static final int MOST_LINES = 10_000;
 
     private final Lesson lesson;
@@ -131,7 +133,7 @@ final class Submission {
     }
 
     private static Answer loose(List<Passage> commands, TidyScript tidy, boolean isGuess) {
-        return new Answer(Answer.single(commands), List.of(), List.of("the commands came without the set-up"), isGuess)
+        return new Answer(Answer.single(commands), List.of(), List.of(NO_SET_UP), isGuess)
                 .with(tidy.remarks().about(commands));
     }
 

@@ -56,6 +56,7 @@ final class ConditionText {
             case "leaders" -> leaders(Comparison.of(first, rest).numeric(first));
             case "message", "client", "acknowledged", "read", "broken", "progress" -> others.read(first, rest);
             default -> {
+                NodeConditions.refuseChosen(first);
                 if (CommandUse.node(first) == 0) {
                     throw new InputException("a condition must begin with a node such as n1, or with "
                             + Nearest.oneOf(WORDS) + (first.isEmpty() ? "" : "; not '" + first + "'"));

@@ -2,6 +2,7 @@ package dev.drydock.player.own;
 
 import dev.drydock.check.schedule.Group;
 import dev.drydock.protocol.InputException;
+import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.text.Nearest;
 import java.util.List;
 import java.util.Optional;
@@ -92,12 +93,18 @@ final class Conditions {
         checkSpelling(wanted, texts.get());
         String way = " from n" + from + " to n" + to;
         String what =
-                " message" + (wanted.isEmpty() ? "" : " '" + String.join(" ", wanted) + "'") + way + " is in flight";
+                " message" + (wanted.isEmpty() ? "" : " '" + String.join(" ", wanted) + "'") + " is in flight" + way;
         return new Condition(
                 "a" + what,
                 "no" + what,
                 () -> texts.get().stream().anyMatch(text -> tokens(text).containsAll(wanted)),
-                () -> "in flight" + way + ": " + (texts.get().isEmpty() ? "nothing" : String.join("; ", texts.get())));
+                () -> texts.get().isEmpty()
+                        ? "nothing is in flight" + way
+                        : Words.listed(
+                                        texts.get().stream()
+                                                .map(text -> "'" + text + "'")
+                                                .toList(),
+                                        "and") + (texts.get().size() == 1 ? " is" : " are") + " in flight" + way);
     }
 
     private static List<String> tokens(String text) {

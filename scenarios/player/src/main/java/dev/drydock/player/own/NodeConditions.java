@@ -60,15 +60,31 @@ final class NodeConditions {
                 view.get().facts().stream().map(StateView.Fact::name).toList();
         String line = String.join(" ", words) + " ";
         return facts.stream()
-                .filter(fact -> line.startsWith(fact + " ") && !meansWrite(fact, words.getLast()))
+                .filter(fact -> line.startsWith(fact + " ") && !meansWrite(fact, words))
                 .max(Comparator.comparingInt(String::length))
                 .map(fact -> fact(fact, words.subList(fact.split(" ").length, words.size())))
                 .orElseGet(() -> ofLog(first, rest, facts));
     }
 
     /** Whether a word such as {@code committed} is about a write, although a fact that counts has the same name. */
-    private boolean meansWrite(String fact, String last) {
-        return WORDS.contains(fact) && view.get().fact(fact).matches("[0-9]+") && !last.matches("[<>=!]*[0-9]+");
+    private boolean meansWrite(String fact, List<String> words) {
+        return WORDS.contains(fact)
+                && view.get().fact(fact).matches("[0-9]+")
+                && (words.contains("slot") || !words.getLast().matches("[<>=!]*[0-9]+"));
+    }
+
+    /** Refuses a word for a decision where it is not a condition, and gives the form that is. */
+    static void refuseChosen(String word) {
+        if (word.matches("chosen|decided|learned|committed")) {
+            throw new InputException(
+                    "to say that a write is " + word + ", use 'any committed x=1' or 'n1 committed x=1 in slot 2'");
+        }
+    }
+
+    /** Returns the slot in words such as {@code blue in slot 1}; empty if they name none. */
+    private static String slot(List<String> words) {
+        String place = String.join(" ", words.subList(1, words.size()));
+        return place.matches("in slot (n[0-9]+\\.)?[1-9][0-9]*") ? words.getLast() : "";
     }
 
     private Condition is(String what, BooleanSupplier test) {
@@ -106,6 +122,9 @@ final class NodeConditions {
 
     private Condition ofLog(String first, List<String> rest, List<String> facts) {
         if (!WORDS.contains(first) || first.equals("up") || first.equals("down")) {
+            if (!facts.contains(first)) {
+                refuseChosen(first);
+            }
             List<String> known = new ArrayList<>(ROLES);
             known.addAll(WORDS);
             known.addAll(facts);
@@ -124,12 +143,15 @@ final class NodeConditions {
             throw new InputException("'" + first + "' must be followed by "
                     + (first.equals("log") ? "the terms of the entries, or by 'empty'" : "a write, such as x=1"));
         }
+        String slot = first.equals("has") || first.equals("committed") ? slot(rest) : "";
         String text = first.equals("log")
                 ? String.join(" ", rest)
-                : vocabulary.write(first, first.equals("applied") ? rest.subList(0, 1) : rest);
+                : vocabulary.write(first, first.equals("applied") || !slot.isEmpty() ? rest.subList(0, 1) : rest);
         if (first.equals("log")
-                && !(text.equals("empty") || rest.stream().allMatch(entry -> entry.matches("[0-9.]*(:.+)?")))) {
-            throw new InputException("a log must be 'empty', or terms such as 1 1 2:x=1; not '" + text + "'");
+                && !(text.equals("empty") || rest.stream().allMatch(entry -> isTerm(entry) || vocabulary.has(entry)))) {
+            throw new InputException(
+                    "a log must be 'empty', or terms and the chapter's writes, such as 1 1 2:x=1 x=2; not '" + text
+                            + "'");
         }
         return switch (first) {
             case "log" ->
@@ -140,28 +162,34 @@ final class NodeConditions {
                         this::log);
             case "has" ->
                 new Condition(
-                        name + " has " + text,
-                        name + " does not have " + text,
-                        () -> copies(text).findAny().isPresent(),
+                        name + " has " + text + in(slot),
+                        name + " does not have " + text + in(slot),
+                        () -> copies(text, slot).findAny().isPresent(),
                         this::log);
-            case "committed" -> committed(text);
+            case "committed" -> committed(text, slot);
             default -> applied(rest.getFirst(), rest.subList(1, rest.size()));
         };
     }
 
-    private Condition committed(String write) {
-        BooleanSupplier holds = () -> copies(write).anyMatch(NodeConditions::isCommitted);
+    private static String in(String slot) {
+        return slot.isEmpty() ? "" : " in slot " + slot;
+    }
+
+    private Condition committed(String write, String slot) {
+        BooleanSupplier holds = () -> copies(write, slot).anyMatch(NodeConditions::isCommitted);
         return new Condition(
-                name + " knows that " + write + " is committed",
-                name + " does not know that " + write + " is committed",
+                name + " knows that " + write + " is committed" + in(slot),
+                name + " does not know that " + write + " is committed" + in(slot),
                 holds,
-                () -> copies(write).findAny().isEmpty()
+                () -> copies(write, slot).findAny().isEmpty()
                         ? log()
                         : log() + ", with " + write + (holds.getAsBoolean() ? "" : " not") + " marked as committed");
     }
 
-    private Stream<Entry> copies(String write) {
-        return entries().stream().filter(entry -> shows(entry, write));
+    /** @param slot empty for any */
+    private Stream<Entry> copies(String write, String slot) {
+        return entries().stream()
+                .filter(entry -> (slot.isEmpty() || slot.equals(entry.label())) && shows(entry, write));
     }
 
     private Condition applied(String text, List<String> count) {
@@ -197,13 +225,19 @@ final class NodeConditions {
                 .toList();
     }
 
-    /** Each word is a term, or a term and a write as in {@code 2:x=1}. */
+    /** True if a word of a log begins with a term or ballot. */
+    private static boolean isTerm(String word) {
+        return word.matches("[0-9.]*(:.+)?");
+    }
+
+    /** Each word is a term, a write, or both as in {@code 2:x=1}. */
     private boolean isLog(List<String> words) {
         List<Entry> entries = entries();
         boolean same = entries.size() == words.size();
         for (int place = 0; same && place < words.size(); place++) {
             Entry entry = entries.get(place);
             same = words.get(place).equals(entry.epoch())
+                    || (shows(entry, words.get(place)) && (entry.epoch().isEmpty() || !isTerm(words.get(place))))
                     || (words.get(place).startsWith(entry.epoch() + ":")
                             && shows(
                                     entry,

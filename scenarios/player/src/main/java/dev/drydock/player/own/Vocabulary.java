@@ -41,6 +41,11 @@ final class Vocabulary {
         return wanted.stream().filter(text -> !written.contains(text)).findFirst();
     }
 
+    /** True if a command of the script writes this. */
+    boolean has(String write) {
+        return writes.contains(write);
+    }
+
     void acceptAny() {
         open = true;
     }
@@ -55,6 +60,9 @@ final class Vocabulary {
         String text = String.join(" ", words);
         if (words.size() != 1 || (!writes.contains(text) && text.matches("[\"'].*|.*[.,;\"']"))) {
             throw new InputException("one write must follow '" + verb + "', such as x=1, without spaces or punctuation"
+                    + (words.contains("slot") && verb.matches("has|committed")
+                            ? ", and then at most a place: in slot 2"
+                            : "")
                     + (text.isEmpty() ? "" : "; not '" + text + "'"));
         }
         if (!open && !writes.contains(text)) {

@@ -37,7 +37,7 @@ class GiveawayTest {
     @Test
     void valuesInTheTaskOrTheConditionsAreTried() {
         assertThat(warnings(SERVICE + "! Find a high load.\n! goal: load >= 50%\n"))
-                .containsExactly("line 15: the goal can be copied from its text: set load 50%");
+                .containsExactly("line 15: the goal is too easy, because its text gives the answer away: set load 50%");
         assertThat(warnings(SERVICE + "! Try 50ms, at 60 %.\n! goal: requests > 100\n"))
                 .singleElement()
                 .asString()
@@ -49,9 +49,10 @@ class GiveawayTest {
     @Test
     void commandsInTheTaskAndWaitingAreTried() {
         assertThat(warnings(GROUP + "! Crash n1, and see who takes over.\n! goal: n1 down and any leader\n"))
-                .containsExactly("line 3: the goal can be copied from its text: crash n1; run 2s");
+                .containsExactly(
+                        "line 3: the goal is too easy, because its text gives the answer away: crash n1; run 2s");
         assertThat(warnings(GROUP + "! Get a leader.\n! goal: any leader\n"))
-                .containsExactly("line 3: the goal is reached by waiting: run 2s");
+                .containsExactly("line 3: the goal is too easy, because just waiting reaches it: run 2s");
         assertThat(warnings(GROUP + "! Get a leader.\n! goal: any leader\n! forbid: run\n"))
                 .isEmpty();
     }

@@ -48,7 +48,11 @@ class GoalTest {
             n1 committed x=1                  | n3 committed x=1           | n3's log is 1
             n1 applied x=1 1                  | n1 applied x=1 2           | n1 has applied x=1 once
             leaders 1                         | leaders 0                  | 1 node acts as leader
-            message n2 n1 AppendEntriesReply  | message n2 n1 Append       | in flight from n2 to n1: AppendEntriesReply
+            message n2 n1 AppendEntriesReply  | message n2 n1 Append       | ' is in flight from n2 to n1
+            not message n3 n1                 | message n3 n1              | nothing is in flight from n3 to n1
+            n1 committed x=1 in slot 2        | n1 committed x=1 in slot 1 | committed in slot 1, but n1's log is 1 1:x=1
+            n2 has x=1 in slot 2              | n2 has x=1 in slot 3       | n2's log is 1 1:x=1
+            n2 log 1 x=1                      | n2 log x=1 1               | n2's log is 1 1:x=1
             acknowledged x=1                  | not acknowledged x=1       | the write of x=1 was done
             not read x=1                      | read x=1                   | no answer to a read
             client 1 answered                 | client 2 answered          | no answer to client 2
@@ -82,6 +86,11 @@ class GoalTest {
             not n2 voted for N1      | there is no node 'N1'
             not n1 term one          | whole number
             not n1 log one           | a log must be
+            not chosen x=1           | use 'any committed x=1'
+            not committed x=1        | use 'any committed x=1'
+            not n1 chosen x=1        | 'n1 committed x=1 in slot 2'
+            not n1 has x=1 for slot 1 | in slot 2
+            not n1 has x=1 in slot 0 | in slot 2
             not client 9 answered    | there is no client 9
             not message n2 n1 appendentriesreply | did you mean 'AppendEntriesReply'
             not message n2 n1 term 1 | did you mean 'term=1'
@@ -101,6 +110,14 @@ class GoalTest {
                 .hasMessageEndingWith("n1's log is 1 1:x=1 1:x=2, with x=2 not marked as committed");
         assertThatThrownBy(() -> open(written + "$ expect not n1 has x=2"))
                 .hasMessageEndingWith("n1's log is 1 1:x=1 1:x=2");
+    }
+
+    @Test
+    void aValueThatPaxosChoosesLaterIsNotChosenForTheFirstSlot() {
+        String both = "$ protocol synod\n$ group 3\n$ start\n$ write n1 red\n$ deliver\n$ write n2 blue\n$ deliver\n";
+        OwnPlay.open(PROTOCOLS, both + "$ expect n2 committed blue in slot 2 and n2 log red blue");
+        assertThatThrownBy(() -> OwnPlay.open(PROTOCOLS, both + "$ expect n2 committed blue in slot 1"))
+                .hasMessageEndingWith("n2 knows that blue is committed in slot 1, but n2's log is red blue");
     }
 
     @Test

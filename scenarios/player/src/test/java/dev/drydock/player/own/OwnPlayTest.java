@@ -208,6 +208,8 @@ class OwnPlayTest {
             delimiter = '|',
             value = {
                 "$ protocol rift | line 1: $ protocol rift: there is no protocol 'rift'; did you mean 'raft'?",
+                "$ protocol paxos | line 1: $ protocol paxos: there is no protocol 'paxos'; did you mean 'synod' (basic"
+                        + " Paxos), 'multi-paxos', 'fast-paxos' or 'epaxos'?",
                 "$ protocol raft | a script must open a group: $ protocol raft, then $ group 3",
                 "$ group 0 | line 1: $ group 0: a group must have 1 to 101 nodes, not 0",
                 "$ group 3 preVotes=false | line 1: $ group 3 preVotes=false: preVotes: unknown key; did you mean"

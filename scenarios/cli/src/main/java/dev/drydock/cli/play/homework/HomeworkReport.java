@@ -8,6 +8,7 @@ import dev.drydock.cli.play.homework.Submissions.LeftOut;
 import dev.drydock.cli.play.homework.Submissions.Script;
 import dev.drydock.player.homework.Grade;
 import dev.drydock.player.homework.Grade.Outcome;
+import dev.drydock.player.homework.Routine;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.report.block.Listing;
@@ -84,7 +85,17 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
                                 task(chapter),
                                 style))
                         .toList());
-        table(screen);
+        List<Routine> common = Stream.of(Routine.values())
+                .filter(routine -> having(routine) > 1)
+                .toList();
+        table(screen, common);
+        Listing.of(
+                screen,
+                Need.MAIN,
+                "Accepted in several scripts (--csv has the remarks on each):\n",
+                common.stream()
+                        .map(routine -> beside("  ", having(routine) + " scripts have " + routine.words(), style))
+                        .toList());
         Report.leftOut(screen, leftOut);
         scripts.stream()
                 .flatMap(each -> each.grades().stream()
@@ -96,14 +107,22 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
         return screen.render();
     }
 
+    private long having(Routine routine) {
+        return scripts.stream()
+                .filter(each -> each.grades().stream()
+                        .flatMap(grade -> grade.remarks().stream())
+                        .anyMatch(routine::covers))
+                .count();
+    }
+
     private String headline() {
         return complete() + " of " + CountText.of(scripts.size(), "script") + " reached "
                 + (goals.size() == 1 ? "the goal" : goals.size() == 2 ? "both goals" : "all " + goals.size() + " goals")
                 + (leftOut.isEmpty() ? "" : "; " + CountText.of(leftOut.size(), "file") + " left out") + ".";
     }
 
-    /** Adds the grades; a short screen begins with the scripts that reached the fewest goals. */
-    private void table(Screen screen) {
+    /** Adds the grades without the common remarks; a short screen begins with the scripts that reached the fewest goals. */
+    private void table(Screen screen, List<Routine> common) {
         TextStyle style = screen.style();
         int width = Math.max(
                 "script".length(),
@@ -118,15 +137,15 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
                 Need.MAIN,
                 style.faint(String.format(columns, "script", "chapter") + "result") + "\n",
                 scripts.stream()
-                        .map(each -> grades(each, columns, width, style))
+                        .map(each -> grades(each, common, columns, width, style))
                         .toList(),
                 scripts.stream()
                         .sorted(Comparator.comparingInt(Graded::reached))
-                        .map(each -> grades(each, columns, width, style))
+                        .map(each -> grades(each, common, columns, width, style))
                         .toList());
     }
 
-    private static String grades(Graded each, String columns, int width, TextStyle style) {
+    private static String grades(Graded each, List<Routine> common, String columns, int width, TextStyle style) {
         StringBuilder text = new StringBuilder();
         String name = style.shown(each.script().name());
         if (name.length() > width) {
@@ -140,17 +159,19 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
                 break;
             }
             name = "";
-            for (String detail : details(grade)) {
+            for (String detail : details(grade, common)) {
                 text.append(beside(String.format(columns, "", ""), detail, style));
             }
         }
         return text.toString();
     }
 
-    private static List<String> details(Grade grade) {
+    private static List<String> details(Grade grade, List<Routine> omitted) {
         return Stream.concat(
                         grade.differences().stream().map(difference -> "edit ignored: " + difference),
-                        grade.remarks().stream().map(remark -> "remark: " + remark))
+                        grade.remarks().stream()
+                                .filter(remark -> omitted.stream().noneMatch(routine -> routine.covers(remark)))
+                                .map(remark -> "remark: " + remark))
                 .toList();
     }
 
@@ -195,7 +216,7 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
     private TestCase test(Script script, Grade grade) {
         String name = script.name() + ", chapter " + grade.chapter();
         List<String> lines = new ArrayList<>(List.of(task(grade.chapter()), grade.sentence()));
-        lines.addAll(details(grade));
+        lines.addAll(details(grade, List.of()));
         open(script, grade).ifPresent(lines::add);
         TestCase test = switch (grade.outcome()) {
             case REACHED -> TestCase.passed(name);

@@ -109,13 +109,36 @@ class CheckOptionsTest {
     }
 
     @Test
+    void whatManyScriptsHaveInCommonIsSaidOnce() throws IOException {
+        handIn("ada.txt", "Name: Ada\n" + SOLVED);
+        handIn("bob.txt", "Name: Bob\n" + SOLVED);
+        handIn("cy.txt", "timeout n2 election\ndeliver\n");
+        handIn("dee.txt", "timeout n2 election\n" + "deliver n2 n1\ndeliver n1 n2\n".repeat(2));
+        handIn("eve.txt", "timeout n2 election\ndelivr\n");
+        Path csv = folder.resolve("grades.csv");
+
+        Done done = drydock("play", lesson, "--check", handedIn, "--csv", csv);
+
+        assertThat(done.out())
+                .contains("""
+                          3 scripts have commands without the story's set-up
+                          3 scripts have commands without the $
+                          2 scripts have lines that were taken for notes
+                        """)
+                .containsOnlyOnce("remark: ")
+                .contains("remark: line 2 was taken for a note: 'delivr'");
+        assertThat(Files.readString(csv)).contains("without the set-up; lines 1 and 2 lack the $");
+    }
+
+    @Test
     void aGoalThatSpellsOutItsAnswerGetsAWarning() throws IOException {
         Files.writeString(lesson, LESSON.replace("Elect n2.", "Type 'timeout n2 election'."));
 
         Done done = drydock("play", lesson, "--check");
 
         assertThat(done.status()).isEqualTo(Exit.OK);
-        assertThat(done.out()).contains("1 goal is too easy.", "warning: line 5: the goal can be copied from its text");
+        assertThat(done.out())
+                .contains("1 goal is too easy.", "warning: line 5: the goal is too easy, because its text");
     }
 
     @Test
