@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds the jar with benchmarks after a build. */
@@ -31,8 +32,9 @@ final class BenchmarkJars {
      *
      * @param shown name of the folder in messages
      * @param before jars that existed before the build, such as those of older versions
+     * @param named the jar that the user named but the build did not create; one in the same folder is preferred
      */
-    static Path find(Path folder, String shown, Map<Path, String> before) {
+    static Path find(Path folder, String shown, Map<Path, String> before, Optional<Path> named) {
         List<Path> all = new ArrayList<>();
         List<Path> withJmh = new ArrayList<>();
         for (Path jar : jars(folder)) {
@@ -61,11 +63,30 @@ final class BenchmarkJars {
                 .filter(jar -> !state(jar).equals(before.get(jar)))
                 .toList();
         List<Path> candidates = fresh.isEmpty() ? withJmh : fresh;
+        List<Path> beside = candidates.stream()
+                .filter(jar -> named.map(Path::getParent).equals(Optional.of(jar.getParent())))
+                .toList();
+        if (beside.size() == 1) {
+            return beside.getFirst();
+        }
         if (candidates.size() > 1) {
-            throw new InputException("The build of " + shown
-                    + " created several jars with benchmarks; choose one with --jar: " + names(folder, candidates));
+            throw new SeveralJarsException(
+                    "The build of " + shown + " created several jars with benchmarks: " + names(folder, candidates)
+                            + ".",
+                    candidates.stream().map(folder::relativize).toList(),
+                    List.of());
         }
         return candidates.get(0);
+    }
+
+    /** Finds a newer jar with benchmarks and JMH in the folder of a jar, as after a change of the project's version. */
+    static Optional<Path> successor(Path jar) {
+        return jars(jar.getParent()).stream()
+                .filter(other -> other.getParent().equals(jar.getParent())
+                        && other.toFile().lastModified() > jar.toFile().lastModified()
+                        && ClassPath.contains(List.of(other), Build.BENCHMARK_LIST)
+                        && ClassPath.contains(List.of(other), ClassPath.JMH))
+                .findFirst();
     }
 
     /** Jars of a folder, each with a text that changes when the jar is written again. */

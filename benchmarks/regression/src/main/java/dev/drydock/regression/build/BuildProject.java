@@ -50,6 +50,25 @@ record BuildProject(Path folder, Optional<Checkout> checkout) {
         return new BuildProject(real(home.get()), Checkout.around(home.get()));
     }
 
+    /**
+     * Returns true if a jar is where the project's usual build puts its results, and git can tell whether it is
+     * outdated. Drydock's own jar is left to its launcher.
+     */
+    boolean produces(Path jar) {
+        Path path = real(jar);
+        if (checkout.isEmpty()
+                || Recipe.isDrydock(folder)
+                || !path.startsWith(folder)
+                || !path.toString().endsWith(".jar")) {
+            return false;
+        }
+        Path output = path.getParent();
+        Path module = output.endsWith("build/libs") ? output.getParent().getParent() : output.getParent();
+        return (output.endsWith("target") || output.endsWith("build/libs"))
+                && module.startsWith(folder)
+                && Recipe.project(module, checkout.get().top()).equals(Optional.of(folder));
+    }
+
     /** Maps a path in this checkout to a checkout of another commit; empty if it is outside of this checkout. */
     Optional<Path> within(Path file, Path worktree) {
         return checkout.map(Checkout::top).filter(file::startsWith).map(top -> worktree.resolve(top.relativize(file)));

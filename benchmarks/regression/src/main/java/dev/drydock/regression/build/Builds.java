@@ -21,6 +21,9 @@ public final class Builds {
     private final BuildHost machine;
     private final BuildCache kept;
 
+    /** True once the baseline is a commit. The question is then about the working tree, and Drydock can build it. */
+    private boolean againstCommit;
+
     /**
      * Creates a provider for the options of one command.
      *
@@ -37,7 +40,8 @@ public final class Builds {
     }
 
     /**
-     * Returns the build to measure: the jar named by the user, or that of the checkout, which is built first.
+     * Returns the build to measure: the jar named by the user, or that of the checkout, which is built first. A named
+     * jar is built too if the project's build produces it, and it is missing or outdated.
      *
      * @throws EnvironmentException if there is none
      */
@@ -47,10 +51,7 @@ public final class Builds {
                 return finished(project().current());
             }
             if (options.jar().isPresent()) {
-                Path jar = options.jar().get();
-                Build build = finished(ofFile(jar.toString(), "--jar"));
-                noteNewerSource(options.folder().resolve(jar).normalize(), jar);
-                return build;
+                return finished(named(options.jar().get()));
             }
             return options.scenarios()
                     ? new ScenarioBuilds(options, machine, kept).current()
@@ -144,6 +145,7 @@ public final class Builds {
                     "--against must be a jar, a folder of jars, a commit or a file written by --save, but there is"
                             + " no file or commit " + words + "." + checkout.hint(words));
         }
+        againstCommit = true;
         try {
             return finished(new ProjectBuilds(options, machine, project).commit(commit.get()));
         } catch (NoBenchmarksException e) {
@@ -158,7 +160,9 @@ public final class Builds {
 
     /** Checks the path of the other build before this one is built, which can take minutes. */
     private void checkNamed() {
-        if (options.jar().isPresent() && options.command().isEmpty()) {
+        if (options.jar().isPresent()
+                && options.command().isEmpty()
+                && !isProduct(options.jar().get())) {
             jars(options.jar().get().toString(), "--jar");
         }
         for (Path plugin : options.plugins()) {
@@ -179,13 +183,62 @@ public final class Builds {
         return ClassPath.of(file, words);
     }
 
-    /** Warns if a source is newer than the jar to measure. */
-    private void noteNewerSource(Path file, Path shown) throws IOException {
+    /** Returns the jar of --jar, and builds it first if necessary and possible. */
+    private Built named(Path jar) throws IOException {
+        Path file = options.folder().resolve(jar).normalize();
+        if (!Files.exists(file) && isProduct(jar)) {
+            return project().current();
+        }
+        Built given = ofFile(jar.toString(), "--jar");
+        Optional<String> source = newerSource(file);
+        if (source.isEmpty()) {
+            return given;
+        }
+        String outdated = jar + " is older than " + source.get();
+        if (isProduct(jar)) {
+            options.notes().accept(outdated + ", so the project is built first.");
+            Optional<Built> built = rebuilt();
+            if (built.isPresent()
+                    && (!built.get().kept().checksum().equals(given.kept().checksum())
+                            || newerSource(file).isEmpty())) {
+                return built.get();
+            }
+            Optional<Path> successor = BenchmarkJars.successor(file);
+            if (againstCommit && successor.isPresent()) {
+                throw new InputException(outdated + ", and the build did not renew it. Use --jar "
+                        + jar.resolveSibling(successor.get().getFileName())
+                        + ", which is newer. To measure the old jar, move it out of its folder.");
+            }
+        }
+        options.notes()
+                .accept("warning: " + outdated
+                        + " and is measured without rebuilding it. To build it first, use --build COMMAND.");
+        return given;
+    }
+
+    /** Builds the working tree; empty if that fails and the user may have built the jar elsewhere or by other means. */
+    private Optional<Built> rebuilt() throws IOException {
+        try {
+            return Optional.of(project().current());
+        } catch (InputException | EnvironmentException e) {
+            if (againstCommit || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            options.notes().accept(e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private boolean isProduct(Path jar) {
+        return !options.scenarios()
+                && BuildProject.of(options, machine.home())
+                        .produces(options.folder().resolve(jar));
+    }
+
+    /** Finds a source that is newer than a jar. */
+    private static Optional<String> newerSource(Path file) throws IOException {
         Optional<Checkout> checkout = Files.isRegularFile(file) ? Checkout.around(file.getParent()) : Optional.empty();
-        Optional<String> source = checkout.isPresent() ? checkout.get().sourceNewerThan(file) : Optional.empty();
-        source.ifPresent(newer -> options.notes()
-                .accept("warning: " + shown + " is older than " + newer
-                        + " and is measured without rebuilding it. To build it first, use --build COMMAND."));
+        return checkout.isPresent() ? checkout.get().sourceNewerThan(file) : Optional.empty();
     }
 
     /** Checks that a build contains what is to be measured. */

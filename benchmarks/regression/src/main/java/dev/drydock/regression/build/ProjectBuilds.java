@@ -2,6 +2,7 @@ package dev.drydock.regression.build;
 
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.CommandLineText;
 import dev.drydock.regression.build.BuildCache.Kept;
 import dev.drydock.regression.build.Locks.Held;
 import dev.drydock.regression.turns.BenchmarkJava;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -164,10 +166,10 @@ final class ProjectBuilds {
         }
         Path found;
         try {
-            found = BenchmarkJars.find(folder, shown, before);
+            found = BenchmarkJars.find(folder, shown, before, jar);
         } catch (InputException | EnvironmentException e) {
             if (jar.isEmpty()) {
-                throw e;
+                throw e instanceof SeveralJarsException several ? withChoices(several) : e;
             }
             String message =
                     "The build of " + shown + " did not create " + named().orElse(jar.get()) + ". " + e.getMessage();
@@ -179,6 +181,30 @@ final class ProjectBuilds {
                             + folder.relativize(found) + ", which is used.");
         }
         return ClassPath.of(found, found.getFileName().toString());
+    }
+
+    /** Adds the options that select each jar. A jar that --jar alone would not rebuild also gets the build command. */
+    private SeveralJarsException withChoices(SeveralJarsException several) {
+        Path here = BuildProject.real(options.folder());
+        List<List<String>> choices = new ArrayList<>();
+        for (Path relative : several.jars()) {
+            Path jar = project.folder().resolve(relative);
+            List<String> words = new ArrayList<>();
+            if (options.command().isEmpty() && !project.produces(jar)) {
+                String change = here.equals(project.folder())
+                        ? ""
+                        : "cd "
+                                + CommandLineText.quoted(
+                                        here.relativize(project.folder()).toString()) + " && ";
+                words.add("--build");
+                words.add(change
+                        + recipe(project.folder(), shown(project.folder())).command());
+            }
+            words.add("--jar");
+            words.add(here.relativize(jar).toString());
+            choices.add(words);
+        }
+        return new SeveralJarsException(several.getMessage(), several.jars(), choices);
     }
 
     private static String shown(Path folder) {

@@ -33,11 +33,6 @@ enum AmountPair {
         return number(amount / unit.size()) + " " + unit.name();
     }
 
-    /** Formats an amount without its unit, for use next to one that has it. */
-    String bare(double amount, double beside) {
-        return number(amount / unit(Math.max(amount, beside)).size());
-    }
-
     private static String number(double value) {
         return String.format(Locale.ROOT, value < 9.95 && value >= 0.05 ? "%.1f" : "%,.0f", value);
     }

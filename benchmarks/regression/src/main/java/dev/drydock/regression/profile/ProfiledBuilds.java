@@ -45,7 +45,7 @@ final class ProfiledBuilds {
      */
     List<String> explain(ProfiledCost cost, List<FlightRecorder> recorders, double growth) throws IOException {
         ReasonText text =
-                new ReasonText(cost.amounts(), isScenario() ? "a run" : "an operation", oldClasses, newClasses);
+                new ReasonText(cost.amounts(), isScenario() ? "per run" : "per operation", oldClasses, newClasses);
         List<Profile> before = new ArrayList<>();
         List<Profile> after = new ArrayList<>();
         int samples = 0;

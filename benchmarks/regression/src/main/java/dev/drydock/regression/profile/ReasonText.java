@@ -19,7 +19,7 @@ final class ReasonText {
     private final BuildClasses after;
 
     /**
-     * @param operation unit of the amounts, such as {@code an operation}
+     * @param operation unit of the amounts, such as {@code per operation}
      */
     ReasonText(AmountPair amounts, String operation, BuildClasses before, BuildClasses after) {
         this.amounts = amounts;
@@ -45,7 +45,7 @@ final class ReasonText {
             String state = after.has(old.method()) ? "unused" : "gone";
             lines.add(new Line(
                     old.method().toString(),
-                    state + ", was " + amounts.withUnit(old.before(), 0) + " " + operation,
+                    "is " + state + "; it " + took() + amounts.withUnit(old.before(), 0) + " " + operation,
                     ""));
         }
         return layout(lines);
@@ -59,17 +59,22 @@ final class ReasonText {
     }
 
     private Line line(MethodChange change, Optional<MethodChange> replaced) {
-        String now = amounts.withUnit(change.after(), change.before()) + " " + operation;
-        String was;
+        String now = (amounts == AmountPair.BYTES ? "allocates " : "takes ")
+                + amounts.withUnit(change.after(), change.before()) + " " + operation;
+        String text;
         if (replaced.isPresent()) {
-            was = "was " + amounts.bare(replaced.get().before(), change.after()) + " in "
-                    + replaced.get().method();
+            text = now + "; " + replaced.get().method() + " " + took()
+                    + amounts.withUnit(replaced.get().before(), change.after());
         } else if (change.before() == 0 && !before.has(change.method())) {
-            was = "is new";
+            text = "is new, and " + now;
         } else {
-            was = "was " + amounts.bare(change.before(), change.after());
+            text = now + " instead of " + amounts.withUnit(change.before(), change.after());
         }
-        return new Line(change.method().toString(), now + ", " + was, detail(change));
+        return new Line(change.method().toString(), text, detail(change));
+    }
+
+    private String took() {
+        return amounts == AmountPair.BYTES ? "allocated " : "took ";
     }
 
     private String detail(MethodChange change) {

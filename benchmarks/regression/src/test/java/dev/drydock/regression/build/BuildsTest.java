@@ -133,6 +133,100 @@ class BuildsTest {
         assertThat(repository.notes()).hasSize(1);
     }
 
+    /** Commits a Maven project whose modules app and core each get a jar with the version in its name. */
+    private void twoModules(String version, String code) throws IOException {
+        Files.writeString(file("pom.xml"), version);
+        Files.writeString(file("mvnw"), """
+                #!/bin/sh
+                for m in app core; do mkdir -p $m/target && cp bench.jar $m/target/$m-$(cat pom.xml).jar || exit; done
+                """);
+        assertThat(file("mvnw").toFile().setExecutable(true)).isTrue();
+        Files.createDirectories(file("app"));
+        Files.writeString(file("app/pom.xml"), "");
+        repository.commit(code);
+    }
+
+    private void outdated(String jar) throws IOException {
+        Repository.jar(file(jar), "outdated");
+        Files.setLastModifiedTime(file(jar), FileTime.fromMillis(1_000_000_000_000L));
+    }
+
+    @Test
+    void theProjectsJarIsBuiltOnlyIfItIsMissingOrOutdated() throws Exception {
+        String jar = "app/target/app-1.jar";
+        twoModules("1", "fast");
+        twoModules("1", "slow");
+        Builds builds = builds(null, jar);
+
+        assertThat(versions(builds.baseline("HEAD^").build().orElseThrow())).containsExactly("fast");
+        assertThat(versions(builds.current())).containsExactly("slow");
+
+        outdated(jar);
+        assertThat(versions(builds.current())).containsExactly("slow");
+        assertThat(repository.notes()).noneMatch(note -> note.startsWith("warning"));
+
+        Repository.jar(file(jar), "built by a script");
+        assertThat(versions(builds.current())).containsExactly("built by a script");
+
+        outdated("new.jar");
+        assertThat(versions(builds(null, "new.jar").current())).containsExactly("outdated");
+    }
+
+    @Test
+    void anOutdatedJarThatCannotBeRebuiltIsNotComparedWithACommit() throws Exception {
+        twoModules("1", "fast");
+        outdated("app/target/app-1.jar");
+        Files.writeString(file("mvnw"), "#!/bin/sh\nexit 1");
+        Builds builds = builds(null, "app/target/app-1.jar");
+
+        assertThat(versions(builds.current())).containsExactly("outdated");
+        assertThat(repository.notes().getLast()).startsWith("warning: app/target/app-1.jar is older");
+
+        builds.baseline("HEAD");
+        assertThatThrownBy(builds::current).hasMessageContaining("failed with status 1");
+    }
+
+    @Test
+    void aNewVersionRenamesTheJarOfAModule() throws Exception {
+        twoModules("1", "fast");
+        twoModules("2", "slow");
+        outdated("app/target/app-1.jar");
+        Builds old = builds(null, "app/target/app-1.jar");
+        old.baseline("HEAD^");
+
+        assertThatThrownBy(old::current).hasMessageContaining("Use --jar app/target/app-2.jar");
+        assertThat(versions(builds(null, "app/target/app-2.jar")
+                        .baseline("HEAD^")
+                        .build()
+                        .orElseThrow()))
+                .containsExactly("fast");
+    }
+
+    @Test
+    void eachOfSeveralJarsGetsOptionsThatBuildIt() throws Exception {
+        twoModules("1", "fast");
+        Builds inModule = new Builds(repository.options(file("app"), null, null), repository.machine());
+
+        assertThatThrownBy(() -> inModule.baseline("HEAD"))
+                .isInstanceOfSatisfying(
+                        SeveralJarsException.class,
+                        e -> assertThat(e.choices())
+                                .containsExactly(
+                                        List.of("--jar", "target/app-1.jar"),
+                                        List.of("--jar", "../core/target/core-1.jar")));
+
+        Files.writeString(file("mvnw"), "#!/bin/sh\ncp bench.jar other.jar; touch bench.jar");
+        assertThatThrownBy(inModule::current)
+                .isInstanceOfSatisfying(
+                        SeveralJarsException.class,
+                        e -> assertThat(e.choices())
+                                .contains(List.of(
+                                        "--build",
+                                        "cd .. && ./mvnw -B -q -DskipTests package",
+                                        "--jar",
+                                        "../other.jar")));
+    }
+
     @Test
     void theJarOfABuildIsFound() throws Exception {
         String thin =

@@ -32,7 +32,8 @@ class ReasonTextTest {
                         costs("find", Map.of("HashMap.get", 11.8)),
                         costs("find", Map.of("TreeMap.get", 31.2, "", 0.1))))
                 .containsExactly(
-                        "because  ReasonTextTest.Index.find  31 ns an operation, was 12",
+                        "because  ReasonTextTest.Index.find",
+                        "           takes 31 ns per operation instead of 12 ns",
                         "           (in TreeMap.get, was HashMap.get)");
     }
 
@@ -40,7 +41,8 @@ class ReasonTextTest {
     void namesTheObjectsOfMoreBytes() {
         assertThat(text(AmountPair.BYTES, costs("find", Map.of()), costs("find", Map.of("Long", 24.0))))
                 .containsExactly(
-                        "because  ReasonTextTest.Index.find  24 bytes an operation, was 0", "           (for Long)");
+                        "because  ReasonTextTest.Index.find",
+                        "           allocates 24 bytes per operation instead of 0 bytes (for Long)");
     }
 
     @Test
@@ -48,13 +50,13 @@ class ReasonTextTest {
         assertThat(text(AmountPair.TIME, costs("find", Map.of("", 12e6)), costs("search", Map.of("", 31e6))))
                 .containsExactly(
                         "because  ReasonTextTest.Index.search",
-                        "           31 ms an operation, was 12 in ReasonTextTest.Index.find");
+                        "           takes 31 ms per operation; ReasonTextTest.Index.find took 12 ms");
     }
 
     @Test
     void saysWhichMethodIsNew() {
         assertThat(text(AmountPair.TIME, costs("find", Map.of("", 9.0)), costs("find", Map.of("", 9.0), "look", 900)))
-                .containsExactly("because  ReasonTextTest.Index.look  900 ns an operation, is new");
+                .containsExactly("because  ReasonTextTest.Index.look  is new, and takes 900 ns per operation");
     }
 
     @Test
@@ -65,7 +67,7 @@ class ReasonTextTest {
 
     private static List<String> text(AmountPair amounts, Profile before, Profile after) {
         BuildClasses classes = new BuildClasses(BUILD);
-        return new ReasonText(amounts, "an operation", classes, classes).of(new ProfileComparison(before, after));
+        return new ReasonText(amounts, "per operation", classes, classes).of(new ProfileComparison(before, after));
     }
 
     private static Profile costs(String method, Map<String, Double> details) {

@@ -9,6 +9,7 @@ import dev.drydock.record.CommandLineText;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.build.BuildOptions;
 import dev.drydock.regression.build.Builds;
+import dev.drydock.regression.build.SeveralJarsException;
 import dev.drydock.regression.scenario.MeasuredScenario;
 import dev.drydock.regression.turns.BenchmarkJava;
 import dev.drydock.regression.turns.JmhRun;
@@ -150,6 +151,23 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        try {
+            return answer();
+        } catch (SeveralJarsException e) {
+            StringBuilder text = new StringBuilder(e.getMessage())
+                    .append(" Run one command for each")
+                    .append(counts == null ? ":" : ", and give each its own file of counts:");
+            for (List<String> choice : e.choices()) {
+                text.append("\n  drydock bench");
+                Stream.of(options, flags.words(), choice)
+                        .flatMap(List::stream)
+                        .forEach(word -> text.append(' ').append(CommandLineText.quoted(word)));
+            }
+            throw new InputException(text.toString());
+        }
+    }
+
+    private int answer() throws IOException {
         if (history != null) {
             return showHistory();
         }
