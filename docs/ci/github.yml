@@ -1,4 +1,7 @@
-# Copy this to .github/workflows/drydock.yml. Replace @main with a tag or a full commit hash to pin Drydock's version.
+# Copy this to .github/workflows/drydock.yml. Delete the jobs and steps that you do not need:
+# "check" is for Compose files and scenarios, "slowdowns" for benchmarks.
+# The action must name the GitHub repository that you got Drydock from; docs/ci.md shows how to
+# use a package instead. To pin the version, replace @main with a tag or a full commit hash.
 name: Drydock
 on: pull_request
 permissions:
@@ -40,7 +43,7 @@ jobs:
           path: ~/.cache/drydock
           key: drydock-builds-${{ github.event.pull_request.base.sha }}
           restore-keys: drydock-builds-
-      # A pull request is checked out as it would be merged, so its first parent is the branch that it goes to.
+      # GitHub checks out the merge commit, so HEAD^1 is the pull request's target branch.
       - uses: OWNER/drydock@main
         with:
           arguments: bench --against HEAD^1

@@ -1,11 +1,11 @@
-# Copy these jobs to .gitlab-ci.yml.
+# Copy these jobs to .gitlab-ci.yml. Keep .drydock, and delete the jobs that you do not need.
 .drydock:
   image: maven:3-eclipse-temurin-21
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:
     DRYDOCK_URL: https://example.org/OWNER/drydock.git
-    # A branch, a tag or a full commit hash. With a tag or a hash, results change only when you change this line.
+    # A branch, a tag or a full commit hash. A tag or a hash pins the results.
     DRYDOCK_REF: main
     XDG_CACHE_HOME: $CI_PROJECT_DIR/.cache
     MAVEN_OPTS: -Dmaven.repo.local=$CI_PROJECT_DIR/.cache/maven
