@@ -228,7 +228,7 @@ public final class ExploreCommand implements Callable<Integer> {
         Map<String, ProtocolProvider<?, ?, ?>> known = protocols.withExamples();
         if (!known.containsKey(protocol)) {
             throw new InputException("there is no protocol '" + protocol + "'" + Nearest.hint(protocol, known.keySet())
-                    + (plugins.isEmpty() ? ". For one of your own, add --plugin JAR" : ""));
+                    + (plugins.isEmpty() ? " (for one of your own, add --plugin JAR)" : ""));
         }
         ProtocolProvider<?, ?, ?> provider = known.get(protocol);
         if (provider.hostsGuests()) {
