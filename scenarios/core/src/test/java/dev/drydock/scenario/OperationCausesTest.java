@@ -240,6 +240,19 @@ class OperationCausesTest {
                         "3Mb/s",
                         "1Gb/s"),
                 new Case(
+                        "node-deposed",
+                        "workload.timeout",
+                        scenario(
+                                RAFT
+                                        + ", raft: { snapshotEvery: 20, snapshotTrailing: 5 }, cpu: { perSnapshot: 0s..600ms }",
+                                WRITES + ", timeout: @, giveUp: 2s"),
+                        "2s",
+                        "200ms"));
+    }
+
+    static Stream<Case> retries() {
+        return Stream.of(
+                new Case(
                         "leader-deposed",
                         "electionTimeout",
                         scenario(
@@ -247,11 +260,7 @@ class OperationCausesTest {
                                         + ", raft: { snapshotEvery: 20, snapshotTrailing: 5, electionTimeout: @ }, cpu: { perSnapshot: 0s..600ms }",
                                 WRITES + ", timeout: 2s, giveUp: 2s"),
                         "150ms..300ms",
-                        "2s..3s"));
-    }
-
-    static Stream<Case> retries() {
-        return Stream.of(
+                        "2s..3s"),
                 new Case(
                         "leader-disrupted",
                         "preVote",

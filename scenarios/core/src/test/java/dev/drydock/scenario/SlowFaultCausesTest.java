@@ -103,6 +103,21 @@ class SlowFaultCausesTest {
     }
 
     @Test
+    void theWaitAtADeposedLeaderIsBlamedOnTheTimeoutThatEndsIt() {
+        String nodes = "disk: { sync: { lognormal: { median: 1ms, p99: 4ms } }, blocking: true }";
+        String fault = "{ at: 1s, for: 4s, slowDisk: leader, factor: 150 }";
+        TrialRecord patient = trial(nodes, "arrivals: { poisson: 60/s }, timeout: 2s", fault);
+        TrialRecord hasty = trial(nodes, "arrivals: { poisson: 60/s }, timeout: 1s", fault);
+
+        assertThat(largest(patient).reason())
+                .isEqualTo("waiting because the leader was deposed and never answered, and the client waits for"
+                        + " workload.timeout (2 s)");
+        assertThat(largest(patient).key()).isEqualTo("workload.timeout");
+        assertThat(slowest(patient, "node-deposed") - slowest(hasty, "node-deposed"))
+                .isBetween(0.8e9, 1.2e9);
+    }
+
+    @Test
     void electionsThatASlowedNetworkMakesFailNameTheFault() {
         TrialRecord trial = trial("", "arrivals: { poisson: 30/s }", "{ at: 1s, for: 3s, network: { slower: 200 } }");
 

@@ -140,7 +140,8 @@ final class OperationTrace {
         }
         OperationCause cause = lost != null ? lost : condition.silence(current.node, current.sent, now);
         boolean pending = cause == null || cause == OperationCause.NODE_FROZEN || cause == OperationCause.NODE_CUT_OFF;
-        if ((cause == null || cause == OperationCause.DEPOSED) && diagnosis.isStalled(current, now)) {
+        boolean deposed = cause == OperationCause.DEPOSED || cause == OperationCause.NODE_DEPOSED;
+        if ((cause == null || deposed) && diagnosis.isStalled(current, now)) {
             cause = OperationCause.NODE_STALLED;
         }
         cause = cause == null ? diagnosis.ofSilence(current, now) : cause;

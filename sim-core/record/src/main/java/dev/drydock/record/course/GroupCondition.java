@@ -103,6 +103,9 @@ public final class GroupCondition implements Connectivity {
 
     private OperationCause lostBy = OperationCause.FIRST_ELECTION;
 
+    /** How the last leader was deposed. */
+    private OperationCause deposedBy = OperationCause.DEPOSED;
+
     /** Why a node stood against the present leader; null if none did. */
     private OperationCause challenge;
 
@@ -215,8 +218,21 @@ public final class GroupCondition implements Connectivity {
             return layout.isMember(node) ? OperationCause.NODE_DOWN : OperationCause.HANDOVER;
         } else if (2 * absent(node, since, now) > now - since) {
             return asked.absence.cause;
+        } else if (asked.lostOfficeAt <= since) {
+            return null;
         }
-        return asked.lostOfficeAt > since ? asked.lostOfficeBy : null;
+        // Once the leader is deposed, only the client's timeout ends the wait, however soon another is elected.
+        boolean abandoned = isDeposition(asked.lostOfficeBy) && 2 * (now - asked.lostOfficeAt) > now - since;
+        return abandoned ? OperationCause.NODE_DEPOSED : asked.lostOfficeBy;
+    }
+
+    /** Returns why an attempt that timed out for this cause must be repeated. */
+    OperationCause ofRepeat(OperationCause timedOut) {
+        return timedOut == OperationCause.NODE_DEPOSED ? deposedBy : timedOut;
+    }
+
+    private static boolean isDeposition(OperationCause cause) {
+        return cause == OperationCause.DEPOSED || cause == OperationCause.DISRUPTED;
     }
 
     /** Returns true if a node has gone down or lost its office since this time, and so will not answer what it got then. */
@@ -387,6 +403,7 @@ public final class GroupCondition implements Connectivity {
             lostBy = operated || !layout.isMember(leader) ? OperationCause.HANDOVER : challenge;
             lostBy = lostBy == null ? explain(OperationCause.DEPOSED, leader) : lostBy;
             lost.lostOfficeBy = lostBy;
+            deposedBy = isDeposition(lostBy) ? lostBy : deposedBy;
             words.causedElection(lostBy);
             return;
         }

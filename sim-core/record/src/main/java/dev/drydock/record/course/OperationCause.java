@@ -16,6 +16,7 @@ public enum OperationCause {
     NODE_FROZEN("node-frozen", "operations at frozen nodes", "frozen node"),
     NODE_CUT_OFF("node-cut-off", "operations at cut-off nodes", "cut-off node"),
     NODE_STALLED("node-stalled", "operations at nodes with a stalled disk", "node with a stalled disk"),
+    NODE_DEPOSED("node-deposed", "operations left at a deposed leader", "timeout at a deposed leader"),
     MESSAGE_LOST("message-lost", "operations with a lost message", "timeout after a lost message"),
     PEER_LOSS("peer-loss", "operations slowed by losses among nodes", "losses among nodes"),
     REDIRECT("redirect", "redirected operations", "redirects and back-off"),

@@ -172,6 +172,7 @@ public final class OperationWords {
             case NODE_FROZEN -> new Words("the node that was asked was frozen", waits, TIMEOUT);
             case NODE_CUT_OFF -> new Words("the node that was asked was cut off", waits, TIMEOUT);
             case NODE_STALLED -> new Words(detail.text(), waits, TIMEOUT);
+            case NODE_DEPOSED -> new Words("the leader was deposed and never answered", waits, TIMEOUT);
             case MESSAGE_LOST ->
                 new Words("the network lost a request or its answer", " (network.loss)" + waits, "network.loss");
             case PEER_LOSS ->

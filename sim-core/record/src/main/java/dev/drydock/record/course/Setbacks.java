@@ -61,7 +61,7 @@ public final class Setbacks {
     public void timedOut(OperationCause cause, long now) {
         OperationCause trouble = trouble(now);
         ofLastTimeout = trouble == null ? cause : trouble;
-        retry = ofLastTimeout;
+        retry = condition.ofRepeat(ofLastTimeout);
         pause = cause;
         timeouts++;
         spend(cause, now);
