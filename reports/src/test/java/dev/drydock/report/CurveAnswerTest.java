@@ -53,6 +53,14 @@ class CurveAnswerTest {
     }
 
     @Test
+    void aFlatCurveComesAfterOneThatRises() {
+        assertThat(answer(new SampleSweep().curve("a", 4, 5, 6).curve("b", 4, 60, 1600)))
+                .containsSubsequence("with b, the 99th", "with a, it rose");
+        assertThat(answer(new SampleSweep().curve("a", 5, 5, 5.02).curve("b", 10, 20, 30)))
+                .containsSubsequence("with b, the 99th", "with a, it went");
+    }
+
+    @Test
     void aCurveThatIsConstantStays() {
         assertThat(answer(new SampleSweep().trials(1).curve("a", 10, 20, 30).curve("b", 5, 5, 5)))
                 .endsWith("; with b, it stayed at 5.00 ms from 10% to 30%.");
@@ -88,7 +96,7 @@ class CurveAnswerTest {
         IntStream.of(3, 1, 5, 2, 4).forEach(i -> sweep.curve("p" + i, i, 2 * i, 3 * i));
 
         assertThat(answer(sweep))
-                .contains("with p1, ", "with p5, ", "3 other curves lie between these at 30%")
+                .contains("with p1, ", "with p5, ", "of 5 curves, these two are the highest and lowest at load = 30%")
                 .doesNotContain("p3");
     }
 

@@ -91,6 +91,26 @@ class PaperFiguresTest {
     }
 
     @Test
+    void renamingAValueKeepsItsPlaceInAName() {
+        RunRecord run = RunRecordBuilder.builder(SampleSweep.overLoad(10, 20).run())
+                .figures(new FigureOptions(
+                        85, Map.of(), Map.of("leader", "slow leader"), Map.of("nodes.group.protocol=raft", "Raft")))
+                .build();
+
+        assertThat(new Labels(run).of(Map.of("faults[0].slowDisk", "leader", "nodes.group.protocol", "raft")))
+                .isEqualTo("Raft, slow leader");
+    }
+
+    @Test
+    void aCaptionGivesTheWarmUp() {
+        RunRecord run = RunRecordBuilder.builder(SampleSweep.overLoad(10, 20).run())
+                .warmupNanos(2_000_000_000L)
+                .build();
+
+        assertThat(figure(run).details()).contains("confidence intervals; warm-up 2 s, seed ");
+    }
+
+    @Test
     void aSmallEffectFillsTheAxisAndALargeOneIsShownFromZero() {
         assertThat(ticks(figure(SampleSweep.overLoad(100, 105, 109).run()))).doesNotContain("0", "50", "80");
         assertThat(ticks(figure(SampleSweep.overLoad(10, 50, 109).run()))).contains("0");

@@ -85,6 +85,12 @@ record Curve(List<Point> points, List<VariantRecord> variants) {
         return points.stream().filter(point -> point.x == x).findFirst();
     }
 
+    /** Returns the difference between its highest and its lowest mean. */
+    double span() {
+        return points.stream().mapToDouble(Point::mean).max().orElseThrow()
+                - points.stream().mapToDouble(Point::mean).min().orElseThrow();
+    }
+
     /** Returns true if every point has the same value, from all trials and all requests. */
     boolean isConstant() {
         return points.stream()

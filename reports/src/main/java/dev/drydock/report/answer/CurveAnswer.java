@@ -35,6 +35,9 @@ final class CurveAnswer {
     /** Of more curves, crossings are not looked for. */
     private static final int MOST_CROSSED = 12;
 
+    /** A curve is flat beside another if it spans less than this share of that one's values. */
+    private static final double FLAT = 0.1;
+
     private final RunRecord run;
     private final SweptAxis axis;
     private final Measure measure;
@@ -78,13 +81,18 @@ final class CurveAnswer {
             return Optional.empty();
         }
         List<String> clauses = new ArrayList<>();
-        for (Curve curve : described) {
+        for (Curve curve : flatLast(described)) {
             String with = curve.variants().size() == run.variants().size() ? "" : "with " + name(curve) + ", ";
             clauses.add(with + (clauses.isEmpty() ? "the " + measure.phrase() : "it") + " " + course(curve, first));
         }
         if (many) {
-            clauses.add((curves.size() - 2) + " other curves lie between these at "
-                    + place(described.getFirst().at(common.orElseThrow()).orElseThrow()));
+            clauses.add(
+                    "of " + curves.size() + " curves, these two are the highest and lowest at " + axis.name() + " = "
+                            + axis.written(described
+                                    .getFirst()
+                                    .at(common.orElseThrow())
+                                    .orElseThrow()
+                                    .variant()));
         }
         crossing().ifPresent(clauses::add);
         axis.together(run).ifPresent(clauses::add);
@@ -94,6 +102,18 @@ final class CurveAnswer {
         return Optional.of(
                 (!first ? "" : single ? "in single trials, " : "on average over " + VariantWords.trialsEach(run) + ", ")
                         + String.join("; ", clauses));
+    }
+
+    /** Puts the curves that do not change, or far less than another, behind the rest. */
+    private List<Curve> flatLast(List<Curve> described) {
+        double widest = described.stream()
+                .filter(curve -> curve.changes(curves.size()))
+                .mapToDouble(Curve::span)
+                .max()
+                .orElse(0);
+        return described.stream()
+                .sorted(Comparator.comparing(curve -> !curve.changes(curves.size()) || curve.span() < FLAT * widest))
+                .toList();
     }
 
     private List<Curve> outermost(double x) {

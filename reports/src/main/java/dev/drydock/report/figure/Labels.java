@@ -99,10 +99,9 @@ public final class Labels {
         List<String> implied = settings.containsKey(VariantNames.POINT) ? VariantNames.impliedByPoint(run) : List.of();
         return settings.keySet().stream()
                 .filter(key -> !implied.contains(key))
-                .sorted(Comparator.comparing(
-                                (String key) -> ownName(key, settings.get(key)).isEmpty())
+                .sorted(Comparator.comparing((String key) -> !leads(key, settings.get(key)))
                         .thenComparing(Comparator.naturalOrder()))
-                .map(key -> ownName(key, settings.get(key))
+                .map(key -> ownName(key, settings.get(key), options.names())
                         .orElseGet(() -> withKey(key, settings.get(key), settings.size() > 1)))
                 .collect(Collectors.joining(", "));
     }
@@ -112,8 +111,13 @@ public final class Labels {
         return settings.isEmpty() ? "" : of(settings) + ". ";
     }
 
+    /** Returns true if a value has a name by default, and so comes first. Names from the user change no order. */
+    private boolean leads(String key, String value) {
+        return ownName(key, value, FigureOptions.DEFAULTS.names()).isPresent();
+    }
+
     /** Returns the name of a value that needs no key. */
-    private Optional<String> ownName(String key, String value) {
+    private Optional<String> ownName(String key, String value, Map<String, String> names) {
         String shown = VariantNames.shown(value);
         int brace = shown.indexOf(" {");
         String name = brace < 0 ? shown : shown.substring(0, brace);
@@ -121,9 +125,8 @@ public final class Labels {
                 ? ""
                 : " (" + shown.substring(brace + 2, shown.length() - 1).replace(": ", " = ") + ")";
         boolean alone = key.equals(VariantNames.POINT) || key.endsWith(POLICY);
-        return Optional.ofNullable(
-                        options.names().getOrDefault(value, options.names().get(shown)))
-                .or(() -> Optional.ofNullable(options.names().get(name))
+        return Optional.ofNullable(names.getOrDefault(value, names.get(shown)))
+                .or(() -> Optional.ofNullable(names.get(name))
                         .or(() -> declared(key + "=" + name))
                         .map(title -> title + with))
                 .or(() -> Optional.of(shown).filter(some -> alone));

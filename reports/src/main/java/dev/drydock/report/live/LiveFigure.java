@@ -15,6 +15,7 @@ import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.figure.Scale;
 import dev.drydock.report.figure.Value;
 import dev.drydock.report.wording.Titles;
+import dev.drydock.report.wording.VariantWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +48,8 @@ public final class LiveFigure {
                 "simulated-measured",
                 "Distribution of latency, measured and simulated",
                 (variant.settings().isEmpty() ? "" : "With " + variant.settings() + ". ") + "Trials: "
-                        + variant.measuredTrials() + " measured, " + variant.simulatedTrials() + " simulated; seed "
-                        + run.seed() + ", Drydock " + run.version() + ".",
+                        + variant.measuredTrials() + " measured, " + variant.simulatedTrials() + " simulated; "
+                        + VariantWords.origin(run) + ".",
                 new LineChart(x, plots, List.of())));
     }
 

@@ -100,6 +100,6 @@ public final class Marks {
 
     private String sentence(String what) {
         String interrupted = run.interrupted() ? "Interrupted " + Interrupted.when(run) + ". " : "";
-        return interrupted + what + "; seed " + run.seed() + ", Drydock " + run.version() + ".";
+        return interrupted + what + "; " + VariantWords.origin(run) + ".";
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.record.Block;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.workload.WorkloadMeasures;
@@ -127,7 +128,9 @@ public record TableMeasures(List<Measure> shown, List<Measure> zeros) {
 
     /** Returns the note that names the zeros, if there are any. */
     public List<Block> note() {
-        String titles = zeros.stream().map(zero -> Titles.lower(zero.title())).collect(Collectors.joining("; "));
+        String titles = zeros.stream()
+                .map(zero -> zero.is(Traits.Kind.INDICATOR) ? zero.phrase() : Titles.lower(zero.title()))
+                .collect(Collectors.joining("; "));
         return zeros.isEmpty() ? List.of() : List.of(new Block.Note("Always 0: " + titles + "."));
     }
 }

@@ -40,4 +40,10 @@ public final class VariantWords {
                 .orElse(0);
         return (fewest == most ? "" : Quantities.count((long) fewest) + " to ") + CountText.grouped(most, "trial");
     }
+
+    /** Returns the end of a caption, such as {@code warm-up 2 s, seed 1, Drydock 0.4.0}. */
+    public static String origin(RunRecord run) {
+        String warmup = run.warmupNanos() == 0 ? "" : "warm-up " + Quantities.plainTime(run.warmupNanos()) + ", ";
+        return warmup + "seed " + run.seed() + ", Drydock " + run.version();
+    }
 }

@@ -56,6 +56,20 @@ class CompareCommandTest {
     }
 
     @Test
+    void theEndOfASweptKeyIsEnoughIfItIsUnique() {
+        String counts = "--set=sweep.services.api.servers.count=[4, 5]";
+        Done twice = compare(
+                "--by=latency",
+                "--set=sweep.network.latency=[1ms, 2ms]",
+                "--set=sweep.services.api.balancer.latency=[1ms, 2ms]");
+
+        assertThat(twice.status()).isEqualTo(2);
+        assertThat(twice.err()).contains("several keys end in 'latency'", "network.latency", "balancer.latency");
+        assertThat(compare("--by=unt", counts).status()).isEqualTo(2);
+        assertThat(compare("--by=count", counts, "--trials=2", "--json").out()).contains("services.api.servers.count");
+    }
+
+    @Test
     void thePoliciesAreRankedAndTheOracleRunsAlong() {
         Done done = compare();
 

@@ -234,11 +234,16 @@ final class ComparisonSetup {
         if (!ofPoints.isEmpty() && List.of(SweepForm.POINTS, VariantNames.POINT).contains(by)) {
             return ofPoints.getFirst();
         }
-        if (!keys.contains(by)) {
+        List<String> meant = keys.contains(by)
+                ? List.of(by)
+                : keys.stream().filter(each -> each.endsWith("." + by)).toList();
+        if (meant.isEmpty()) {
             throw new InputException("--by: this scenario does not have several values for '" + by + "'"
                     + (keys.isEmpty() ? "" : Nearest.hint(by, keys)));
+        } else if (meant.size() > 1) {
+            throw new InputException("--by: several keys end in '" + by + "'; choose " + Nearest.oneOf(meant));
         }
-        return by;
+        return meant.getFirst();
     }
 
     private String onlyKey() {
