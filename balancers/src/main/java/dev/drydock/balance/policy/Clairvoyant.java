@@ -21,7 +21,7 @@ public final class Clairvoyant {
 
     /** Creates the policy of one balancer. */
     public static Policy policy() {
-        return new Least(new WorkAt(), true, " (the oracle, which knows all work and speeds)");
+        return new Least(new WorkAt(), true, " (the oracle, which knows all work and the usual speeds)");
     }
 
     /** Provides the policy. */
