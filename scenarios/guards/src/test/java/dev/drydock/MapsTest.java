@@ -21,11 +21,11 @@ class MapsTest {
     private static final Path PROJECT = Path.of("../..");
     private static final Pattern CODE_BLOCK = Pattern.compile("```.*?```", Pattern.DOTALL);
     /**
-     * Such as {@code Elections.start}, {@code engine.node.NodeEffects} and {@code sim/fault/Fault}, in backquotes. The
-     * placeholder in {@code NAME.pdf} is no class.
+     * Such as {@code Elections.start}, {@code engine.node.NodeEffects} and {@code sim/fault/Fault}, in backquotes. A
+     * word in capitals, as in {@code NAME.pdf} or Envoy's {@code RING_HASH}, is no class.
      */
     private static final Pattern MENTION =
-            Pattern.compile("`(?!NAME\\b)((?:[a-z]+[./])*)([A-Z]\\w+)(?:[.#](\\w+)(?:\\([^`]*\\))?)?`");
+            Pattern.compile("`(?![A-Z_]{4,}\\b)((?:[a-z]+[./])*)([A-Z]\\w+)(?:[.#](\\w+)(?:\\([^`]*\\))?)?`");
 
     /** The same in a drawing, without backquotes. */
     private static final Pattern DRAWN = Pattern.compile("(?<![\\w./])((?:[a-z]+\\.)+)([A-Z]\\w+)(?:\\.([a-z]\\w+))?");
