@@ -80,9 +80,10 @@ drydock_make_archive() {
   case $drydock_archive in
     *.jsa) drydock_train -XX:ArchiveClassesAtExit="$drydock_draft/classes" ;;
     *)
-      # Without machine code, because machines with different processors may share a home folder.
+      # Without machine code, because machines with different processors may share a home folder. Without profiles, because Java would
+      # be slow to optimise what these short commands hardly use.
       set -- -XX:AOTConfiguration="$drydock_draft/list" "$drydock_native" -XX:+UnlockDiagnosticVMOptions -XX:+IgnoreUnrecognizedVMOptions \
-        -XX:-AOTAdapterCaching
+        -XX:-AOTAdapterCaching -XX:-AOTRecordTraining
       drydock_train "$@" -XX:AOTMode=record && drydock_train "$@" -XX:AOTMode=create -XX:AOTCache="$drydock_draft/classes"
       ;;
   esac || rm -f "$drydock_draft/classes"
