@@ -255,7 +255,7 @@ record ChangeText(
         if (isBrief) {
             return sentences;
         }
-        // A measure that nobody has asked about is not worth more trials.
+        // Suggest more trials only for the answer's measure, or for one whose bound has a new outcome.
         shown.stream()
                 .filter(row -> row.role() != ChangeRow.Role.OTHER && !row.isOfReference())
                 .filter(row -> isOpen(row.measure()) && row.measure().caveat().isEmpty())

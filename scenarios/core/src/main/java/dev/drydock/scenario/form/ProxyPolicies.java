@@ -3,7 +3,7 @@ package dev.drydock.scenario.form;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The policy that stands for each balancing method of Envoy, nginx and HAProxy. */
+/** Maps the balancing methods of Envoy, nginx and HAProxy to Drydock's policies. */
 public final class ProxyPolicies {
     private static final String ROUND_ROBIN = "weighted-round-robin";
 

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * with its plain form although there are no weights.
  */
 final class ComparedWeights {
-    /** Comparisons add these by themselves, and nobody expects them to use weights. */
+    /** The reference policies. They are not expected to use weights, so they get no warning. */
     private static final List<String> YARDSTICKS = List.of("random", "clairvoyant");
 
     private final SortedMap<String, Seen> services = new TreeMap<>();

@@ -65,11 +65,11 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     /** True if each operation goes to one node only. */
     final boolean stay;
 
-    /** True if a request goes to another node after a failed attempt. */
-    final boolean resend;
-
     /** True if that is another node each time, because a closed loop has too few clients to reach all nodes. */
     final boolean roam;
+
+    /** True if a request goes to another node after a failed attempt. */
+    final boolean resend;
 
     private final Network network;
     private final boolean nearReads;
