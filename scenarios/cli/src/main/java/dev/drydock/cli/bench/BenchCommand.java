@@ -203,7 +203,7 @@ public final class BenchCommand implements Callable<Integer> {
                     throw new InputException("--history does not measure anything: remove " + word);
                 });
         return new BenchHistory(history, patterns, answers.margin(), answers.json())
-                .print(spec.commandLine().getOut(), spec.commandLine().getErr(), Console.style(spec.commandLine()));
+                .print(spec.commandLine(), Console.style(spec.commandLine()));
     }
 
     private void checkOptions() {

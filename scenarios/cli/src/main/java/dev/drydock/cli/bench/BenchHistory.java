@@ -1,11 +1,12 @@
 package dev.drydock.cli.bench;
 
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.record.files.PendingFile;
-import dev.drydock.record.files.RecordFileException;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.history.ResultHistory;
 import dev.drydock.report.block.Screen;
@@ -13,16 +14,13 @@ import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.trend.TrendPage;
 import dev.drydock.scenario.text.Visible;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import picocli.CommandLine;
 
 /**
  * Implements {@code bench --history}: prints the steps in a file of results, and writes a page with the curves next to
@@ -34,10 +32,10 @@ import java.util.regex.PatternSyntaxException;
  * @param json whether to print the steps as lines of JSON, and write no page
  */
 record BenchHistory(Path file, List<String> patterns, double margin, boolean json) {
-    private static final int BEGINNING = 1 << 12;
-
     /** Prints the steps and returns the exit status. */
-    int print(PrintWriter out, PrintWriter err, TextStyle style) {
+    int print(CommandLine command, TextStyle style) {
+        PrintWriter out = command.getOut();
+        PrintWriter err = command.getErr();
         ResultHistory history = read();
         history.warning().map(Visible::of).ifPresent(sentence -> err.println("warning: " + sentence));
         if (history.curves().isEmpty()) {
@@ -54,7 +52,7 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         } else {
             Screen screen = new Screen(style);
             new BenchHistoryText(curves, style, Console.wraps()).describe(screen);
-            writePage(curves, screen, err);
+            writePage(curves, screen, command);
             out.print(screen.render());
         }
         out.flush();
@@ -85,19 +83,17 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
     }
 
     /** Writes the page with the curves. A failure is only a warning, because the steps are printed anyway. */
-    private void writePage(BenchHistoryCurves curves, Screen screen, PrintWriter err) {
+    private void writePage(BenchHistoryCurves curves, Screen screen, CommandLine command) {
         Path page = page();
-        if (isOfAnother(page)) {
-            err.println("warning: no page was written, because " + Visible.of(page.toString())
-                    + " was not written by Drydock; move that file to get a page");
-            return;
-        }
         String html = TrendPage.render(curves.trends(String.valueOf(file.getFileName())));
         try {
-            PendingFile.write(page, stream -> stream.write(html.getBytes(StandardCharsets.UTF_8)));
+            OutputFile.of(OutputKind.BENCHMARK_PAGE, page, command).write(html);
             screen.add(Need.ESSENTIAL, "Curves: " + Visible.of(page.toString())).last(2);
-        } catch (RecordFileException e) {
-            err.println("warning: no page was written: " + Visible.of(e.getMessage()));
+        } catch (InputException taken) {
+            command.getErr().println("warning: no page was written, because " + Visible.of(page.toString())
+                    + " is needed for something else; move that file, or rename the results, to get a page");
+        } catch (EnvironmentException e) {
+            command.getErr().println("warning: no page was written: " + Visible.of(e.getMessage()));
         }
     }
 
@@ -106,16 +102,5 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
         String name = String.valueOf(file.getFileName());
         int dot = name.lastIndexOf('.');
         return file.resolveSibling((dot > 0 ? name.substring(0, dot) : name) + ".html");
-    }
-
-    private static boolean isOfAnother(Path page) {
-        if (!Files.exists(page)) {
-            return false;
-        }
-        try (InputStream in = Files.newInputStream(page)) {
-            return !new String(in.readNBytes(BEGINNING), StandardCharsets.UTF_8).contains("– Drydock</title>");
-        } catch (IOException unreadable) {
-            return true;
-        }
     }
 }

@@ -4,6 +4,8 @@ import dev.drydock.check.FailedCas;
 import dev.drydock.check.HistoryVerdict;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.junit.JunitOption;
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.DurationConverter;
 import dev.drydock.cli.terminal.StopsImmediately;
@@ -11,14 +13,11 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.IsolationLevel;
-import dev.drydock.record.files.PendingFile;
-import dev.drydock.record.files.RecordFileException;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.run.TooLittleMemory;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,6 +159,8 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     @Spec
     private CommandSpec spec;
 
+    private Optional<OutputFile> pageFile = Optional.empty();
+
     @Override
     public String stopMessage() {
         return "Stopped before the check finished.";
@@ -168,14 +169,12 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     @Override
     public Integer call() {
         junit.check();
+        pageFile = Optional.ofNullable(page).map(path -> OutputFile.of(OutputKind.HISTORY_PAGE, path, spec.commandLine()));
         try {
             ModelChoice asked = ModelChoice.of(model, plugins, failedCas, initial);
             asked = ignoreMissingKeys ? asked.ignoringMissingKeys() : asked;
             asked = consistency == null ? asked : asked.at(consistency);
             HistoryFile history = HistoryFile.open(file, asked);
-            if (page != null && !file.equals("-") && isSame(Path.of(file), page)) {
-                throw new InputException("--html must name another file than the history: " + page);
-            }
             return history.content() instanceof HistoryContent.OfTransactions found
                     ? answer(TransactionDecision.of(history, found.transactions(), asked, Deadline.in(timeout)))
                     : check(history);
@@ -223,14 +222,10 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
 
     /** Writes the page if one was asked for. Returns the problem if it cannot, because that must not hide the verdict. */
     private Optional<String> writePage(Supplier<String> text) {
-        if (page == null) {
-            return Optional.empty();
-        }
-        byte[] content = text.get().getBytes(StandardCharsets.UTF_8);
         try {
-            PendingFile.writeWithFolders(page, to -> to.write(content));
+            pageFile.ifPresent(output -> output.write(text.get()));
             return Optional.empty();
-        } catch (RecordFileException e) {
+        } catch (EnvironmentException | InputException e) {
             return Optional.of(e.getMessage());
         }
     }
@@ -279,10 +274,6 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
         }
         out.flush();
         return finish(exitStatus(verdict), unwritten);
-    }
-
-    private static boolean isSame(Path one, Path other) {
-        return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
     }
 
     private static int exitStatus(HistoryVerdict verdict) {

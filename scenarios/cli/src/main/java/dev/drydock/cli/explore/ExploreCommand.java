@@ -3,6 +3,8 @@ package dev.drydock.cli.explore;
 import dev.drydock.check.explore.Widening;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.given.ScenarioOptions;
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.DurationConverter;
 import dev.drydock.cli.terminal.Exit;
@@ -13,7 +15,6 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.ShortStory;
-import dev.drydock.record.files.PendingFile;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
@@ -22,7 +23,6 @@ import dev.drydock.scenario.run.RunPrograms;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -199,6 +199,8 @@ public final class ExploreCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    private Optional<OutputFile> saved = Optional.empty();
+
     /** Empty without {@code --watch}. */
     private Optional<Pass> pass = Optional.empty();
 
@@ -237,7 +239,7 @@ public final class ExploreCommand implements Callable<Integer> {
             throw new InputException(GuestWorld.WORKLOAD + " is for libraries and programs, but " + protocol
                     + " knows only keys and values; leave it out");
         }
-        checkSave("txt|play", ".txt");
+        checkSave(OutputKind.SCRIPT, "txt|play", ".txt");
         Subject<?, ?, ?> subject = Subject.of(provider, options, plugins, bounds.over(provider.searchBounds()));
         GivenBounds given = GivenBounds.of(bounds, spec);
         boolean widens = (widen != null ? widen : goals.isEmpty() && !given.chooseOneWorld()) && subject.hasClients();
@@ -268,7 +270,7 @@ public final class ExploreCommand implements Callable<Integer> {
             throw new InputException("random schedules of a library or a program have no use for "
                     + String.join(", ", unused) + "; run:\n  " + command);
         }
-        checkSave("ya?ml", ".yaml");
+        checkSave(OutputKind.STORY, "ya?ml", ".yaml");
         GuestWorld world = GuestWorld.of(provider, options, protocols, given);
         pass.ifPresent(current -> RunPrograms.of(world.scenario()).ifPresent(current::starts));
         world.whyNotRepeatable()
@@ -334,13 +336,14 @@ public final class ExploreCommand implements Callable<Integer> {
         }
     }
 
-    private void checkSave(String endings, String usual) {
+    private void checkSave(OutputKind kind, String endings, String usual) {
         if (save != null && !save.toString().matches("(?i).*\\.(" + endings + ")")) {
             throw new InputException(
                     "--save must name a file that ends in " + usual + ", as drydock play expects; not " + save);
         } else if (save != null && !Files.isDirectory(save.toAbsolutePath().getParent())) {
             throw new InputException("--save must name a file in a folder that exists, not " + save);
         }
+        saved = Optional.ofNullable(save).map(file -> OutputFile.of(kind, file, spec.commandLine()));
     }
 
     private int print(Answer answer, List<String> next) {
@@ -356,9 +359,8 @@ public final class ExploreCommand implements Callable<Integer> {
         List<String> advice = json || quiet ? List.of() : next;
         out.print(json ? JsonTree.text(answer.json()) + "\n" : new AnswerText(style).of(answer, advice));
         out.flush();
-        if (save != null && !answer.script().isEmpty()) {
-            byte[] text = (String.join("\n", answer.script()) + "\n").getBytes(StandardCharsets.UTF_8);
-            PendingFile.write(save, to -> to.write(text));
+        if (!answer.script().isEmpty()) {
+            saved.ifPresent(file -> file.write(String.join("\n", answer.script()) + "\n"));
         }
         if (!style.isShort()) {
             advice.forEach(line -> Console.note(

@@ -1,11 +1,11 @@
 package dev.drydock.cli.grade;
 
+import dev.drydock.cli.output.OutputFile;
 import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Method;
 import dev.drydock.course.grade.Points;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.record.files.PendingFile;
 import dev.drydock.scenario.library.JarFiles;
 import dev.drydock.scenario.program.ProgramProvider;
 import java.io.File;
@@ -35,9 +35,9 @@ final class Autograder {
     }
 
     /** @throws InputException if the file's name does not end in .zip, or a check's file is outside the lab's folder */
-    static void write(Path file, Points points, Optional<Long> seed, boolean startsPrograms) {
-        if (!file.toString().endsWith(".zip")) {
-            throw new InputException("--autograder must name a file that ends in .zip, not " + file);
+    static void write(OutputFile file, Points points, Optional<Long> seed, boolean startsPrograms) {
+        if (!file.path().toString().endsWith(".zip")) {
+            throw new InputException("--autograder must name a file that ends in .zip, not " + file.path());
         }
         List<String> named = points.checks().stream().flatMap(Autograder::files).toList();
         for (String name : named) {
@@ -48,7 +48,7 @@ final class Autograder {
         }
         String options = seed.map(number -> " --seed " + number).orElse("")
                 + (startsPrograms ? " " + ProgramProvider.CONSENT : "");
-        PendingFile.write(file, out -> {
+        file.write(out -> {
             ZipArchiveOutputStream zip = new ZipArchiveOutputStream(out);
             Autograder all = new Autograder(zip);
             all.add("setup.sh", EXECUTABLE, script("setup.sh", ""));

@@ -1,7 +1,8 @@
 package dev.drydock.cli.grade;
 
 import dev.drydock.cli.junit.JunitOption;
-import dev.drydock.cli.play.homework.CsvFile;
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.FullOption;
@@ -136,7 +137,8 @@ public final class GradeCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     private final GradeChange changes = new GradeChange();
-    private Optional<CsvFile> csvFile = Optional.empty();
+    private Optional<OutputFile> csvFile = Optional.empty();
+    private Optional<OutputFile> gradescopeFile = Optional.empty();
 
     @Override
     public Integer call() {
@@ -175,7 +177,7 @@ public final class GradeCommand implements Callable<Integer> {
             throw new InputException(points.file() + " builds and starts the programs that students hand in, with"
                     + " your rights; to allow that, add " + ProgramProvider.CONSENT);
         } else if (autograder != null) {
-            Autograder.write(autograder, points, Optional.ofNullable(seed), allowsPrograms);
+            Autograder.write(OutputFile.of(OutputKind.AUTOGRADER, autograder, spec.commandLine()), points, Optional.ofNullable(seed), allowsPrograms);
             print(Console.wrapped(
                     "Wrote " + autograder + ". Upload it to Gradescope as the autograder of a programming assignment.",
                     ""));
@@ -184,7 +186,8 @@ public final class GradeCommand implements Callable<Integer> {
         List<Check> chosen = only.isEmpty() ? points.checks() : points.named(only);
         List<Check> checks = points.withNeeds(chosen);
         junit.check();
-        csvFile = Optional.ofNullable(csv).map(file -> new CsvFile(file, "drydock grade", GradeTable.HEADER));
+        csvFile = output(OutputKind.GRADE_TABLE, csv);
+        gradescopeFile = output(OutputKind.GRADESCOPE, gradescope);
         Grading grading = new Grading(
                 points,
                 chosen,
@@ -210,6 +213,10 @@ public final class GradeCommand implements Callable<Integer> {
             Console.notes(spec.commandLine(), change);
             return passed ? Exit.OK : Exit.FAILED;
         });
+    }
+
+    private Optional<OutputFile> output(OutputKind kind, Path given) {
+        return Optional.ofNullable(given).map(file -> OutputFile.of(kind, file, spec.commandLine()).prepared());
     }
 
     private void checkOptions() {
@@ -249,9 +256,7 @@ public final class GradeCommand implements Callable<Integer> {
         String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
         grading.grade(name, folder, build, "", gradescope != null, soFar -> {
             writeFiles(new GradeTable(points, checks, List.of(soFar)));
-            if (gradescope != null) {
-                Grading.write(gradescope, JsonTree.text(GradescopeResults.of(soFar)) + "\n");
-            }
+            gradescopeFile.ifPresent(file -> file.write(JsonTree.text(GradescopeResults.of(soFar)) + "\n"));
         });
         return style -> text(grading.grades().getFirst(), chosen, style);
     }

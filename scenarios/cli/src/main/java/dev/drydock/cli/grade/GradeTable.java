@@ -21,9 +21,6 @@ import java.util.stream.Collectors;
  * @param checks those that were chosen
  */
 record GradeTable(Points points, List<Check> checks, List<Grade> grades) {
-    /** How the CSV file begins. */
-    static final String HEADER = "submission,status,";
-
     private static final int LONGEST_NAME = 36;
 
     /** Returns "graded", "not built", or "unfinished" if its grading was stopped or the teacher must look at it. */

@@ -1,14 +1,11 @@
 package dev.drydock.cli.junit;
 
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
-import dev.drydock.record.files.PendingFile;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +16,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * The option {@code --junit}. A command writes the file once it has its results. If the command ends with a problem
@@ -36,6 +35,9 @@ public final class JunitOption {
             description = "Also write the results as JUnit XML, which CI systems show as tests.")
     private Path file;
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
     public boolean isGiven() {
         return file != null;
     }
@@ -48,34 +50,7 @@ public final class JunitOption {
      */
     public void check() {
         if (file != null) {
-            check(file);
-        }
-    }
-
-    private static void check(Path file) {
-        if (Files.isDirectory(file)) {
-            throw new InputException(NAME + " must name a file, not the folder " + file);
-        }
-        if (Files.isRegularFile(file) && !isXml(file)) {
-            throw new InputException(
-                    NAME + " must name a new file or an older JUnit file; " + file + " contains something else");
-        }
-        Path folder = file.toAbsolutePath().getParent();
-        try {
-            Files.createDirectories(folder);
-        } catch (IOException e) {
-            throw new EnvironmentException("cannot create " + folder + ", the folder of the file for " + NAME, e);
-        }
-        PendingFile.of(file).close();
-    }
-
-    private static boolean isXml(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            String start = new String(in.readNBytes(64), StandardCharsets.UTF_8);
-            return start.replace("\uFEFF", "").isBlank()
-                    || start.replace("\uFEFF", "").stripLeading().startsWith("<");
-        } catch (IOException e) {
-            throw new EnvironmentException("cannot read " + file + ": " + e.getMessage(), e);
+            OutputFile.of(OutputKind.JUNIT, file, spec.commandLine()).prepared();
         }
     }
 
@@ -86,12 +61,12 @@ public final class JunitOption {
      */
     public void write(Supplier<TestSuite> results) {
         if (file != null) {
-            write(file, results.get(), started);
+            write(OutputFile.of(OutputKind.JUNIT, file, spec.commandLine()), results.get(), started);
         }
     }
 
-    private static void write(Path file, TestSuite suite, Instant started) {
-        PendingFile.write(file, out -> JunitXml.write(suite, started, Duration.between(started, Instant.now()), out));
+    private static void write(OutputFile file, TestSuite suite, Instant started) {
+        file.write(out -> JunitXml.write(suite, started, Duration.between(started, Instant.now()), out));
     }
 
     /** Writes the problem that ended a running command, if it has this option. */
@@ -114,9 +89,8 @@ public final class JunitOption {
                     "drydock " + arguments.stream().map(CommandLineText::quoted).collect(Collectors.joining(" "));
             String message = text.lines().findFirst().orElse("");
             try {
-                check(file);
                 write(
-                        file,
+                        OutputFile.of(OutputKind.JUNIT, file, command).prepared(),
                         new TestSuite(
                                 name,
                                 "drydock." + command.getCommandName(),

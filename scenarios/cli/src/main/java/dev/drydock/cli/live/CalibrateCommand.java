@@ -2,6 +2,8 @@ package dev.drydock.cli.live;
 
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.RecordedScenario;
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.StopsImmediately;
@@ -10,14 +12,13 @@ import dev.drydock.live.calibration.ModelText;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.files.PendingFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.model.WorldModel;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,6 +58,8 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
 
     @Override
     public Integer call() {
+        Optional<OutputFile> model =
+                Optional.ofNullable(out).map(file -> OutputFile.of(OutputKind.MODEL, file, spec.commandLine()));
         RunFolder folder = GivenRun.folder(record);
         RunRecord run = folder.read();
         LiveRecord live = RecordedScenario.live(folder);
@@ -70,10 +73,10 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
                 result,
                 run.title() + ", " + live.engine() + ", " + run.machine().startedAt());
         PrintWriter console = spec.commandLine().getOut();
-        if (out == null) {
+        if (model.isEmpty()) {
             console.print(text);
         } else {
-            PendingFile.write(out, to -> to.write(text.getBytes(StandardCharsets.UTF_8)));
+            model.get().write(text);
             console.println("Model: " + out);
         }
         console.flush();

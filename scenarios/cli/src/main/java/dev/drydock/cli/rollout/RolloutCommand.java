@@ -2,6 +2,8 @@ package dev.drydock.cli.rollout;
 
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.manifest.ManifestOptions;
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
@@ -17,7 +19,6 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.files.PendingFile;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.json.JsonTree;
@@ -26,11 +27,7 @@ import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.verdict.UpdateVerdict;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -157,11 +154,11 @@ public final class RolloutCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         return Interruption.during(spec, "Stopped before the first trial began.", this::call);
     }
 
-    private int call(Interruption interruption) throws IOException {
+    private int call(Interruption interruption) {
         if (workload == null) {
             return compare(interruption);
         }
@@ -188,7 +185,7 @@ public final class RolloutCommand implements Callable<Integer> {
             throw scenario == null ? ofOptions(e) : e;
         }
         if (scenario != null) {
-            writeScenario(text.text());
+            OutputFile.of(OutputKind.ROLLOUT, scenario, spec.commandLine()).write(text.text());
             spec.commandLine().getOut().println("Scenario: " + scenario);
             return Exit.OK;
         }
@@ -307,15 +304,5 @@ public final class RolloutCommand implements Callable<Integer> {
         return scenario != null
                 ? scenario.toAbsolutePath()
                 : Path.of("rollout.yaml").toAbsolutePath();
-    }
-
-    /** Replaces a file in one step. A link or a device, such as /dev/stdout, stays and is written to. */
-    private void writeScenario(String text) throws IOException {
-        if (Files.exists(scenario, LinkOption.NOFOLLOW_LINKS)
-                && !Files.isRegularFile(scenario, LinkOption.NOFOLLOW_LINKS)) {
-            Files.writeString(scenario, text);
-        } else {
-            PendingFile.write(scenario, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
-        }
     }
 }

@@ -7,6 +7,8 @@ import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.given.RunNames;
 import dev.drydock.cli.given.RunPlugins;
 import dev.drydock.cli.given.ScenarioOptions;
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
@@ -102,7 +104,9 @@ public final class ReplayCommand implements Callable<Integer> {
         List<String> settings = seed == null ? List.of() : List.of("seed=" + seed);
         ScenarioRun read = given.toRun(scenario.parsed(settings), protocols);
         Loaded loaded = read.loaded();
-        TrialReplay replay = new TrialReplay(variant, trial, filter, Optional.ofNullable(history), spec.commandLine());
+        Optional<OutputFile> historyFile =
+                Optional.ofNullable(history).map(file -> OutputFile.of(OutputKind.HISTORY, file, spec.commandLine()));
+        TrialReplay replay = new TrialReplay(variant, trial, filter, historyFile, spec.commandLine());
         boolean asItWas = given.run().isPresent() && seed == null && !scenario.changesScenario();
         if (asItWas) {
             GivenRun run = simulated(given.run().get());

@@ -1,5 +1,6 @@
 package dev.drydock.cli.run;
 
+import dev.drydock.cli.output.OutputFile;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
@@ -38,7 +39,7 @@ import picocli.CommandLine;
  * @param trial starting at 1
  * @param history file for the operations of all clients; empty if they are not wanted
  */
-record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> history, CommandLine command) {
+record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFile> history, CommandLine command) {
 
     TrialReplay {
         if (trial < 1) {
@@ -82,6 +83,9 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> hi
         if (history.isPresent() && chosen.scenario().workload().isEmpty()) {
             throw new InputException("--history needs a group with clients, but this scenario has no workload");
         }
+        for (String name : List.of(RunFolder.TRACE, RunFolder.COMPRESSED_TRACE)) {
+            history.ifPresent(file -> file.checkApartFrom(folder.file(name), "the file of the trace"));
+        }
         TrialOutcome outcome;
         Path trace;
         try (TraceWriter writer = folder.trace()) {
@@ -120,8 +124,8 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<Path> hi
         command.getOut().print(screen.render());
         command.getOut().flush();
         history.ifPresent(file -> {
-            Records.write(outcome.history(), file);
-            command.getOut().println("History: " + file);
+            file.write(Records.content(outcome.history(), file.path()));
+            command.getOut().println("History: " + file.path());
             command.getOut().flush();
         });
         return status;

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 public class BenchHistoryTest {
     @TempDir
@@ -90,7 +92,7 @@ public class BenchHistoryTest {
         assertThat(print(List.of(), false)).isEqualTo(Exit.OK);
 
         assertThat(page).content().isEqualTo("<title>Mine</title>");
-        assertThat(err.toString()).contains("was not written by Drydock");
+        assertThat(err.toString()).contains("no page was written");
         assertThat(out.toString()).doesNotContain("Curves");
     }
 
@@ -151,7 +153,7 @@ public class BenchHistoryTest {
 
     private int print(List<String> patterns, boolean json) {
         return new BenchHistory(file, patterns, 0.03, json)
-                .print(new PrintWriter(out), new PrintWriter(err), TextStyle.PLAIN);
+                .print(new CommandLine(CommandSpec.create()).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)), TextStyle.PLAIN);
     }
 
     /** Returns a line of a file of results. */

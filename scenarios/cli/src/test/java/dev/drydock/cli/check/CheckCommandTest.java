@@ -169,7 +169,7 @@ class CheckCommandTest {
         assertThat(page).content().contains("<strong>Linearizable</strong>");
         assertThat(check(RIGHT, "--html", folder.resolve("history.edn").toString()))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("--html must name another file than the history");
+        assertThat(err.toString()).contains("--html must name a file of its own");
     }
 
     @Test

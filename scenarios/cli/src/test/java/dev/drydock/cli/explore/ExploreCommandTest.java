@@ -45,7 +45,7 @@ class ExploreCommandTest {
         assertThat(done.status()).isEqualTo(Exit.FAILED);
         assertThat(done.out())
                 .startsWith("# Failed: raft breaks Leader Completeness")
-                .endsWith(Files.readString(saved));
+                .endsWith(Files.readString(saved).replaceFirst(" +# .*Checksum.*\n", ""));
         Path printed = Files.writeString(folder.resolve("printed.txt"), done.out());
         assertThat(words(drydock("play", printed, "--check").out()))
                 .contains("Failed.", "Leader Completeness is broken");

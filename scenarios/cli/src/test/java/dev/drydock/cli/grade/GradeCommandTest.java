@@ -51,7 +51,7 @@ final class GradeCommandTest {
         assertRefused("there is no points.yaml in", "grade", folder);
         assertRefused("--each needs --points", "grade", folder, "--each");
         assertRefused("is in the submission alice", "grade", folder, "--each", "--points", copy);
-        assertRefused("is something else", "grade", copy.getParent(), "--csv", book);
+        assertRefused("contains something else", "grade", copy.getParent(), "--csv", book);
         assertRefused("there is no part or check '7'", "grade", copy.getParent(), "--only", 7);
         assertRefused("leave out --json", "grade", copy.getParent(), "--autograder", "a.zip", "--json");
         Files.createSymbolicLink(folder.resolve("alice/build"), folder);

@@ -174,7 +174,7 @@ class JunitOptionTest {
         Done done = drydock("lint", "--junit", compose);
 
         assertThat(done.status()).isEqualTo(2);
-        assertThat(done.err()).contains("--junit must name a new file or an older JUnit file; " + compose);
+        assertThat(done.err()).contains("--junit must name a new file or an earlier JUnit file", compose.toString());
         assertThat(compose).hasContent(COMPOSE);
         assertThat(drydock("lint", compose, "--junit", folder).err()).contains("must name a file, not the folder");
     }

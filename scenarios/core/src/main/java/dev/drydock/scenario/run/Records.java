@@ -68,13 +68,13 @@ public final class Records {
         }
     }
 
-    /**
-     * Writes a history as EDN if it can be checked, and otherwise as a table. Transactions are a table in a file named *.csv.
-     *
-     * @throws RecordFileException if the file cannot be written
-     */
-    public static void write(History history, Path file) {
-        PendingFile.write(file, out -> {
+    private static void write(History history, Path file) {
+        PendingFile.write(file, content(history, file));
+    }
+
+    /** Formats a history as EDN if it can be checked, and otherwise as a table. Transactions are a table in a file named *.csv. */
+    public static PendingFile.Content content(History history, Path file) {
+        return out -> {
             Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
             if (history.exchanges().isEmpty()) {
                 EdnHistoryWriter.write(history, writer);
@@ -84,7 +84,7 @@ public final class Records {
                 HistoryCsv.write(history.exchanges(), writer);
             }
             writer.flush();
-        });
+        };
     }
 
     /**

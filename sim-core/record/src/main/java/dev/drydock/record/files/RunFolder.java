@@ -103,6 +103,11 @@ public record RunFolder(Path path) {
         return path.resolve(name);
     }
 
+    /** Returns true if runs use this file name; {@code /} separates folders. */
+    public static boolean usesName(String name) {
+        return DrydockFiles.isName(name);
+    }
+
     /** Returns the folder in which the run was started; file names in its record are relative to it. */
     public Path startedFrom() {
         return WorkingFolder.of(this);

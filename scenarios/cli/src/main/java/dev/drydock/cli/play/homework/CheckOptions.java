@@ -1,6 +1,8 @@
 package dev.drydock.cli.play.homework;
 
 import dev.drydock.cli.junit.JunitOption;
+import dev.drydock.cli.output.OutputFile;
+import dev.drydock.cli.output.OutputKind;
 import dev.drydock.cli.play.homework.HomeworkReport.Graded;
 import dev.drydock.cli.play.homework.RegressionReport.Checked;
 import dev.drydock.cli.terminal.Console;
@@ -118,8 +120,8 @@ public final class CheckOptions {
 
     private int run(Supplier<Report> work, CommandLine command) {
         junit.check();
-        Optional<CsvFile> table =
-                Optional.ofNullable(csv).map(file -> new CsvFile(file, "--check", "(script|lesson),chapter,"));
+        Optional<OutputFile> table =
+                Optional.ofNullable(csv).map(file -> OutputFile.of(OutputKind.SCRIPT_TABLE, file, command).prepared());
         Report report = work.get();
         PrintWriter out = command.getOut();
         out.print(json ? JsonTree.text(report.json()) + "\n" : report.text(Console.style(command)));
