@@ -13,6 +13,7 @@ import dev.drydock.regression.counts.CountFinding.Same;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -94,14 +95,19 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
                                 : OptionalDouble.empty()));
     }
 
-    /** Writes the file atomically. */
+    /** Writes the file atomically. A link stays, and its target is replaced. */
     public void write(Path file) {
         StringBuilder text = new StringBuilder("{\"jdk\": " + jdk + ", \"counts\": [\n");
         for (int i = 0; i < all.size(); i++) {
             text.append(line(all.get(i))).append(i < all.size() - 1 ? ",\n" : "\n");
         }
         text.append("]}\n");
-        PendingFile.write(file, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
+        try {
+            Path target = Files.isSymbolicLink(file) ? file.toRealPath() : file;
+            PendingFile.write(target, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new InputException(file + " must be a file or a link to one, but it leads nowhere; remove the link", e);
+        }
     }
 
     private static String line(Counted counted) {

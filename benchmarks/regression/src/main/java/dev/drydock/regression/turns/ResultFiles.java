@@ -3,17 +3,24 @@ package dev.drydock.regression.turns;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FullDisk;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Names of the files for JMH's own results: the one given by the user, with the name of each side before the extension,
  * and finally that name itself, for tools that need a fixed path.
  */
 final class ResultFiles {
+    /** An empty file, or the beginning of JMH's JSON, CSV, text or LaTeX. */
+    private static final Pattern RESULTS = Pattern.compile("\\s*(\\z|\\[\\s*(]|\\{\\s*\"jmhVersion\")"
+            + "|\"Benchmark\"[,;]\"Mode\"|Benchmark .*Mode|\\\\begin\\{tabular}.*\\s+.*\\\\texttt\\{Benchmark})");
+
     private ResultFiles() {}
 
     /** Checks before any measurement that the files are writable. */
@@ -36,6 +43,7 @@ final class ResultFiles {
         }
         for (Path file : files) {
             try {
+                requireResults(file);
                 Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                         .close();
             } catch (IOException e) {
@@ -44,5 +52,18 @@ final class ResultFiles {
             }
         }
         return files;
+    }
+
+    private static void requireResults(Path file) throws IOException {
+        // A name such as /dev/stdout leads to a regular file if the shell has redirected the stream.
+        if (!Files.isRegularFile(file) || file.toString().matches("/dev/(std|fd/).*")) {
+            return;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            if (!RESULTS.matcher(new String(in.readNBytes(256), StandardCharsets.UTF_8)).lookingAt()) {
+                throw new InputException("JMH's results must go to a new file or replace earlier results, but " + file
+                        + " contains something else; choose another name with -rff");
+            }
+        }
     }
 }
