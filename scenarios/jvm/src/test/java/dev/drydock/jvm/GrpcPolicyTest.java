@@ -178,6 +178,49 @@ class GrpcPolicyTest {
                 .contains("uses weighted_round_robin, because grpc-java " + VERSION + " has no policy 'future'");
     }
 
+    private static ScenarioRun withFile(String name, String text) throws IOException {
+        Files.writeString(folder.resolve(name), text);
+        return small(folder.resolve("file.yaml").toString(), own, grpc("file: " + name));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a.json | {"loadBalancingConfig": [{"round_robin": {}},]}                    | JSON of a.json: malformed JSON at line 1
+            a.json | {loadBalancingPolicy: round_robin}                                 | rejects the JSON
+            a.json | ''                                                                 | rejects the JSON
+            a.json | null                                                               | must be a JSON object
+            a.json | {"loadBalancingConfig": {"round_robin": {}}}                       | is not List
+            a.json | {"loadBalancingConfig": [{"round_robin": {}}, {"a": {}, "b": {}}]} | Exactly one is expected
+            a.json | {"loadBalancingConfig": [{"round_robin": null}, null]}             | rejects the service config
+            a.json | {"loadBalancingPolicy": 3}                                         | is not String
+            a.json | {"loadBalancingPolicy": "round-robin"}                             | write round_robin
+            a.json | {"methodConfig": [{"name": [{}], "retryPolicy": {}}]}              | maxAttempts cannot be empty
+            a.json | {"retryThrottling": {"maxTokens": 0, "tokenRatio": 1}}             | should be greater than zero
+            a.yaml | methodConfig: [{ name: [{}], timeout: 1m }]                        | Invalid duration string: 1m
+            a.yaml | loadBalancingConfig: [{ pick_first: { shuffleAddressList: ~ } }]   | is not Boolean
+            """)
+    void aFileThatGrpcRejectsIsRefusedWithItsReason(String name, String text, String reason) {
+        assertThatThrownBy(() -> withFile(name, text)).hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                                                       | pick_first  | gRPC takes pick_first
+            {"loadBalancingConfigs": [{"round_robin": {}}]}                          | pick_first  | in place of loadBalancingConfigs
+            {"loadBalancingConfig": [], "loadBalancingPolicy": "Own", "more": null}  | own         | more in b.json has no effect
+            {"loadBalancingConfig": [{"round_robin": {"a": null, "b": [3, null]}}]}  | round_robin | never reads
+            {"loadBalancingConfig": [{"round_robin": {"childPolicy": [{"a": {}}]}}]} | round_robin | never reads
+            """)
+    void aFileThatGrpcAcceptsRuns(String text, String policy, String warning) throws IOException {
+        ScenarioRun run = withFile("b.json", text);
+        ScenarioRun again = ScenarioRun.of(new ScenarioText("resolved.yaml", run.resolved()), List.of(), own);
+
+        assertThat(run.resolved()).contains("{ " + policy + ": {");
+        assertThat(again.loaded().scenario()).isEqualTo(run.loaded().scenario());
+        assertThat(String.join("\n", warnings(run))).contains(warning);
+        assertThat(run.run().variants()).hasSize(1);
+    }
+
     @Test
     void keysThatAreNeverReadGetWarnings() {
         String config = "maxEjectionPercent: 50, successRateEjection: { stdevFator: 1 },"
@@ -218,6 +261,8 @@ class GrpcPolicyTest {
             name: weighted_round_robin, config: { blackoutPeriod: 1m }         | rejects the configuration of weighted_round_robin
             name: weighted_round_robin, config: { enableOobLoadReport: true }  | remove enableOobLoadReport
             name: outlier_detection_experimental                               | rejects the configuration of outlier_detection_experimental
+            name: pick_first, config: { shuffleAddressList: null }             | rejects the configuration of pick_first
+            name: outlier_detection_experimental, config: { childPolicy: [{ round-robin: {} }] } | write round_robin
             name: mine                                                         | META-INF/services/io.grpc.LoadBalancerProvider
             name: cds_experimental                                             | needs a control plane
             name: round_robin, loadBalancingConfig: [{ round_robin: {} }]      | not name and loadBalancingConfig

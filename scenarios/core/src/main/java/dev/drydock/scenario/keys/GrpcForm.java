@@ -25,46 +25,49 @@ record GrpcForm(GrpcProvider provider) implements Form<PolicySpec<?>> {
     static final String OTHER_KEYS = "Add config: {...} for its settings and keyHeader: NAME for keys; or write"
             + " loadBalancingConfig: [...] or file: FILE in place of name.";
 
-    static final RecordForm<GrpcOptions> KEYS = RecordForm.<GrpcOptions>of("a map such as " + EXAMPLE)
+    /** The options as written; the policies of a file are not yet in them. */
+    record Written(GrpcOptions options, Optional<ServiceConfigFile> file) {}
+
+    static final RecordForm<Written> KEYS = RecordForm.<Written>of("a map such as " + EXAMPLE)
             .optional(
                     "name",
                     Forms.TEXT,
                     "A policy of gRPC, or the name of your own LoadBalancerProvider. Default: pick_first.",
                     "round_robin",
-                    options -> Optional.empty())
+                    written -> Optional.empty())
             .optional(
                     "config",
                     new ServiceConfigForms.Settings(),
                     "The configuration of the policy under name, with gRPC's keys.",
                     "{ choiceCount: 3 }",
-                    options -> Optional.empty())
+                    written -> Optional.empty())
             .optional(
                     "loadBalancingConfig",
                     new ServiceConfigForms.Policies(),
                     "Instead of name: the list from a service config. gRPC takes the first policy that it knows.",
                     "[{ round_robin: {} }]",
-                    options -> Optional.of(options.loadBalancingConfig()))
+                    written -> Optional.of(written.options().loadBalancingConfig()))
             .optional(
                     "file",
                     new ServiceConfigForms.File(),
                     "Instead of name: a service config in JSON or YAML, relative to the scenario file.",
                     "service-config.json",
-                    options -> Optional.empty())
+                    written -> Optional.empty())
             .optional(
                     "version",
                     Forms.TEXT,
                     "The version of grpc-java in your local Maven repository. Default: that in the jars of --plugin.",
                     "1.76.0",
-                    GrpcOptions::version)
+                    written -> written.options().version())
             .optional(
                     "keyHeader",
                     Forms.TEXT,
                     "A header in which each request carries its key, for a balancer of your own.",
                     "x-user",
-                    GrpcOptions::keyHeader)
-            .build(GrpcForm::options);
+                    written -> written.options().keyHeader())
+            .build(GrpcForm::written);
 
-    private static GrpcOptions options(MapOf map) {
+    private static Written written(MapOf map) {
         List<String> given = Stream.of("name", "loadBalancingConfig", "file")
                 .filter(map::isWritten)
                 .toList();
@@ -78,12 +81,17 @@ record GrpcForm(GrpcProvider provider) implements Form<PolicySpec<?>> {
         Map<String, Object> named = Map.of(
                 map.<String>maybe("name").orElse(GrpcOptions.USUAL_POLICY),
                 map.maybe("config").orElse(Map.of()));
-        return new GrpcOptions(
-                map.<List<Map<String, Object>>>maybe("loadBalancingConfig")
-                        .or(() -> map.maybe("file"))
-                        .orElse(List.of(named)),
+        GrpcOptions options = new GrpcOptions(
+                map.<List<Map<String, Object>>>maybe("loadBalancingConfig").orElse(List.of(named)),
                 map.maybe("version"),
                 map.maybe("keyHeader"));
+        return new Written(options, map.maybe("file"));
+    }
+
+    private GrpcOptions options(Written written) {
+        return written.file()
+                .map(file -> file.applyTo(written.options(), provider))
+                .orElse(written.options());
     }
 
     /** Returns the policy; throws an IllegalArgumentException if gRPC rejects the options. */
@@ -100,12 +108,12 @@ record GrpcForm(GrpcProvider provider) implements Form<PolicySpec<?>> {
 
     @Override
     public Optional<PolicySpec<?>> read(YamlValue value) {
-        return KEYS.<PolicySpec<?>>as(options -> spec(options, value::note), GrpcForm::optionsOf)
+        return KEYS.<PolicySpec<?>>as(written -> spec(options(written), value::note), GrpcForm::optionsOf)
                 .read(value);
     }
 
-    private static GrpcOptions optionsOf(PolicySpec<?> spec) {
-        return (GrpcOptions) spec.options();
+    private static Written optionsOf(PolicySpec<?> spec) {
+        return new Written((GrpcOptions) spec.options(), Optional.empty());
     }
 
     @Override

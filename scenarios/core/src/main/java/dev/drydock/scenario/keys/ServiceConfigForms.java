@@ -2,9 +2,8 @@ package dev.drydock.scenario.keys;
 
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.SchemaDefinitions;
-import dev.drydock.scenario.text.Document;
+import dev.drydock.scenario.library.GrpcOptions;
 import dev.drydock.scenario.text.Mistakes;
-import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Unclear;
 import dev.drydock.scenario.text.YamlValue;
@@ -12,21 +11,19 @@ import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /** The parts of a service config of gRPC. Only gRPC knows the keys of its policies, so they are read as JSON. */
 final class ServiceConfigForms {
-    private static final String POLICIES = "loadBalancingConfig";
-    private static final String OLD_POLICY = "loadBalancingPolicy";
-
     private ServiceConfigForms() {}
 
     private static Object json(YamlValue value, int depth) {
         if (depth > 50) {
             value.mistake("is nested too deeply");
             return "";
+        } else if (value.isNothing()) {
+            return null;
         } else if (value.isMap()) {
             return object(value, depth);
         } else if (value.isList()) {
@@ -38,15 +35,14 @@ final class ServiceConfigForms {
                 : plain;
     }
 
-    /** As in the JSON of protocol buffers, a key without a value counts as absent. */
-    private static Map<String, Object> object(YamlValue value, int depth) {
+    static Map<String, Object> object(YamlValue value, int depth) {
         Map<String, Object> map = new LinkedHashMap<>();
-        value.entries().forEach((key, each) -> {
-            if (!each.isNothing()) {
-                map.put(key, json(each, depth + 1));
-            }
-        });
+        value.entries().forEach((key, each) -> map.put(key, json(each, depth + 1)));
         return map;
+    }
+
+    static Unclear noPolicy(String advice) {
+        return new Unclear("names no balancing policy, so gRPC takes " + GrpcOptions.USUAL_POLICY, advice);
     }
 
     /** The configuration of one policy. */
@@ -78,7 +74,7 @@ final class ServiceConfigForms {
     record Policies() implements Form<List<Map<String, Object>>> {
         @Override
         public Optional<List<Map<String, Object>>> read(YamlValue value) {
-            if (value.elements().isEmpty()) {
+            if (!value.isList()) {
                 return value.mistake("expected " + expected() + ", found " + value.described());
             }
             List<Map<String, Object>> policies = new ArrayList<>();
@@ -88,6 +84,9 @@ final class ServiceConfigForms {
                     return each.mistake("must be one policy with a map of its settings, such as { round_robin: {} }");
                 }
                 policies.add(object(each, 0));
+            }
+            if (policies.isEmpty()) {
+                value.note(noPolicy("to use another, list it, as in [{ round_robin: {} }]"));
             }
             return Optional.of(policies);
         }
@@ -112,60 +111,26 @@ final class ServiceConfigForms {
     }
 
     /** The name of a file with a whole service config. The resolved scenario has its policies instead. */
-    record File() implements Form<List<Map<String, Object>>> {
+    record File() implements Form<ServiceConfigFile> {
         @Override
-        public Optional<List<Map<String, Object>>> read(YamlValue value) {
+        public Optional<ServiceConfigFile> read(YamlValue value) {
             if (value.text().isEmpty()) {
                 return value.mistake("expected " + expected() + ", found " + value.described());
             }
             String name = value.text().get();
             try {
                 String text = ScenarioText.read(value.resolved(name)).text();
-                // JSON may be indented with tabs, YAML may not.
-                Document document = new ScenarioText(
-                                name, text.strip().startsWith("{") ? text.replace('\t', ' ') : text)
-                        .unmodelled(List.of());
-                Optional<List<Map<String, Object>>> policies = policies(document.root());
-                document.complain();
-                noteOthers(document.root(), name, value);
-                return policies;
+                return Optional.of(new ServiceConfigFile(name, text, value));
             } catch (Mistakes e) {
-                return value.mistake(
-                        "cannot use the service config: " + e.all().getFirst().headline());
+                return value.mistake(ServiceConfigFile.unusable(e));
             } catch (InvalidPathException e) {
                 return value.mistake("'" + name + "' cannot be the name of a file");
             }
         }
 
-        private static Optional<List<Map<String, Object>>> policies(YamlValue config) {
-            Optional<YamlValue> list = config.under(POLICIES);
-            if (list.isPresent()) {
-                return new Policies().read(list.get());
-            }
-            return config.under(OLD_POLICY)
-                    .flatMap(YamlValue::text)
-                    .map(name -> List.of(Map.<String, Object>of(name.toLowerCase(Locale.ROOT), Map.of())))
-                    .or(() -> config.mistake("must have " + POLICIES + " or " + OLD_POLICY
-                            + Nearest.to(POLICIES, config.entries().keySet())
-                                    .map(near -> ", not " + near)
-                                    .orElse("; without them, gRPC takes pick_first")));
-        }
-
-        private static void noteOthers(YamlValue config, String name, YamlValue at) {
-            List<String> others = config.entries().keySet().stream()
-                    .filter(key -> !key.equals(POLICIES) && !key.equals(OLD_POLICY))
-                    .toList();
-            if (!others.isEmpty()) {
-                at.note(new Unclear(
-                        "is read only for its balancing policy, so " + String.join(" and ", others) + " in " + name
-                                + (others.size() == 1 ? " has" : " have") + " no effect",
-                        "set time-outs and retries in the service's caller, and health checks in balancer.health"));
-            }
-        }
-
         @Override
-        public Object print(List<Map<String, Object>> value) {
-            return value;
+        public Object print(ServiceConfigFile value) {
+            return value.name();
         }
 
         @Override

@@ -5,6 +5,8 @@ import dev.drydock.protocol.balance.Setup;
 import dev.drydock.scenario.text.Unclear;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** One version of grpc-java, loaded. */
 public interface GrpcLibrary {
@@ -33,6 +35,16 @@ public interface GrpcLibrary {
      * @throws IllegalArgumentException if it rejects it
      */
     Reading read(GrpcOptions options);
+
+    /**
+     * Lets gRPC parse JSON; returns maps, lists, texts, doubles, booleans and nulls.
+     *
+     * @throws IllegalArgumentException with its reason if it rejects the text
+     */
+    Object json(String text);
+
+    /** Returns the reason for which gRPC rejects a whole service config; empty if it accepts it. */
+    Optional<String> rejection(Map<String, ?> serviceConfig);
 
     Policy create(GrpcOptions options, Setup setup);
 }

@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * The options of the policy {@code grpc-java}.
  *
- * @param loadBalancingConfig one map for each policy, from its name to its settings as JSON values; must not be modified
+ * @param loadBalancingConfig one map for each policy, from its name to its settings as JSON values; must not be
+ *     modified. An empty list means {@link #USUAL_POLICY}
  * @param version of grpc-java in the local Maven repository
  * @param keyHeader the header that carries the key of each request
  */
@@ -20,10 +21,11 @@ public record GrpcOptions(
     public static final String RING_HASH = "ring_hash_experimental";
 
     public static final GrpcOptions DEFAULTS =
-            new GrpcOptions(List.of(Map.of(USUAL_POLICY, Map.of())), Optional.empty(), Optional.empty());
+            new GrpcOptions(List.of(), Optional.empty(), Optional.empty());
 
     public GrpcOptions {
-        loadBalancingConfig = List.copyOf(loadBalancingConfig);
+        loadBalancingConfig =
+                loadBalancingConfig.isEmpty() ? List.of(Map.of(USUAL_POLICY, Map.of())) : List.copyOf(loadBalancingConfig);
         if (version.filter(text -> !text.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?")).isPresent()) {
             throw new IllegalArgumentException("version must have three numbers, such as 1.76.0, not " + version.get());
         }

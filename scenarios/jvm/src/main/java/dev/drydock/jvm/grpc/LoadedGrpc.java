@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** One version of grpc-java with the user's balancers, rewritten. */
 public final class LoadedGrpc implements GrpcLibrary {
@@ -125,14 +126,25 @@ public final class LoadedGrpc implements GrpcLibrary {
         if (readings.size() > MOST_READINGS) {
             readings.clear();
         }
-        return readings.computeIfAbsent(
-                options,
-                any -> GrpcFailures.call(
-                        VirtualProcess.atStart(ownClasses()),
-                        "a balancer",
-                        () -> channels.read(options),
-                        thrown -> new InputException(
-                                "reading the configuration threw " + ThrowSite.describe(thrown), thrown)));
+        return readings.computeIfAbsent(options, any -> parsed(() -> channels.read(options)));
+    }
+
+    @Override
+    public Object json(String text) {
+        return parsed(() -> channels.json(text));
+    }
+
+    @Override
+    public Optional<String> rejection(Map<String, ?> serviceConfig) {
+        return parsed(() -> channels.rejection(serviceConfig));
+    }
+
+    private <T> T parsed(Supplier<T> parser) {
+        return GrpcFailures.call(
+                VirtualProcess.atStart(ownClasses()),
+                "a balancer",
+                parser,
+                thrown -> new InputException("reading the configuration threw " + ThrowSite.describe(thrown), thrown));
     }
 
     @Override

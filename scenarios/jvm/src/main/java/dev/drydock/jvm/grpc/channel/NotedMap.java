@@ -24,7 +24,7 @@ final class NotedMap extends AbstractMap<String, Object> {
             case Map<?, ?> map -> new NotedMap(map);
             case List<?> list -> list.stream().map(NotedMap::json).toList();
             case Number number -> number.doubleValue();
-            default -> value;
+            case null, default -> value;
         };
     }
 
@@ -50,7 +50,7 @@ final class NotedMap extends AbstractMap<String, Object> {
 
     @Override
     public boolean containsKey(Object key) {
-        return get(key) != null;
+        return get(key) != null || values.containsKey(key);
     }
 
     @Override

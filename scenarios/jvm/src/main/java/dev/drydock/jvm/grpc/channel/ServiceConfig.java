@@ -37,6 +37,9 @@ final class ServiceConfig {
     private final List<Unclear> skipped = new ArrayList<>();
     private final Object parsed;
 
+    /** The first name in a list of which gRPC knows no policy. */
+    private Optional<String> missing = Optional.empty();
+
     /**
      * Parses the configuration.
      *
@@ -46,6 +49,9 @@ final class ServiceConfig {
     ServiceConfig(GrpcOptions options, String version) {
         this.version = version;
         choose(options.loadBalancingConfig().stream().map(NotedMap::new).toList());
+        if (policies.isEmpty()) {
+            throw unknown();
+        }
         ConfigOrError result;
         try {
             result = provider().parseLoadBalancingPolicyConfig(settings.getFirst());
@@ -53,6 +59,9 @@ final class ServiceConfig {
             result = ConfigOrError.fromError(Status.INTERNAL.withCause(thrown));
         }
         if (result.getError() != null) {
+            if (missing.isPresent() && words(result.getError()).contains(missing.get())) {
+                throw unknown();
+            }
             throw new InputException("grpc-java " + version + " rejects the configuration of " + name() + ": "
                     + words(result.getError()));
         }
@@ -91,9 +100,12 @@ final class ServiceConfig {
                 return;
             }
         }
-        if (!unknown.isEmpty()) {
-            throw new InputException(lacks(unknown.getFirst()) + "; " + advice(unknown.getFirst()));
-        }
+        missing = unknown.stream().findFirst();
+    }
+
+    private InputException unknown() {
+        String name = missing.orElseThrow();
+        return new InputException(lacks(name) + "; " + advice(name));
     }
 
     private void take(String name, NotedMap own) {

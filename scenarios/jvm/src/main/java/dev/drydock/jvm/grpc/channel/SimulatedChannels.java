@@ -6,6 +6,8 @@ import dev.drydock.protocol.balance.Policy;
 import dev.drydock.scenario.library.GrpcLibrary.Reading;
 import dev.drydock.scenario.library.GrpcOptions;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The entry to this package, which is created by reflection. */
 public final class SimulatedChannels implements Channels {
@@ -23,6 +25,20 @@ public final class SimulatedChannels implements Channels {
         own = ClientProvider.names();
         ClientProvider.register(own);
         return new ServiceConfig(options, version).reading();
+    }
+
+    @Override
+    public Object json(String text) {
+        return Parsers.json(text);
+    }
+
+    @Override
+    public Optional<String> rejection(Map<String, ?> serviceConfig) {
+        ClientProvider.register(ClientProvider.names());
+        return Optional.ofNullable(Parsers.ofServiceConfigs()
+                        .parseServiceConfig(new NotedMap(serviceConfig))
+                        .getError())
+                .map(ServiceConfig::words);
     }
 
     /** Each channel parses the configuration again, because a balancer may keep state in the result. */
