@@ -151,4 +151,16 @@ class LatencyByPlaceTest {
                         () -> read("workload.clients.place=" + places, setting).loaded())
                 .hasMessageContaining(message);
     }
+
+    @ParameterizedTest
+    @CsvSource({"roundTrip, 6ms", "oneWay, 3ms"})
+    void theDiagonalIsTheLatencyWithinARegion(String key, String time) {
+        ScenarioRun run = read("network.regions." + key + ".eu eu=" + time);
+        ScenarioRun again = ScenarioRun.of(new ScenarioText("resolved.yaml", run.resolved()));
+
+        assertThat(trial(run).record().measures())
+                .isEqualTo(trial(read("network.regions.withinRack=3ms")).record().measures());
+        assertThat(again.loaded().scenario()).isEqualTo(run.loaded().scenario());
+        assertThat(run.loaded().remarks().toString()).contains("a region to itself also applies inside a rack");
+    }
 }

@@ -19,7 +19,8 @@ import java.util.TreeSet;
 /**
  * The keys under {@code network.regions}: the regions of the scenario itself. Files give latencies by pairs of regions,
  * separated by a space, and not as the matrix of {@link Topology.Regions}. {@code oneWay} applies to that direction,
- * and to the other one unless it is given too; {@code roundTrip} is halved.
+ * and to the other one unless it is given too; {@code roundTrip} is halved. A pair such as {@code eu eu} is the
+ * latency within that region.
  */
 final class RegionKeys {
     private static final String NAME = "this scenario";
@@ -77,18 +78,23 @@ final class RegionKeys {
             throw new IllegalArgumentException("has no regions; add latencies such as roundTrip: { eu us: 80ms }");
         }
         List<String> regions = List.copyOf(names);
+        Map<String, Distribution> within = new LinkedHashMap<>();
+        for (String region : regions) {
+            Optional.ofNullable(latencies.get(region + " " + region)).ifPresent(latency -> within.put(region, latency));
+        }
         return new Topology.Regions(
                 NAME,
                 regions,
                 matrix(regions, latencies),
                 map.the("betweenZones"),
                 map.the("betweenRacks"),
-                map.the("withinRack"));
+                map.the("withinRack"),
+                within);
     }
 
     private static void both(Map<String, Distribution> latencies, String pair, Distribution latency) {
         String[] ends = pair.split(" ", -1);
-        if (ends.length != 2 || ends[0].equals(ends[1]) || pair.contains("/")) {
+        if (ends.length != 2 || pair.contains("/")) {
             throw new IllegalArgumentException("'" + pair
                     + "' is not a pair of regions: write two names with a space between them, such as eu us");
         }
@@ -124,6 +130,7 @@ final class RegionKeys {
                 }
             }
         }
+        regions.withinRegion().forEach((region, latency) -> pairs.put(region + " " + region, latency));
         return pairs;
     }
 }

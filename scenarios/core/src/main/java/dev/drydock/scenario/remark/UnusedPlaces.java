@@ -33,8 +33,8 @@ final class UnusedPlaces implements RemarkRule {
             for (int i = 0; i < cluster.network().links().size(); i++) {
                 link(view, "network.links[" + i + "]", cluster.network().links().get(i), ends);
             }
-            if (cluster.network().topology() instanceof Topology.Regions) {
-                regions(view, ends);
+            if (cluster.network().topology() instanceof Topology.Regions regions) {
+                regions(view, ends, regions.withinRegion().keySet());
             } else {
                 places(view, ends);
             }
@@ -101,21 +101,32 @@ final class UnusedPlaces implements RemarkRule {
                                 : "; name a node such as n1, or give the nodes places in nodes.group.place"));
     }
 
-    private static void regions(VariantView view, List<End> ends) {
+    private static void regions(VariantView view, List<End> ends, Set<String> diagonal) {
         BiPredicate<End, End> sameRegion =
                 (from, to) -> from.place().region().equals(to.place().region());
         BiPredicate<End, End> sameZone = sameRegion.and(
                 (from, to) -> from.place().zone().equals(to.place().zone()));
         BiPredicate<End, End> sameRack = (from, to) -> from.place().equals(to.place());
-        String change = "write places as region/zone/rack in nodes.group.place, or remove the key";
-        if (!anyWay(ends, sameRegion.and(sameZone.negate()))) {
-            view.remark("network.regions.betweenZones", "no message travels between two zones of a region", change);
-        }
-        if (!anyWay(ends, sameZone.and(sameRack.negate()))) {
-            view.remark("network.regions.betweenRacks", "no message travels between two racks of a zone", change);
-        }
-        if (!anyWay(ends, sameRack)) {
-            view.remark("network.regions.withinRack", "no message travels inside a rack", change);
+        List<End> others = ends.stream()
+                .filter(end -> !diagonal.contains(end.place().region()))
+                .toList();
+        record Inside(String key, String where, BiPredicate<End, End> way) {}
+        for (Inside each : List.of(
+                new Inside("betweenZones", "between two zones of a region", sameRegion.and(sameZone.negate())),
+                new Inside("betweenRacks", "between two racks of a zone", sameZone.and(sameRack.negate())),
+                new Inside("withinRack", "inside a rack", sameRack))) {
+            String key = "network.regions." + each.key();
+            if (!anyWay(ends, each.way())) {
+                view.remark(
+                        key,
+                        "no message travels " + each.where(),
+                        "write places as region/zone/rack in nodes.group.place, or remove the key");
+            } else if (!anyWay(others, each.way())) {
+                view.remark(
+                        key,
+                        "the latency from a region to itself also applies " + each.where(),
+                        "remove the pairs that name a region twice, or remove the key");
+            }
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.drydock.sim.network;
 
 import dev.drydock.sim.random.Distribution;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The possible places of nodes and clients, and the latency between them. */
 public sealed interface Topology {
@@ -39,6 +42,7 @@ public sealed interface Topology {
      * @param betweenZones one way between two zones of one region
      * @param betweenRacks one way between two racks of one zone
      * @param withinRack one way inside a rack
+     * @param withinRegion one way between any two endpoints of a region, by its name; replaces the three above there
      */
     record Regions(
             String name,
@@ -46,11 +50,13 @@ public sealed interface Topology {
             List<List<Distribution>> oneWay,
             Distribution betweenZones,
             Distribution betweenRacks,
-            Distribution withinRack)
+            Distribution withinRack,
+            Map<String, Distribution> withinRegion)
             implements Topology {
         public Regions {
             regions = List.copyOf(regions);
             oneWay = oneWay.stream().map(List::copyOf).toList();
+            withinRegion = Collections.unmodifiableMap(new TreeMap<>(withinRegion));
             int count = regions.size();
             if (count == 0 || regions.stream().distinct().count() != count) {
                 throw new IllegalArgumentException(
@@ -60,6 +66,17 @@ public sealed interface Topology {
                 throw new IllegalArgumentException(
                         "the latency matrix of " + count + " regions must have " + count + " rows and columns");
             }
+        }
+
+        /** Creates regions that all have the same latencies inside. */
+        public Regions(
+                String name,
+                List<String> regions,
+                List<List<Distribution>> oneWay,
+                Distribution betweenZones,
+                Distribution betweenRacks,
+                Distribution withinRack) {
+            this(name, regions, oneWay, betweenZones, betweenRacks, withinRack, Map.of());
         }
 
         @Override
@@ -74,6 +91,9 @@ public sealed interface Topology {
         public Distribution oneWay(Place from, Place to) {
             if (!from.region().equals(to.region())) {
                 return oneWay.get(regions.indexOf(from.region())).get(regions.indexOf(to.region()));
+            }
+            if (withinRegion.containsKey(from.region())) {
+                return withinRegion.get(from.region());
             }
             if (!from.zone().equals(to.zone())) {
                 return betweenZones;
