@@ -3,6 +3,7 @@ package dev.drydock.scenario.data;
 import dev.drydock.record.files.Gzip;
 import dev.drydock.scenario.text.TextFile;
 import dev.drydock.scenario.text.Unclear;
+import dev.drydock.scenario.text.UnreadableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -58,6 +59,22 @@ public final class DataFile {
         return new DataFile(name, text, Optional.empty());
     }
 
+    /** A file with this name and these bytes, which are not compressed. */
+    public static DataFile of(String name, byte[] bytes) throws UnreadableFile {
+        return of(name, decoded(name, bytes));
+    }
+
+    private static String decoded(String name, byte[] bytes) throws UnreadableFile {
+        try {
+            return TextFile.decodeData(bytes);
+        } catch (UnreadableFile e) {
+            if (e.line() > 0) {
+                throw e;
+            }
+            throw Formats.notRead(name, e.reason());
+        }
+    }
+
     /** A file in UTF-8 that is read again for each pass. */
     public static DataFile streamed(String name, Source source) throws IOException {
         byte[] start;
@@ -73,7 +90,7 @@ public final class DataFile {
                     + " more than " + (LARGEST_KEPT >> 20) + " MiB: save it as UTF-8");
         }
         return new DataFile(
-                name, TextFile.decodeData(end == 0 ? start : Arrays.copyOf(start, end)), Optional.of(source));
+                name, decoded(name, end == 0 ? start : Arrays.copyOf(start, end)), Optional.of(source));
     }
 
     String name() {

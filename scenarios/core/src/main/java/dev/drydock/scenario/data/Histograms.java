@@ -42,7 +42,6 @@ final class Histograms {
             }
             return Optional.of(PrometheusBuckets.read(file, named.unit(), named.series()));
         }
-        refuseSummary(file);
         return Optional.empty();
     }
 
@@ -53,15 +52,16 @@ final class Histograms {
             throw file.wrong("has histograms, which do not say when requests arrived: use it as { empirical: "
                     + file.name() + " }, and a log or a rate for the arrivals");
         }
-        refuseSummary(file);
     }
 
-    private static void refuseSummary(DataFile file) {
+    /** Rejects the summaries of known tools, with the option that gives their single requests. */
+    static void refuseSummary(DataFile file) {
         String start = file.start();
         for (Summary summary : SUMMARIES) {
             if (start.contains(summary.words()) && start.contains(summary.moreWords())) {
-                throw file.wrong(
-                        "has only a summary by " + summary.tool() + ", which does not show the single requests: use "
+                throw Formats.notRead(
+                        file.name(),
+                        "it has only a summary by " + summary.tool() + ", which does not show the single requests; use "
                                 + summary.instead() + ", or { lognormal: { median: 1ms, p99: 8ms } } for their times");
             }
         }

@@ -102,12 +102,14 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
 
     private static RecordedArrivals read(DataFile file, Named named, Optional<DecimalSign> sign, boolean fromFirst) {
         Histograms.refuseAsArrivals(file);
+        List<String> wanted = Stream.concat(
+                        named.time().stream(), named.work().stream().flatMap(it -> it.columns().stream()))
+                .toList();
+        return Table.read(file, wanted, sign, table -> read(table, named, fromFirst));
+    }
+
+    private static RecordedArrivals read(Table table, Named named, boolean fromFirst) {
         Optional<Work> work = named.work();
-        Table table = Table.of(
-                file,
-                Stream.concat(named.time().stream(), work.stream().flatMap(it -> it.columns().stream()))
-                        .toList(),
-                sign);
         Optional<LoadTool> tool = LoadTool.of(table);
         Column column = named.time()
                 .map(table::column)
@@ -145,7 +147,7 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
             }
         });
         long[] arrivals = at.build().toArray();
-        CoarseClock.mend(file, arrivals, named.spread(), column.facts().count(ColumnFacts.Kind.DURATION) == 0);
+        CoarseClock.mend(table.data(), arrivals, named.spread(), column.facts().count(ColumnFacts.Kind.DURATION) == 0);
         long[] earlier = taken.build().toArray();
         for (int i = 0; i < earlier.length; i++) {
             arrivals[i] -= earlier[i];

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,7 +20,6 @@ public final class Table {
     private static final int MOST_NAMED = 20;
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
-    private static final Pattern JSON = Pattern.compile("\\s*(\\{|\\[\\s*([{\\[\"\\]]|-?[\\d.]+(e-?\\d+)?\\s*[,\\]]))");
 
     /** Nanoseconds since 1970, status, latency, and bytes out and in. */
     private static final Pattern VEGETA = Pattern.compile("\\d{19},\\d{1,3},\\d+,\\d+,\\d+,");
@@ -65,13 +65,28 @@ public final class Table {
     }
 
     /**
-     * Finds the table in a file; the fields of a log are columns too.
+     * Finds the table in a file, and passes it to a reader; the fields of a log are columns too.
      *
      * @param wanted the columns that the user named
      * @param sign the decimal sign, if the user set it
      */
-    public static Table of(DataFile file, List<String> wanted, Optional<DecimalSign> sign) {
+    public static <T> T read(DataFile file, List<String> wanted, Optional<DecimalSign> sign, Function<Table, T> reader) {
+        Histograms.refuseSummary(file);
         Optional<Log> log = Log.of(file);
+        if (log.isEmpty() && VEGETA.matcher(file.start()).lookingAt() && wanted.isEmpty()) {
+            throw Formats.notRead(
+                    file.name(),
+                    "it looks like the CSV of vegeta, which has no names; convert it with vegeta encode --to json");
+        }
+        Formats.refuseJson(file, log.isPresent());
+        try {
+            return reader.apply(of(file, log, wanted, sign));
+        } catch (IllegalArgumentException e) {
+            throw Formats.explained(file, wanted, e);
+        }
+    }
+
+    private static Table of(DataFile file, Optional<Log> log, List<String> wanted, Optional<DecimalSign> sign) {
         if (log.isPresent()) {
             Survey survey = Survey.of(log.get());
             return new Table(
@@ -81,14 +96,6 @@ public final class Table {
                     sign.or(() -> Optional.of(DecimalSign.POINT)),
                     0,
                     log.get().proxy());
-        }
-        if (VEGETA.matcher(file.start()).lookingAt() && wanted.isEmpty()) {
-            throw file.wrong(
-                    "looks like the CSV of vegeta, which has no names: convert it with vegeta encode --to json");
-        }
-        if (JSON.matcher(file.start()).lookingAt()) {
-            throw file.wrong("must be a table, such as CSV, or have one object per line, not JSON of another form:"
-                    + " convert it, as with jq -c '.[]'");
         }
         try {
             if (file.whole().isPresent()) {

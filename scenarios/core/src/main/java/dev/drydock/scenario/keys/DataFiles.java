@@ -94,7 +94,7 @@ final class DataFiles {
         }
         DataFile file = large || unpacked > DataFile.LARGEST_KEPT
                 ? DataFile.streamed(question.file(), source)
-                : DataFile.of(question.file(), TextFile.decodeData(TextFile.unpacked(bytes, DataFile.LARGEST_KEPT)));
+                : DataFile.of(question.file(), TextFile.unpacked(bytes, DataFile.LARGEST_KEPT));
         RecentFiles.Read read = new RecentFiles.Read(reader.apply(file), file.notes());
         RecentFiles.put(key, read);
         return read;

@@ -65,8 +65,11 @@ record MeasuredSpeedsForm() implements Form<Noise.Speeds> {
                         value,
                         new DataFiles.Question(source.file(), source),
                         MeasuredSpeeds.class,
-                        file -> MeasuredSpeeds.of(
-                                Table.of(file, wanted, source.decimal()), source.value(), source.machine()))
+                        file -> Table.read(
+                                file,
+                                wanted,
+                                source.decimal(),
+                                table -> MeasuredSpeeds.of(table, source.value(), source.machine())))
                 .map(speeds -> new Noise.Speeds(speeds.relative()));
     }
 

@@ -13,9 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios that name data files. */
 class DataFilesTest {
@@ -126,5 +130,41 @@ class DataFilesTest {
                 .hasMessageContaining("either a file, or lists of times and counts");
         assertThatThrownBy(() -> load("{ poisson: 5/s }", "work: { empirical: { times: [1ms], counts: [1, 2] } }"))
                 .hasMessageContaining("as many counts as times, not 2 for 1");
+    }
+
+    static Stream<String> otherFormats() throws IOException {
+        String texts = Files.readString(Path.of("src/test/resources/other-formats.txt"));
+        return Stream.concat(Stream.of(texts.split("~~~\\R", -1)), Stream.of("PK\3\4\0\0xl/", "\1\2\3\0\0\4", "\1\2\3"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherFormats")
+    void everyKeySaysThatAFormatIsNotRead(String text) throws IOException {
+        Files.writeString(folder.resolve("out"), text);
+
+        for (List<String> keys : List.of(
+                List.of("{ poisson: 5/s }", "work: { empirical: out }"),
+                List.of("{ poisson: 5/s }", "work: { empirical: { file: out, unit: 1ms } }"),
+                List.of("{ trace: out }", "work: 1ms"),
+                List.of("{ poisson: 5/s }", "servers: { noise: { measured: { file: out }, every: 1s } }"))) {
+            assertThatThrownBy(() -> load(keys.get(0), keys.get(1)), "%s", keys)
+                    .hasMessageContainingAll("'out' is in a format that is not read", "tables such as CSV");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name,latency_ms\nSmith, J,5\nJones, K,6\n",
+                "Report: the load test of last night\n\nnote,latency_ms\nerror: no route,5\nx=1,-6\n",
+                "Time to the first byte (ms)\n5\n6\nerror: timed out\n",
+                "url,latency_ms\n/a?b=1,5 millis or so\n/a?b=2,slow\n",
+                "url,Time to the first byte (ms)\n/a,b,5\n/a,c,6\n/d,7\n"
+            })
+    void aTableWithAnErrorIsStillATable(String text) throws IOException {
+        Files.writeString(folder.resolve("out"), text);
+
+        assertThatThrownBy(() -> load("{ poisson: 5/s }", "work: { empirical: out }"))
+                .hasMessageContaining("out, line ");
     }
 }
